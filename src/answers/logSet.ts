@@ -3,7 +3,6 @@ import { ofCluster } from '../cluster/names/keyStore';
 import { ClusterRecord } from '../cluster/record/clusterRecord';
 import { ClusterRecords } from '../cluster/record/clusterRecords';
 import type { RecordLog } from '../cluster/record/recordLog';
-import { hsmOf } from '../cluster/record/replay/startEvents';
 import { SenderLookup } from '../cluster/record/senderLookup';
 import type { NamedListing } from '../log/listings/listing';
 import { atOnce, type Steps } from '../log/slices';
@@ -15,6 +14,7 @@ import { clusterLog, clustersOf, type NamedLog } from './namedLog';
 import type { Note } from './note';
 import { foundRows, merged, type EventOrder, type TimelineOptions } from './timeline';
 import { BatchTimes } from './input/batchTimes';
+import { incompleteDownloads, tokenMessage } from './input/downloads';
 import type { LogTimes } from '../log/time/timeInput';
 import { isUnnamed, type Overlap, overlapOf, withHsmNames } from './sameHsms';
 import type { ClusterNames } from '../cluster/names/clusterNames';
@@ -179,17 +179,14 @@ export class LogSet {
 
   private *findRecordNotes(): Steps<readonly Note[]> {
     const record = yield* this.record();
-    const open = l10n.t('it has a page token or an unfinished query, and no file continues it.');
-    const lacksPage = (file?: string): Note => ({ code: 'next-page', file, sentence: open });
-    const notes = this.logs.flatMap((log, number): Note | [] => {
-      const file = log.fileName ?? log.name;
-      if (isUntimed(log)) return { code: 'untimed', file, sentence: untimedMessage() };
-      return log.hasNextPage === true && !isContinued(record, number) ? lacksPage(file) : [];
+    const notes = this.logs.filter(isUntimed).map((log): Note => {
+      return { code: 'untimed', file: log.fileName ?? log.name, sentence: untimedMessage() };
     });
+    notes.push(...(yield* incompleteDownloads(this.logs, record)));
     // CloudTrail answers with the newest events first.
     for (const { file, hasNextPage, calls: own } of this.listings)
       if (hasNextPage && !this.listings.some(({ calls }) => calls && own && calls.from < own.from))
-        notes.push(lacksPage(file));
+        notes.push({ code: 'next-page', file, sentence: tokenMessage() });
     notes.push(...(yield* this.listingNotes()));
     if (!record.isMixed) return notes;
     const sentence = l10n.t(
@@ -214,19 +211,6 @@ export class LogSet {
 export function unreadOf(log: NamedLog): readonly string[] {
   const { input, missing } = log;
   return [input?.unread ?? [], missing ?? [], isUntimed(log) ? untimedMessage() : []].flat();
-}
-
-/** Whether another log has a later event of one of a log's HSMs. If pages lack between them, that leaves a gap. */
-function isContinued({ logs, hsms }: ClusterRecord, number: number): boolean {
-  const log = logs[number];
-  if (log === undefined) return false;
-  const names = new Set<string>();
-  let last = -Infinity;
-  for (let row = 0; row < log.table.length; row++) {
-    names.add(hsmOf(log, row));
-    if (log.table.time(row) > last) last = log.table.time(row);
-  }
-  return hsms.some((hsm) => names.has(hsm.name) && hsm.last > last);
 }
 
 /** Leaves out logs that were split by partition, of which there are at most 255. */

@@ -1,6 +1,7 @@
 import type { Fault } from '../cluster/findings/activity/faults';
 import type { RecordLog } from '../cluster/record/recordLog';
 import { hsmOf } from '../cluster/record/replay/startEvents';
+import type { Page } from '../log/containers/notes/pages';
 import type { NamedListing } from '../log/listings/listing';
 import type { SearchedLog } from '../log/search/termPredicates';
 import type { SearchedTime } from '../log/search/searchTimes';
@@ -43,8 +44,8 @@ export interface NamedLog {
   readonly missing?: string | undefined;
   /** For a log extracted from JSON or CSV: notes on content other than events. */
   readonly notes?: readonly string[];
-  /** Whether it ends in a token for the next page. */
-  readonly hasNextPage?: boolean;
+  /** For a download: what it says about its own completeness. */
+  readonly pages?: readonly Page[] | undefined;
   /** The lists of its cluster's keys and users. They go wherever the log goes: see `withListings`. */
   readonly listings?: readonly NamedListing[];
 }

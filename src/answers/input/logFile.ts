@@ -52,8 +52,6 @@ export interface LogFile {
    * @throws ChangedFile unless it still holds them
    */
   readonly assertUnchanged?: () => Promise<void>;
-  /** For a file that was read: whether it ends in a token for the next page. */
-  readonly hasNextPage?: () => boolean;
   /** For a log group that was read: what is wrong with it, other than its events. */
   readonly notes?: () => readonly Note[];
   /** For a log group: whether little more than a period is fetched. */
@@ -179,7 +177,6 @@ function logFile(
   let onBytes: ((bytes: Uint8Array) => void) | undefined;
   let checksum: (() => Checksum) | undefined;
   let wasOpened = false;
-  let hasNextPage = false;
   let kept: { readonly bytes: ReopenedBytes; readonly batches: readonly EventBatch[] } | undefined;
 
   async function* inPlace(raw: RawInput, maxKept: number): AsyncIterable<EventBatch> {
@@ -226,7 +223,6 @@ function logFile(
       }
       version.wasRead();
       const { reading, isCompressed } = opened;
-      ({ hasNextPage } = reading);
       if (reading.damages.size > 0)
         throw new DamagedFile(damageNotes(reading), [...reading.damages.keys()], isCompressed);
     } finally {
@@ -261,7 +257,7 @@ function logFile(
     return (checksum = () => ({ bytes, sha256: hash.copy().digest('hex') }));
   }
   const own = isOnce ? { beginChecksum } : { version };
-  return { name: file, isOnce, batches, hasNextPage: () => hasNextPage, ...own };
+  return { name: file, isOnce, batches, ...own };
 }
 
 function skipRawReport({ bytes }: RawInput): void {

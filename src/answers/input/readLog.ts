@@ -1,3 +1,4 @@
+import { endsInError, type Page } from '../../log/containers/notes/pages';
 import { lastAtOrBefore } from '../../log/ordering/binarySearch';
 import { AuditLog } from '../../log/table/auditLog';
 import { EventTable } from '../../log/table/eventTable';
@@ -28,7 +29,7 @@ export async function readLog(
   const { name, version } = file;
   const result = notes.begin(name);
   const piped = file.beginChecksum?.();
-  const read: { parts?: FileParts; log?: NamedLog; isClient?: boolean } = {};
+  const read: { parts?: FileParts; log?: NamedLog; isClient?: boolean; isStopped?: boolean } = {};
   const inputOf = (table: EventTable, isFile: boolean): LogInput => ({
     name,
     isFile,
@@ -42,6 +43,8 @@ export async function readLog(
   await notes.readAll(file, (batch) => {
     if (batch.client === undefined) {
       const parts = (read.parts ??= new FileParts(batch.part, spill));
+      if (batch.context.file !== undefined && result.events > 0 && batch.log.content.length > 0)
+        read.isStopped = endsInError(batch.log.content);
       parts.add(batch.part);
       read.log ??= namedLog(
         parts,
@@ -53,7 +56,9 @@ export async function readLog(
     onBatch?.(batch, read.log);
   });
   if (notes.isSkipped(name)) return undefined;
-  if (read.log !== undefined && file.hasNextPage?.()) return { ...read.log, hasNextPage: true };
+  const pages = read.parts?.pages ?? [];
+  if (read.isStopped) pages.push({ stop: 'error', from: 0, to: result.events });
+  if (read.log !== undefined && pages.length > 0) return { ...read.log, pages };
   if (read.log !== undefined || read.isClient === true) return read.log;
   const log = AuditLog.of('');
   return { log, name: undefined, fileName: name, input: inputOf(log.table, true) };
@@ -89,6 +94,7 @@ function namedLog(
 class FileParts {
   readonly log: AuditLog;
   readonly clusters = new Set<string>();
+  readonly pages: Page[] = [];
   /** Undefined if the log's text is the file itself. */
   readonly placeOf: LogPart['placeOf'] | undefined;
   private readonly joined: JoinedLogs | undefined;
@@ -109,7 +115,8 @@ class FileParts {
       });
   }
 
-  add({ log, inFile, placeOf, clusters = [] }: LogPart): void {
+  add({ log, inFile, placeOf, rest, clusters = [] }: LogPart): void {
+    for (const page of rest.pages ?? []) this.pages.push(page);
     for (const cluster of clusters) this.clusters.add(cluster);
     if (inFile !== undefined) this.log.table.addMoved(log.table, inFile.offset, inFile.line);
     else if (log.content.length > 0) {

@@ -8,7 +8,7 @@ import { unwrappedPart } from '../../log/containers/unwrappedPart';
 export interface UnwrappedText extends Pick<LogPart, 'log' | 'placeOf'> {
   /** Sentences about content other than events. */
   readonly notes: readonly string[];
-  readonly hasNextPage: boolean;
+  readonly pages: LogPart['rest']['pages'];
   /** UTF-16 offset of a row's event in the container's text, if it has one. */
   readonly rawOffset: (row: number) => number | undefined;
 }
@@ -24,18 +24,12 @@ export function unwrappedText(
   const unwrapper = unwrapperOf(container, reading, options);
   unwrapper.push(new TextEncoder().encode(text));
   unwrapper.end();
-  const { log, placeOf } = unwrappedPart(reading.take());
+  const { log, placeOf, rest } = unwrappedPart(reading.take());
   const rawOffset = (row: number): number | undefined => {
     const { offset } = placeOf(row);
     if (offset === undefined) return undefined;
     // The code units that fit into the bytes before the event.
     return new TextEncoder().encodeInto(text, new Uint8Array(offset)).read;
   };
-  return {
-    log,
-    placeOf,
-    rawOffset,
-    notes: readingNotes(reading),
-    hasNextPage: reading.hasNextPage,
-  };
+  return { log, placeOf, rawOffset, notes: readingNotes(reading), pages: rest.pages };
 }

@@ -7,6 +7,7 @@ import { csvTable } from './csv/csvTable';
 import { escapedLines } from './lines/escapedLines';
 import { json } from './json/jsonRecords';
 import { changedLines, minLines, quotedLines } from './lines/changedLines';
+import { bareRows } from './text/bareRows';
 import { copiedTable } from './text/copiedTable';
 import { packedText } from './text/packedText';
 import { prefixedJson } from './lines/prefixedJson';
@@ -68,6 +69,7 @@ export function wrappingContainer(text: string): Container | undefined {
 /** The fallback container: events may still appear anywhere in the text. */
 export function fallbackContainer(head: string): Container {
   const looked = new ContainerHead(head);
+  if (bareRows.recognises(looked)) return bareRows;
   return looked.isJson ? json : rawText;
 }
 

@@ -63,8 +63,8 @@ export function unwrappedPart({ events, ...others }: Unwrapped, series?: LogSeri
     line: place?.line,
     text: text.trim(),
   }));
-  const { bytes, places: strayPlaces, skipped, ofOtherGroups = 0 } = others;
-  const rest = { bytes, places: strayPlaces, texts: strayTexts, skipped, ofOtherGroups };
+  const { bytes, places: strayPlaces, skipped, ofOtherGroups = 0, pages } = others;
+  const rest = { bytes, places: strayPlaces, texts: strayTexts, skipped, ofOtherGroups, pages };
   const named = [...new Set(clusters.names)].filter((cluster) => cluster !== undefined);
   return { log, bytes: texts.bytes, placeOf, isInPlace: false, clusters: named, size, rest };
 }

@@ -1,4 +1,5 @@
 import type { Damage } from './notes/describeDamage';
+import type { PageClaims } from './notes/pages';
 import type { EventRun, EventRecord } from './records/eventRun';
 import type { NotePlace } from './sourcePlace';
 
@@ -36,8 +37,8 @@ export interface ContainerSink {
   /** A sink without this method receives the events of a run one by one. */
   run?(run: EventRun): void;
   note(note: ContainerNote): void;
-  /** Says whether the latest page of an API's answer has a token for another. */
-  page?(hasNext: boolean): void;
+  /** Called at the end of each answer of an API. */
+  page?(claims: PageClaims): void;
 }
 
 export interface UnwrapOptions {

@@ -6,7 +6,7 @@ import { textsAt } from '../containers/json/parsedJson';
 import { trailEventSource } from '../reference/trailEvents';
 import { kmsEventSource } from '../trail/keyStoreCall';
 import { auditedName, trailEvent } from '../trail/trailEvent';
-import { looksLikeTrail, trailContents, trailStart } from '../trail/trailRecords';
+import { beginsTrail, looksLikeTrail, trailContents } from '../trail/trailRecords';
 import { listingMarks } from './cliOutput';
 import { type Listing, noListing } from './listing';
 
@@ -27,7 +27,7 @@ export function readTrailListing(text: string, endsEarly = false): Listing | und
   // A record that has lost its beginning is left as text.
   const isCut =
     endsEarly || damage !== undefined || (records.length > 0 && /eventTime\W{1,4}:/.test(rest));
-  const isTrail = noCalls.test(text) || (isCut && trailStart.test(text) && !isClientLog);
+  const isTrail = noCalls.test(text) || (isCut && beginsTrail(text) && !isClientLog);
   if (records.length === 0 && !isTrail) return undefined;
   // Decoding the others would take most of the time.
   const events = records.filter(auditedName).map(trailEvent);

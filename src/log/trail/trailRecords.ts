@@ -16,13 +16,17 @@ export function trailRecords(text: string): Contents & { readonly events: readon
   return { ...contents, events: contents.records.map(trailEvent) };
 }
 
-/** How a record, a table and the answer of `lookup-events` begin. The first `eventSource` may be far in. */
-export const trailStart =
-  /eventVersion[\\"]+: ?[\\"]+1\.\d\d|^\s*\{\s*"Events"\s*:\s*\[|^(?:\+[+-]+\s+)?.{0,512}event[ _]?source"?(?:[,;\t]| *\|)/i;
+const recordOrTable =
+  /eventVersion[\\"]+: ?[\\"]+1\.\d\d|^(?:\+[+-]+\s+)?.{0,512}event[ _]?source"?(?:[,;\t]| *\|)/i;
+
+/** How a record, a table and the answer of `lookup-events` begin. CloudWatch Logs has `events` in lower case. */
+export function beginsTrail(text: string): boolean {
+  return recordOrTable.test(text) || /^\s*\{\s*"Events"\s*:\s*\[/.test(text);
+}
 
 /** Whether the start of a file may hold a CloudTrail record. */
 export function looksLikeTrail(head: string): boolean {
-  return trailStart.test(head) || (head.includes('.amazonaws.com') && mark.test(head));
+  return beginsTrail(head) || (head.includes('.amazonaws.com') && mark.test(head));
 }
 
 /** The members in which a caller could imitate a record. */

@@ -159,7 +159,7 @@ async function* indexed(
   const series = new LogSeries();
   for await (const some of records) {
     const isEmpty = some.events.length === 0 && some.bytes === 0 && some.skipped === 0;
-    if (!isEmpty) yield unwrappedPart(some, series);
+    if (!isEmpty || some.pages !== undefined) yield unwrappedPart(some, series);
   }
 }
 

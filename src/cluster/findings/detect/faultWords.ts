@@ -59,8 +59,8 @@ const words: Readonly<Record<FaultKind, Words>> = {
     'A document or archive that is kept with the logs.',
   ],
   'next-page': [
-    'the next page of events is missing',
-    'Fetch the events again without --max-items or --no-paginate, or pass the other pages too.',
+    'the download is incomplete',
+    'Download all events again, without --max-items or a limit, or pass the missing parts too.',
   ],
   'cut-list': [
     'part of the list cannot be read',

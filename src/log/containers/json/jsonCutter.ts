@@ -18,9 +18,7 @@ export type JsonPiece =
 const streamed = /"(?:events|results)"\s*:\s*\[/y;
 const streamedCut = /"(?:events|results)"\s*(?::\s*)?$/y;
 
-/** A token for the next page, or an unfinished query. `get-log-events` always has two tokens with other names. */
-const tokenMember =
-  /"(?:next_?token"\s*:\s*"[^"]|status"\s*:\s*"(?:Running|Failed|Cancelled|Timeout)")/i;
+const maxEnvelopeLength = 1 << 16;
 
 /**
  * Where to resume after damage: the start of a log event, record, row or bare message. A match and
@@ -58,8 +56,8 @@ export class JsonCutter {
   private readonly enclosing: ('list' | 'answer')[] = [];
   /** Whether the last token in a response was a colon. */
   private afterColon = false;
-  /** The last key in a response. */
-  private key = '';
+  /** The members of the open response, other than its events. */
+  private envelope = '';
   /** After damage, brackets may be unbalanced. */
   private damaged = false;
   /** Whether members have appeared outside any object. */
@@ -72,12 +70,12 @@ export class JsonCutter {
   /**
    * @param emit called for each piece
    * @param known fast path: consumes records that match a template and returns the offset after them
-   * @param onPage called at the start of each response, and at its token for the next page
+   * @param onPage called at the end of each response
    */
   constructor(
     private readonly emit: (piece: JsonPiece) => void,
     private readonly known: (at: number) => number,
-    private readonly onPage?: (hasNext: boolean) => void,
+    private readonly onPage?: (envelope: string) => void,
   ) {}
 
   /** Whether an array or response is still open. Always false after damage. */
@@ -135,7 +133,7 @@ export class JsonCutter {
     if (code === ']' || code === '}') {
       const opened = code === ']' ? 'list' : 'answer';
       if (enclosing === opened) {
-        this.enclosing.pop();
+        if (this.enclosing.pop() === 'answer') this.onPage?.(this.envelope);
         return at + 1;
       }
       if (this.damaged) return at + 1;
@@ -190,8 +188,8 @@ export class JsonCutter {
     if (end === undefined && !ended) return undefined;
     this.afterColon = false;
     if (typeof end === 'number') {
-      if (!isValue) this.key = text.slice(at, end);
-      else if (tokenMember.test(`${this.key}:${text.slice(at, at + 16)}`)) this.onPage?.(true);
+      if (this.envelope.length < maxEnvelopeLength)
+        this.envelope += text.slice(at, Math.min(end, at + 1024)) + (isValue ? ',' : ':');
       // Only tokens and streams belong here, so an event must have lost its envelope.
       if (end - at > minEventLength && ofEvent.test(text.slice(at, end))) {
         this.emit({ kind: 'value', start: at, end });
@@ -216,7 +214,7 @@ export class JsonCutter {
       if (list.at !== undefined && /"@?message"\s*:/.test(text.slice(at, key))) {
         this.emit({ kind: 'lost', start: at, end: key });
       }
-      if (list.at !== undefined) this.onPage?.(tokenMember.test(text.slice(at, key)));
+      if (list.at !== undefined) this.envelope = text.slice(at, key);
       return list.at;
     }
     if (typeof end === 'number') {

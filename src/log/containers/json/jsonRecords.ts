@@ -1,6 +1,7 @@
 import type { Container } from '../container';
 import { withDefault, type Origin } from '../fields/recordOrigin';
 import { OtherText } from '../notes/otherText';
+import { claimsOf, type PageClaims, searchClaims } from '../notes/pages';
 import { RecordReader } from '../records/recordReader';
 import { SplitEvents } from '../records/splitEvents';
 import { findPayloads } from './findPayloads';
@@ -23,8 +24,10 @@ class JsonRecords extends RecordReader {
   private readonly cutter = new JsonCutter(
     (piece) => this.emitPiece(piece),
     (at) => this.emitTemplated(at),
-    (hasNext) => this.sink.page?.(hasNext),
+    (envelope) => this.endPage(claimsOf(envelope, this.rows)),
   );
+  /** The records since the last page. */
+  private rows = 0;
   /** Offsets of the values already emitted from the current piece. */
   private readonly taken = new Set<number>();
   private takenMiddles = 0;
@@ -67,7 +70,16 @@ class JsonRecords extends RecordReader {
     this.last = undefined;
     this.reportLost();
     const templates = this.cutter.isOpen ? this.listed : this.alone;
-    return this.emitMatching(templates, at, follows ? last.start : at);
+    const { record } = this.output;
+    const end = this.emitMatching(templates, at, follows ? last.start : at);
+    this.rows += this.output.record - record;
+    return end;
+  }
+
+  private endPage(claims: PageClaims): void {
+    this.reportLost();
+    this.sink.page?.(claims);
+    this.rows = 0;
   }
 
   private emitPiece(piece: JsonPiece): void {
@@ -84,12 +96,16 @@ class JsonRecords extends RecordReader {
     this.emitted.clear();
     this.takenMiddles = 0;
     if (value !== undefined) {
-      this.emitValue(value, piece.kind === 'value', {});
+      const claims = searchClaims(value);
+      if (claims?.rows !== 0 || findPayloads(value, true).length > 0)
+        this.emitValue(value, piece.kind === 'value', {});
       // A duplicate or damaged key can hide an event.
       const text = this.window.text.slice(start, end);
       const isLeft =
         countOf(eventString, text) > this.taken.size || countOf(middle, text) > this.takenMiddles;
       if (isLeft && (piece.kind === 'value' || value.type !== 'string')) this.emitUnclaimed(value);
+      this.rows++;
+      if (claims !== undefined) this.endPage(claims);
     }
     if (piece.kind !== 'damage' && isWhole) return;
     // Everything after the last event of a damaged record counts as lost.

@@ -41,7 +41,7 @@ export abstract class Stripper extends RecordReader {
         const { stream, cluster } = withDefault(event, outer);
         this.sink.event({ kind, message, stream, cluster, source: this.original(source), record });
       },
-      page: (hasNext) => this.sink.page?.(hasNext),
+      page: (claims) => this.sink.page?.(claims),
       note: (note) =>
         this.sink.note(
           note.kind === 'blank' ? note : { ...note, place: this.original(note.place) },

@@ -1,3 +1,6 @@
+import type { LogText } from '../../text/logText';
+import type { JsonValue } from '../json/jsonValue';
+
 /** What one answer of an API or a search engine says about its own completeness. */
 export interface PageClaims {
   /** Why it is not the end: a token for the next page, an unfinished query, or the AWS CLI's error. */
@@ -13,4 +16,47 @@ export interface PageClaims {
 export interface Page extends PageClaims {
   readonly from: number;
   readonly to: number;
+}
+
+/** `get-log-events` always has two tokens, with other names. */
+const token = /"next_?token"\s*:\s*"[^"]/i;
+const unfinished =
+  /"[sS]tatus"\s*:\s*"(?:Scheduled|Running|Failed|Cancelled|Timeout|Unknown)"|"(?:timed_out|terminated_early)"\s*:\s*true|"_shards"[^}]{0,200}"failed"\s*:\s*[1-9]/;
+const matches =
+  /"(?:recordsMatched|numFound|total_results|hits\.total)"\s*:\s*(?:\{[^}]{0,99}"value"\s*:\s*)?([\d.e+]+)/i;
+
+/**
+ * Sources: CloudWatch Logs API reference, GetQueryResults; Elasticsearch reference, "Search".
+ * @param envelope the JSON members of an answer, other than its rows
+ */
+export function claimsOf(envelope: string, rows: number): PageClaims {
+  const counted = Number(matches.exec(envelope)?.[1] ?? 0);
+  // Elasticsearch stops counting at 10,000.
+  const total = /"relation"\s*:\s*"gte"/.test(envelope) ? counted + 1 : counted;
+  if (unfinished.test(envelope)) return { stop: 'query', rows, total };
+  return { stop: token.test(envelope) ? 'token' : undefined, rows, total };
+}
+
+/** The claims of an answer of Elasticsearch, OpenSearch, Solr, Graylog or Athena; undefined for other JSON. */
+export function searchClaims({ members }: JsonValue): PageClaims | undefined {
+  const holder = members.get('hits') ?? members.get('response') ?? members.get('ResultSet');
+  if (holder === undefined && !members.has('total_results')) return undefined;
+  const all = new Map([...members, ...(holder?.members ?? [])]);
+  const rows = all.get('docs') ?? all.get('Rows') ?? all.get('messages') ?? all.get('hits');
+  if (rows?.type !== 'array') return holder && searchClaims(holder);
+  if (all.has('aggregations') && rows.elements.length === 0) return undefined;
+  const envelope = [...all]
+    .filter(([, value]) => value !== rows && value !== holder)
+    .map(([name, { printed }]) => `"${name === 'total' ? 'hits.total' : name}":${printed}`);
+  return claimsOf(envelope.join(), rows.elements.length);
+}
+
+/** A line with which the AWS CLI gives up. Source: botocore, exceptions.py. */
+export const awsCliError =
+  /^(?:aws: \[ERROR\]: |(?:aws(?:\.exe)? : |botocore\.[\w.]+: )?(?:An error occurred (?:\(|while reading)|An HTTP Client |(?:Read|Connect) timeout on endpoint|Could not connect to the endpoint|Connection was closed before|Failed to connect to proxy|SSL validation failed|Unable to locate credentials|Error when retrieving (?:token|credentials)|Error loading SSO Token|The SSO session associated|Your session has expired|Credentials were refreshed, but|\(?['"]Connection (?:broken|aborted)))/m;
+
+/** Whether a text has that error after its last event. */
+export function endsInError(text: LogText): boolean {
+  const tail = text.slice(Math.max(0, text.length - 4096), text.length);
+  return awsCliError.test(tail.slice(tail.lastIndexOf('usecs:') + 1));
 }

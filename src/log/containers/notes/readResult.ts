@@ -2,6 +2,7 @@ import { withSpaces } from '../../text/blanks';
 import type { ContainerNote, ContainerSink } from '../unwrapper';
 import type { NotePlace } from '../sourcePlace';
 import type { Damage, DamagedPart } from './describeDamage';
+import { awsCliError, type Page, type PageClaims } from './pages';
 import type { EventRun, ReadEvents, EventRecord } from '../records/eventRun';
 import type { NonEvents } from '../../table/logPart';
 
@@ -45,9 +46,9 @@ export class ReadResult implements ContainerSink {
   /** Counts by kind of damage, in order of first occurrence. */
   readonly damages = new Map<Damage, number>();
 
-  /** Whether the last page of an API's answer has a token for another. */
-  hasNextPage = false;
-
+  private readonly pages: Page[] = [];
+  /** The rows of the latest page that has any. */
+  private paged = { from: 0, to: 0 };
   private lostStream: string | undefined;
   private taken = { bytes: 0, places: 0, skipped: 0, ofOtherGroups: 0 };
 
@@ -85,8 +86,11 @@ export class ReadResult implements ContainerSink {
     }
   }
 
-  page(hasNext: boolean): void {
-    this.hasNextPage = hasNext;
+  page(claims: PageClaims): void {
+    const rows = { from: this.paged.to, to: this.events };
+    if (rows.to > rows.from) this.paged = rows;
+    // An error interrupts the page before it.
+    this.pages.push({ ...claims, ...(claims.stop === 'error' ? this.paged : rows) });
   }
 
   take(): Unwrapped {
@@ -95,7 +99,10 @@ export class ReadResult implements ContainerSink {
     this.batch = [];
     const ofOtherGroups = this.skipped.get(otherGroup) ?? 0;
     this.taken = { bytes, places, skipped, ofOtherGroups };
+    // An answer with only other content is no download of a log.
+    const pages = this.pages.splice(0).filter(({ to }) => to > 0 || places === 0);
     return {
+      ...(pages.length > 0 && { pages }),
       events,
       foreign: this.foreign.slice(taken.places),
       bytes: bytes - taken.bytes,
@@ -110,6 +117,7 @@ export class ReadResult implements ContainerSink {
     // Ignore a blank table row, but do report a record with an empty message.
     if (bytes > 0 && withSpaces(text).trim() === '') return;
     this.foreignCount++;
+    if (stream === undefined && awsCliError.test(text)) this.page({ stop: 'error' });
     if (this.foreign.length < maxPlaces)
       this.foreign.push({ place, text, ...(stream && { stream }) });
   }

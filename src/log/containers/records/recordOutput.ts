@@ -16,7 +16,8 @@ const maxDepth = 4;
 
 /** Turns a record's payload (a message, packed bytes or a rebuilt event) into events and notes. */
 export class RecordOutput {
-  private record = 0;
+  /** The number of the next event. */
+  record = 0;
   private emitted = 0;
   private last = 0;
 

@@ -21,8 +21,9 @@ export const awsCliText: Container = {
 /** Every row has a time, an id or a stream beside a tab. */
 const anyColumn = /\t(?:(?<=\d{12}\t)|\d{13}|hsm-|cluster-)/;
 
-/** Whether the first event is inside a row of CLI output. */
+/** Whether the first event is inside a row of CLI output, or the text is an empty page. */
 function beginsWithRecord(text: string): boolean {
+  if (/^[SNbf]/.test(text) && text.replace(metadataRows, '').trim() === '') return true;
   if (!anyColumn.test(text)) return false;
   const isRecord = (at: number): boolean => recordAt(text, at) !== undefined;
   const first = findLine(text, (_, at, end) => isRecord(at) || isEventStart(text, at, end));
@@ -71,10 +72,11 @@ class CliTextRecords extends RecordReader {
       if (next === undefined && !ended) return start;
       const end = next ?? text.length;
       const isLast = next === undefined && !this.isFull;
-      if (isLast) this.sink.page?.(tokenRow.test(text.slice(start)));
       if (record === undefined) this.emitOther(start, end);
       else if (record.isFirst === true) this.emitMessageFirst(start, end, isLast);
       else this.emitRow(record, end, isLast);
+      const stop = isLast && tokenRow.test(text.slice(start)) ? 'token' : undefined;
+      if (isLast) this.sink.page?.({ stop, rows: this.output.record });
       if (next === undefined) return end;
       start = this.emitMatching(this.templates, next, start);
     }

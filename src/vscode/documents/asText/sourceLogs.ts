@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import { AuditLog } from '../../../log/table/auditLog';
 import { unwrappedText, type UnwrappedText } from '../../../answers/input/unwrappedText';
+import { endsInError } from '../../../log/containers/notes/pages';
 import { clusterInPath } from '../../../log/containers/streamNames';
 import type { NamedLog } from '../../../answers/namedLog';
 import { hsmIdIn } from '../../../log/event/hsmId';
@@ -56,9 +57,10 @@ export class SourceLogs {
     const name = this.nameOf(source);
     const cluster = clusterInPath(source.path);
     const unwrapped = this.unwrapped(log);
-    if (unwrapped === undefined)
-      return { source, log, name, cluster, missing: await this.missingOf(source) };
-    return { source, name, cluster, ...unwrapped };
+    if (unwrapped !== undefined) return { source, name, cluster, ...unwrapped };
+    const stopped = { stop: 'error', from: 0, to: log.length } as const;
+    const pages = endsInError(log.content) ? [stopped] : undefined;
+    return { source, log, name, cluster, pages, missing: await this.missingOf(source) };
   }
 
   /** Extracts the events from JSON or CSV; undefined for a plain log. */

@@ -103,7 +103,7 @@ describe('input that could hide a command', () => {
     [
       'next-page',
       { ...logs(), [`logs/${hsmA}.log`]: `${rows}NEXTTOKEN\teyJu\n` },
-      whole('the next page of events is missing', `${hsmA}.log`),
+      whole('the download is incomplete', `${hsmA}.log`),
     ],
   ];
 

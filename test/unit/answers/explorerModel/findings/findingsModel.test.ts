@@ -261,7 +261,10 @@ describe('the Findings view', () => {
     const coverageOf = (own: readonly NamedLog[]): string =>
       JSON.stringify(explore('{}', undefined, own).overview.coverage);
     assert.match(coverageOf(logs), /None missing/);
-    const paged = logs.map((log) => ({ ...log, hasNextPage: true }));
+    const paged = logs.map((log) => ({
+      ...log,
+      pages: [{ stop: 'token' as const, from: 0, to: log.log.length }],
+    }));
     assert.match(coverageOf(paged), /Not everything could be audited/);
   });
 

@@ -1,0 +1,200 @@
+/** A download that says it is incomplete is incomplete, unless other files make up for it. */
+import * as l10n from '@vscode/l10n';
+import type { ClusterRecord } from '../../cluster/record/clusterRecord';
+import { hsmOf } from '../../cluster/record/replay/startEvents';
+import type { Page } from '../../log/containers/notes/pages';
+import { hsmIdIn } from '../../log/event/hsmId';
+import { getOrAdd } from '../../log/maps';
+import { firstAtLeast } from '../../log/ordering/binarySearch';
+import type { Steps } from '../../log/slices';
+import { formatInteger } from '../../log/text/quantities';
+import type { NamedLog } from '../namedLog';
+import type { Note } from '../note';
+import { foundRows } from '../timeline';
+
+/** A page, or a whole file without pages, with the HSMs and the times of its events. */
+interface Part extends Page {
+  readonly file: string;
+  readonly hsms: readonly string[];
+  readonly first: number;
+  readonly last: number;
+  readonly isNewestFirst: boolean;
+}
+
+/** How far CloudWatch's time of an event may be from the HSM's, in µs. */
+const maxSkew = 60e6;
+
+/** Digits in a file's name that number no page. */
+const noPageNumber = /hsm-\w{11}|(?:hsm|day|week)\W?\d+|(?:\d{4}[-_])?\d\d[-_]\d\d(?!\d)|\d{8,}/gi;
+
+export function* incompleteDownloads(
+  logs: readonly NamedLog[],
+  record: ClusterRecord,
+): Steps<readonly Note[]> {
+  const isDoubtful = (page: Page): boolean => !!page.stop || isShort(page) || page.to === 0;
+  if (!logs.some(({ pages }) => pages?.some(isDoubtful))) return [];
+  const downloads = new Downloads(record);
+  const distinct = yield* foundRows(logs, { duplicates: 'drop' }, undefined);
+  for (const [number, log] of logs.entries()) {
+    downloads.add(log, number, distinct[number]);
+    yield;
+  }
+  const notes = new Map<string, Note>();
+  for (const part of downloads.sorted()) {
+    const sentence = downloads.lackOf(part);
+    if (sentence) notes.set(part.file, { code: 'next-page', file: part.file, sentence });
+    yield;
+  }
+  return [...notes.values()];
+}
+
+export function tokenMessage(): string {
+  return l10n.t('it has a token for the next page, and no file continues it. Get all pages.');
+}
+
+class Downloads {
+  private readonly parts: Part[] = [];
+  /** The times of each HSM's events, without duplicates. */
+  private readonly times = new Map<string, number[]>();
+
+  constructor(private readonly record: ClusterRecord) {}
+
+  add({ fileName, name, pages }: NamedLog, number: number, distinct: Iterable<number> = []): void {
+    const log = this.record.logs[number];
+    if (log === undefined) return;
+    const { table } = log;
+    for (const row of distinct)
+      if (table.time(row)) getOrAdd(this.times, hsmOf(log, row), () => []).push(table.time(row));
+    for (const page of pages ?? [{ from: 0, to: table.length }]) {
+      const hsms = new Set<string>(page.to === 0 && name && hsmIdIn(name) ? [name] : []);
+      let [first, last, trend] = [Infinity, -Infinity, 0];
+      for (let row = page.from; row < Math.min(page.to, table.length); row++) {
+        const time = table.time(row);
+        hsms.add(hsmOf(log, row));
+        if (time < first) [first, trend] = [time, trend - 1];
+        if (time > last) [last, trend] = [time, trend + 1];
+      }
+      const file = fileName ?? name ?? '';
+      this.parts.push({ ...page, file, hsms: [...hsms], first, last, isNewestFirst: trend < 0 });
+    }
+  }
+
+  sorted(): readonly Part[] {
+    for (const times of this.times.values()) times.sort((one, other) => one - other);
+    return this.parts;
+  }
+
+  /** What a part lacks; undefined if it is complete, or other parts make up for it. */
+  lackOf(part: Part): string | undefined {
+    const { stop, rows = 0, total = 0, times, hsms } = part;
+    if (times !== undefined) {
+      const count = this.count(this.times.keys(), times.first - maxSkew, times.last + maxSkew);
+      if (count >= total) return undefined;
+      return l10n.t('its rows have no messages. Run the query again with the field @message.');
+    }
+    if (stop === 'query' && !this.isFinished(part))
+      return l10n.t('its query was still running, or did not finish. Get the result again.');
+    if (isShort(part) && !this.hasAllRows(part)) {
+      return l10n.t(
+        'it has only {0} of at least {1} matching rows. Raise the limit, or query shorter periods.',
+        formatInteger(rows),
+        formatInteger(total),
+      );
+    }
+    if (stop === 'token' && !this.isContinued(part)) return tokenMessage();
+    if (stop === 'error' && !this.isContinued(part))
+      return l10n.t('the AWS CLI stopped with an error, and no file continues it. Get it again.');
+    if (part.rows !== 0 || hsms.every((hsm) => this.times.has(hsm))) return undefined;
+    return l10n.t('it is an empty page, and no file has events of its HSM. Get all pages.');
+  }
+
+  /** If pages are missing before the next event, that leaves a gap in the sequence numbers. */
+  private isContinued(part: Part): boolean {
+    if (isEmpty(part)) return this.isPassed(part);
+    const { hsms, first, last } = part;
+    const [from, to] = part.isNewestFirst ? [0, first - 1] : [last + 1, Infinity];
+    if (this.count(hsms, from, to) > 0 || this.isRepeated(part)) return true;
+    const next = part.stop === 'token' ? this.next(part) : undefined;
+    return next !== undefined && isEmpty(next);
+  }
+
+  /** An unfinished query may lack rows at either end. */
+  private isFinished(part: Part): boolean {
+    if (isEmpty(part)) return this.isPassed(part);
+    const others = this.sharingHsm(part).filter(({ stop }) => stop !== 'query');
+    const { first, last } = spanOf(others);
+    const isWithin = first <= part.first && last >= part.last;
+    return isWithin && (first < part.first || last > part.last || this.isRepeated(part));
+  }
+
+  /** The pages of one search have the same total. Its other rows follow those that were saved. */
+  private hasAllRows(part: Part): boolean {
+    const { total = 0 } = part;
+    if (isEmpty(part))
+      return this.parts.some((one) => one.total === total && !isEmpty(one)) || this.isPassed(part);
+    const pages = this.sharingHsm(part).filter((one) => one.total === total && isShort(one));
+    const { first, last } = spanOf(pages);
+    const [from, to] = pages.some((one) => one.isNewestFirst) ? [0, last] : [first, Infinity];
+    const count = this.count(new Set(pages.flatMap(({ hsms }) => hsms)), from, to);
+    return count >= total || this.isRepeated(part);
+  }
+
+  /** Whether a complete answer covers the same time. A mere copy of the events proves nothing. */
+  private isRepeated(part: Part): boolean {
+    return this.sharingHsm(part).some((one) => {
+      const isComplete = !one.stop && !isShort(one) && (one.rows ?? -1) >= (part.total ?? 0);
+      const isEarlierPage = one.file === part.file && one.to <= part.to;
+      return isComplete && !isEarlierPage && one.first <= part.first && one.last >= part.last;
+    });
+  }
+
+  /** Whether an empty answer has a next one, or stands between logs whose sequence numbers would show a loss. */
+  private isPassed(part: Part): boolean {
+    if (this.next(part) !== undefined) return true;
+    const shape = ({ file }: Part): string => file.replace(/(hsm-?\w{1,11})|\d/g, '$1#');
+    const alike = this.parts.filter((one) => !isEmpty(one) && shape(one) === shape(part));
+    return alike.some(({ file }) => file < part.file) && alike.some(({ file }) => file > part.file);
+  }
+
+  /** The answer after this one: in its file, or in the file with the next number. */
+  private next(part: Part): Part | undefined {
+    const after = this.parts[this.parts.indexOf(part) + 1];
+    if (after?.file === part.file) return after;
+    const wanted = pageName(part.file, 1);
+    return this.parts.find((one) => one.rows !== undefined && pageName(one.file, 0) === wanted);
+  }
+
+  private sharingHsm({ hsms }: Part): readonly Part[] {
+    return this.parts.filter((one) => one.hsms.some((hsm) => hsms.includes(hsm)));
+  }
+
+  /** The events of some HSMs in a period, both ends included. */
+  private count(hsms: Iterable<string>, from: number, to: number): number {
+    const all = Array.from(hsms, (hsm) => this.times.get(hsm) ?? []);
+    return all.reduce((sum, own) => sum + firstAtLeast(own, to + 1) - firstAtLeast(own, from), 0);
+  }
+}
+
+function isShort({ rows = 0, total = 0 }: Page): boolean {
+  return rows < total;
+}
+
+function isEmpty({ from, to }: Page): boolean {
+  return from === to;
+}
+
+function spanOf(parts: readonly Part[]): Pick<Part, 'first' | 'last'> {
+  return {
+    first: parts.reduce((least, { first }) => Math.min(least, first), Infinity),
+    last: parts.reduce((most, { last }) => Math.max(most, last), -Infinity),
+  };
+}
+
+/** A file's name without extensions, with `step` added to its page number. Without one, it is page 1. */
+function pageName(file: string, step: number): string {
+  const stem = file
+    .replace(/(?:\.[a-z]+)+$/i, '')
+    .replace(noPageNumber, (kept) => kept.replace(/\d/g, '$&:'));
+  const number = /[-_. ]?(\d+)(?!:)(?=(?:[^\d/\\]|\d:)*$)|$/;
+  return stem.replace(number, (_, page?: string) => `#${Number(page ?? 1) + step}`);
+}
