@@ -22,12 +22,10 @@ import { formatHex } from '../../log/text/exactNumber';
 /** Explains what the value of a field means in its certificate storage event. */
 export function describeCertificateField(
   field: CertificateField,
-  log: AuditLog,
-  row: number,
+  event: CertificateEvent,
   locale: Locale,
+  log?: AuditLog,
 ): Description {
-  const event = log.event(row);
-  if (event.kind !== 'certificate') throw new RangeError(`row ${row} has no field ${field.id}`);
   const fact = certificateFieldFacts[field.id];
   const isKnown = field.id !== 'unknown';
   const shown = isKnown ? printable(field.value, 96) : quoted(field.label, 64);
@@ -46,7 +44,7 @@ export function describeCertificateField(
 function describeValue(
   field: CertificateField,
   event: CertificateEvent,
-  log: AuditLog,
+  log: AuditLog | undefined,
   locale: Locale,
 ): ValueWords | undefined {
   switch (field.id) {
@@ -86,7 +84,7 @@ function describeOperation(name: string, event: CertificateEvent): ValueWords | 
   return { ...factSentences(operation, done), facts: [call] };
 }
 
-function describeObject({ value }: CertificateField, log: AuditLog): ValueWords {
+function describeObject({ value }: CertificateField, log?: AuditLog): ValueWords {
   const handle = parseDecimal(value);
   if (handle === undefined) {
     const sentence =
@@ -95,11 +93,11 @@ function describeObject({ value }: CertificateField, log: AuditLog): ValueWords 
         : l10n.t('{0} is not a valid number.', quoted(value, 96));
     return { sentences: [sentence] };
   }
-  const others = Math.max(0, log.lookups.onKey(handle).length - 1);
+  const others = log && Math.max(0, log.lookups.onKey(handle).length - 1);
   return {
     ...fieldSentences(certificateFieldFacts.objectHandle, handle.toString()),
     facts: [
-      [l10n.t('Other events on it'), String(others)],
+      ...(others === undefined ? [] : [[l10n.t('Other events on it'), String(others)] as const]),
       [l10n.t('Hex'), formatHex(handle)],
     ],
   };

@@ -3,13 +3,14 @@ import {
   fieldOf,
   type AuditEvent,
   type AuditField,
+  type LogEvent,
   type NamedField,
   type NumberField,
   type ResponseField,
   type TimeField,
   type CertificateField,
 } from '../../log/event/auditEvent';
-import type { AuditLog } from '../../log/table/auditLog';
+import type { LogRow } from './logRow';
 import type { Locale } from '../../log/time/moments';
 import { printable, quoted } from '../../log/text/printable';
 import { fieldFacts, fieldSentences } from '../../log/reference/fields';
@@ -24,22 +25,23 @@ import { describeCertificateField } from './describeCertificateField';
 
 /**
  * Explains what the value of a field means in its event, and what to do about a failure.
- * @param row the event's row, used to find related events
+ * @param place where the event stands; without it, nothing is said of other events
  */
 export function describeField(
   field: AuditField | CertificateField,
-  log: AuditLog,
-  row: number,
+  event: LogEvent,
   locale: Locale,
+  place?: LogRow,
 ): Description {
-  if (!('form' in field)) return describeCertificateField(field, log, row, locale);
-  const event = log.event(row);
-  if (event.kind !== 'audit') throw new RangeError(`row ${row} has no field ${field.id}`);
+  if (event.kind === 'certificate' && !('form' in field))
+    return describeCertificateField(field, event, locale, place?.log);
+  if (event.kind !== 'audit' || !('form' in field))
+    throw new RangeError(`the event has no field ${field.id}`);
   const fact = fieldFacts[field.id];
   const isUnused = field.id !== 'unknown' && fieldOf(event, field.id)?.value !== field.value;
   const value: ValueWords = isUnused
     ? { sentences: [] }
-    : (describeValue(field, event, log, row, locale) ?? fieldSentences(fact, shownValue(field)));
+    : (describeValue(field, event, locale, place) ?? fieldSentences(fact, shownValue(field)));
   const isOwn = value.link !== undefined || value.citations !== undefined;
   const { link, citations } = isOwn ? value : factSentences(fact);
   return {
@@ -88,9 +90,8 @@ function shownValue(field: AuditField): string {
 function describeValue(
   field: AuditField,
   event: AuditEvent,
-  log: AuditLog,
-  row: number,
   locale: Locale,
+  place?: LogRow,
 ): ValueWords | undefined {
   if (field.form === 'number' && field.number === undefined)
     return { sentences: [l10n.t('{0} is not a valid number.', quoted(field.value, 96))] };
@@ -100,13 +101,13 @@ function describeValue(
     case 'hostTime':
       return describeTime(field as TimeField, locale);
     case 'sequence':
-      return describeSequence(field as NumberField, log, row);
+      return describeSequence(field as NumberField, place);
     case 'sessionHandle':
-      return describeSession(field as NumberField, log, row);
+      return describeSession(field as NumberField, place);
     case 'privateKey':
     case 'publicKey':
     case 'key':
-      return describeKey(field as NumberField, event, log, row);
+      return describeKey(field as NumberField, event, place);
     case 'opcode':
       return describeCommand(field as NamedField, event);
     case 'response':

@@ -10,22 +10,25 @@ import { HsmStarts } from '../subjects/hsmStarts';
 import { loginOfSession } from '../subjects/relations';
 import { type ValueWords, formatEventPlace } from '../../log/reference/description';
 import { nearestRows } from '../subjects/subjectRows';
+import type { LogRow } from './logRow';
 import { formatHex } from '../../log/text/exactNumber';
 
 /** Explains a session handle, with its inferred login if the log has one. */
 export function describeSession(
   { number = 0n }: Pick<NumberField, 'number'>,
-  log: AuditLog,
-  row: number,
+  place?: LogRow,
 ): ValueWords {
   const handle = formatHex(number);
+  const meaning = l10n.t(fieldFacts.sessionHandle.meaning, handle);
+  if (place === undefined) return { sentences: [meaning] };
+  const { log, row } = place;
   const login = loginOfSession(log, row);
   if (login === undefined) {
     const why =
       ownRecord(log).sessionOf(0, row) === undefined
         ? unknownSessionMessage()
         : l10n.t('This log has no login for it.');
-    return { sentences: [`${l10n.t(fieldFacts.sessionHandle.meaning, handle)} ${why}`] };
+    return { sentences: [`${meaning} ${why}`] };
   }
   const user = quoted(log.table.user(login) ?? '');
   if (login === row)
@@ -53,15 +56,13 @@ export function unknownSessionMessage(): string {
 const maxListed = 8;
 
 /** Says which key of its event a handle is, and lists the other events on that key. */
-export function describeKey(
-  field: NumberField,
-  event: AuditEvent,
-  log: AuditLog,
-  row: number,
-): ValueWords {
+export function describeKey(field: NumberField, event: AuditEvent, place?: LogRow): ValueWords {
   const { number = 0n } = field;
   if (number === 0n)
     return { sentences: [l10n.t('This event does not use the field: 0 means no key.')] };
+  const inHex = [l10n.t('Hex'), formatHex(number)] as const;
+  if (place === undefined) return { sentences: [keyRole(field, event)], facts: [inHex] };
+  const { log, row } = place;
   const others = log.lookups.onKey(number).filter((other) => other !== row);
   return {
     sentences: [`${keyRole(field, event)} ${otherEvents(others.length, log, row)}`],
@@ -69,7 +70,7 @@ export function describeKey(
       ...nearestRows(Array.from(others), row, maxListed).map(
         (other) => [formatOpcode(log, other), formatEventPlace(log, other)] as const,
       ),
-      [l10n.t('Hex'), formatHex(number)],
+      inHex,
     ],
   };
 }

@@ -1,17 +1,15 @@
 import * as l10n from '@vscode/l10n';
 import type { NumberField } from '../../log/event/auditEvent';
-import type { AuditLog } from '../../log/table/auditLog';
+import type { LogRow } from './logRow';
 import { sequenceGap } from '../subjects/relations';
 import type { ValueWords } from '../../log/reference/description';
 import { fieldFacts, fieldSentences } from '../../log/reference/fields';
 
 /** Explains a sequence number and any gap before it. */
-export function describeSequence(
-  { number = 0n }: NumberField,
-  log: AuditLog,
-  row: number,
-): ValueWords {
+export function describeSequence({ number = 0n }: NumberField, place?: LogRow): ValueWords {
   const own = fieldSentences(fieldFacts.sequence, (number + 1n).toString());
+  if (place === undefined) return own;
+  const { log, row } = place;
   const gap = sequenceGap(log, row);
   if (gap === undefined) return own;
   const missing =

@@ -44,7 +44,7 @@ export class AuditHover implements vscode.HoverProvider {
       log.table.time(row),
       this.labels?.namesOf(document.uri, log),
     );
-    const own = describeField(field, log, row, this.locale);
+    const own = describeField(field, event, this.locale, { log, row });
     const descriptions = [...label, field.id === 'opcode' ? withSender(own, log, row) : own];
     return new vscode.Hover(
       descriptions.map((one) => descriptionMarkdown(one, document.uri)),

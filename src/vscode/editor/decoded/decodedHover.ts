@@ -40,7 +40,7 @@ export class DecodedHover implements vscode.HoverProvider {
               .flatMap((wanted) => event.fields.find(({ id }) => id === wanted) ?? [])
               .flatMap((field) => [
                 ...describeLabel(field, log.table.time(row), view.parts.names),
-                describeField(field, log, row, this.locale),
+                describeField(field, event, this.locale, { log, row }),
               ]);
     if (descriptions.length === 0) return undefined;
     return new vscode.Hover(

@@ -89,7 +89,7 @@ function hoversIn(text: string, isFailure = false): readonly Hover[] {
   const log = AuditLog.of(text);
   const { kind, fields } = log.event(0);
   return fields.map((field) => {
-    const own = describeField(field, log, 0, locale);
+    const own = describeField(field, log.event(0), locale, { log, row: 0 });
     return {
       ...(field.id === 'opcode' ? withSender(own, log, 0) : own),
       field: `${kind} ${field.id}`,

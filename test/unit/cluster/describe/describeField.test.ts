@@ -13,7 +13,7 @@ function describeFirst(text: string, id: FieldId, row = 0): Description {
   assert.ok(event.kind === 'audit');
   const field = fieldOf(event, id);
   assert.ok(field);
-  return describeField(field, log, row, reader);
+  return describeField(field, log.event(row), reader, { log, row });
 }
 
 function words({ title, sentences, facts }: Description): string {
@@ -99,7 +99,7 @@ describe('the description of', () => {
     const event = log.event(0);
     assert.ok(event.kind === 'audit');
     const [, first, second] = event.fields.map((field) =>
-      words(describeField(field, log, 0, reader)),
+      words(describeField(field, log.event(0), reader, { log, row: 0 })),
     );
     assert.match(first ?? '', /Warning: this label occurs twice.* the other is "mal\\u202elory"\./);
     assert.match(second ?? '', /Warning: this label occurs earlier.* is used: "alice"\./);

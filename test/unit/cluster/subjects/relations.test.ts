@@ -230,7 +230,7 @@ describe('a session in a log that does not name its HSMs', () => {
       assert.equal(loginOfSession(events, row), undefined);
       assert.equal(sessionOf(events, row), undefined);
       assert.match(
-        describeSession({ number: 1n }, events, row).sentences.join(' '),
+        describeSession({ number: 1n }, { log: events, row }).sentences.join(' '),
         /cannot be determined/,
       );
     });
