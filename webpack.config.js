@@ -73,11 +73,11 @@ const common = (mode) => ({
       }),
     ],
   },
-  // Any text file activates the extension, so one careless import in its entry would slow every window.
+  // Every window activates the extension, so one careless import in its entry would slow them all.
   performance: {
     hints: mode === 'production' && 'error',
     assetFilter: (name) => name === 'extension.js',
-    maxAssetSize: 21_000,
+    maxAssetSize: 24_000,
   },
   stats: 'errors-warnings',
 });

@@ -14,6 +14,7 @@ import {
   explorerViewTypes,
   exploreSelected,
 } from './documents/schemes';
+import { EventDocuments } from './editor/eventDocuments';
 import { LanguageDetection } from './editor/languageDetection';
 import {
   auditLanguage,
@@ -124,6 +125,16 @@ export async function activate({
     subscriptions.push(registerClientLanguage({ clusters, isUnwritable }, report));
   });
 
+  const enabled = new ConfigValue('detectLogFiles', true);
+  const withEvents = new EventDocuments(enabled, async (piece) => {
+    const { locale } = await workbench();
+    const { embeddedHover } = await import(
+      /* webpackChunkName: "language" */ './editor/embeddedHover.js'
+    );
+    return embeddedHover(piece, locale);
+  });
+  const onEvents = (uri: vscode.Uri): void => withEvents.add(uri);
+
   const loadFor = (languages: vscode.DocumentSelector, load: () => Promise<void>) =>
     onEachDocument((document) => {
       if (vscode.languages.match(languages, document) > 0) load().catch(report);
@@ -145,7 +156,7 @@ export async function activate({
       language,
     ),
     loadFor([clientLanguage, clientConfiguration], clientLogs),
-    new LanguageDetection(new ConfigValue('detectLogFiles', true), report),
+    new LanguageDetection({ enabled, state: workspaceState, onEvents, report }),
   );
 
   await secondTurn;
@@ -188,7 +199,11 @@ export async function activate({
       (made) => made.results,
       vscode.l10n.t('A query result is read-only. Save As makes a copy.'),
     ),
-    watchLargeTabs(async (uri) => (await workbench()).run('offerExplorer', [uri]), report),
+    withEvents.register(),
+    watchLargeTabs(async (uri, head) => {
+      if (enabled.valueFor(uri) || uri.path.endsWith('.hsmaudit'))
+        await (await workbench()).run('offerExplorer', [uri, head, onEvents]);
+    }, report),
     sharing,
     registerServers(workspaceState, sharing.event, async () =>
       (await workbench()).assistants.launches(),

@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
-import { activated } from './openDocuments';
+import { activated, opened } from './openDocuments';
 
 interface Manifest {
   readonly contributes: { readonly commands: readonly { readonly command: string }[] };
@@ -13,13 +13,21 @@ describe('the extension', () => {
     assert.equal((await activated()).isActive, true);
   });
 
-  it('loads neither the AWS SDK nor the sample nor the decoder to activate', async () => {
+  it('loads neither the AWS SDK nor the sample nor the decoder to activate, or for other people’s files', async () => {
     const dist = path.join((await activated()).extensionPath, 'dist');
+    for (const name of ['a.json', 'a.csv', 'a.md']) {
+      const { uri } = await opened(`others/${name}`, '{ "Response": "zh_CN_Hans", "Time": 1 }');
+      await vscode.commands.executeCommand(
+        'vscode.executeHoverProvider',
+        uri,
+        new vscode.Position(0, 4),
+      );
+    }
     const loaded = Object.keys(require.cache)
       .filter((file) => path.dirname(file) === dist)
       .map((file) => path.basename(file));
     assert.ok(loaded.includes('extension.js'), loaded.join());
-    for (const late of ['aws-logs.js', 'sample.js', 'language.js']) {
+    for (const late of ['aws-logs.js', 'sample.js', 'language.js', 'shared.js']) {
       assert.ok(!loaded.includes(late), late);
     }
   });

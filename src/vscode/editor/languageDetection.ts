@@ -1,52 +1,53 @@
 import * as vscode from 'vscode';
+import { eventClue } from '../../log/embedded/eventClue';
+import { mayHoldEvents } from './eventDocuments';
 import { nextTurn } from '../lazy';
-import { auditLanguage, clientLanguage } from './languages';
+import { auditLanguage, clientLanguage, isOwnLanguage } from './languages';
 import { onEachDocument } from '../openTexts';
 
-/** The languages that VS Code assigns to `.log` and `.txt` files. */
-const openLanguages: readonly string[] = ['log', 'plaintext'];
-
-/** Characters to scan for an audit log. */
-const headLength = 4096;
+/** Characters to scan for events. */
+const headLength = 1 << 18;
 
 /** Characters to scan for client lines, which may follow a lot of application output. */
 const clientHeadLength = 1 << 20;
 
 /** A cheap test that rules out most files without loading the decoder. */
-const clue = /Opcode|op_code/;
+const rawClue = /^[^]{0,4096}?(?:Opcode|op_code)/;
 
 /** The same for client logs. Other software words some failures alike, so a file must also speak of an HSM. */
 const clientClue =
   /[Cc]loud[Hh][Ss][Mm]|HSM|Hsm|\] ThreadId\(|liquidSecurity|LIQUIDSECURITY|Cfm[23]|CKR_|[Cc]avium|pkcs11|PKCS ?#?11|kmsuser|CustomKeyStore|-coverage"|_mgmt_util|Node id \d/;
 
+/** Stores the files whose language the user chose, newest last. VS Code restores that with the tab. */
+const chosenKey = 'chosenLanguages';
+const maxChosen = 200;
+
+interface DetectionHost {
+  /** The per-file setting. */
+  readonly enabled: { valueFor(resource: vscode.Uri): boolean };
+  readonly state: vscode.Memento;
+  /** Receives each document that holds events but keeps its language. */
+  readonly onEvents: (uri: vscode.Uri) => void;
+  /** Logs errors, such as a document closing during detection. */
+  readonly report: (error: unknown) => void;
+}
+
 /**
- * Detects audit logs and client logs in `.log` and `.txt` files and untitled tabs by content, when
- * they open and when a log is pasted. Respects a language chosen by the user, directly or in
- * `files.associations`.
+ * Detects audit logs and client logs by content, when they open and when a log is pasted. Respects a
+ * language chosen by the user, directly or in `files.associations`.
  */
 export class LanguageDetection implements vscode.Disposable {
-  /** The language assigned to each open document. Any later change is the user's choice. */
-  private readonly detected = new Map<string, string>();
-  /** Files whose language the user chose. The choice survives reopening. */
-  private readonly chosen = new Set<string>();
+  /** The language of each open document, to notice a change. */
+  private readonly languages = new Map<string, string>();
   private readonly subscription: vscode.Disposable;
 
-  /**
-   * @param enabled the per-file setting
-   * @param report logs errors, such as a document closing during detection
-   */
-  constructor(
-    private readonly enabled: { valueFor(resource: vscode.Uri): boolean },
-    report: (error: unknown) => void,
-  ) {
+  constructor(private readonly host: DetectionHost) {
     const look = (document: vscode.TextDocument): void => {
-      void this.detect(document).catch(report);
+      void this.detect(document).catch(host.report);
     };
     this.subscription = vscode.Disposable.from(
       onEachDocument((document) => {
-        const key = document.uri.toString();
-        const given = this.detected.get(key);
-        if (given !== undefined && document.languageId !== given) this.chosen.add(key);
+        this.noteLanguage(document);
         look(document);
       }),
       vscode.workspace.onDidChangeTextDocument((change) => {
@@ -55,9 +56,9 @@ export class LanguageDetection implements vscode.Disposable {
       vscode.workspace.onDidCloseTextDocument(({ uri, isClosed, isUntitled }) => {
         // A language change also fires close and open, although the document stays open.
         if (!isClosed) return;
-        this.detected.delete(uri.toString());
+        this.languages.delete(uri.toString());
         // The next new tab gets the same name.
-        if (isUntitled) this.chosen.delete(uri.toString());
+        if (isUntitled) this.setChosen(uri.toString(), false);
       }),
     );
   }
@@ -66,41 +67,67 @@ export class LanguageDetection implements vscode.Disposable {
     this.subscription.dispose();
   }
 
-  private async detect(document: vscode.TextDocument): Promise<void> {
+  private get chosen(): readonly string[] {
+    return this.host.state.get(chosenKey, []);
+  }
+
+  private setChosen(key: string, isChosen: boolean): void {
+    if (this.chosen.includes(key) === isChosen) return;
+    const all = isChosen ? [...this.chosen, key] : this.chosen.filter((one) => one !== key);
+    this.host.state.update(chosenKey, all.slice(-maxChosen)).then(undefined, this.host.report);
+  }
+
+  /** A change to another language is the user's choice, and going back to ours undoes it. */
+  private noteLanguage(document: vscode.TextDocument): void {
     const key = document.uri.toString();
-    if (!openLanguages.includes(document.languageId) || this.chosen.has(key)) return;
+    const before = this.languages.get(key) ?? document.languageId;
+    this.languages.set(key, document.languageId);
+    const isChoice =
+      before !== document.languageId && (isOwnLanguage(before) || logName.test(document.uri.path));
+    if (isOwnLanguage(document.languageId)) this.setChosen(key, false);
+    else if (isChoice && !isAssociated(document)) this.setChosen(key, true);
+  }
+
+  private async detect(document: vscode.TextDocument): Promise<void> {
+    if (!mayHoldEvents(document)) return;
     // Keep the rest out of activation: the first read of the settings takes milliseconds.
     await nextTurn();
-    const head = (length: number): string =>
-      document.getText(new vscode.Range(document.positionAt(0), document.positionAt(length)));
-    const text = head(headLength);
-    const mayBeAudit = clue.test(text);
-    const clientText = mayBeAudit ? text : head(clientHeadLength);
-    if (!mayBeAudit && !clientClue.test(clientText)) return;
-    if (!this.enabled.valueFor(document.uri) || isAssociated(document)) return;
-    const isAudit = mayBeAudit && (await isAuditLog(text));
-    if (!isAudit && !(clientClue.test(clientText) && (await isClientLog(clientText)))) return;
-    const language = isAudit ? auditLanguage : clientLanguage;
-    this.detected.set(key, language);
-    await vscode.languages.setTextDocumentLanguage(document, language);
+    const mayChange = mayBeRaw(document) && !this.chosen.includes(document.uri.toString());
+    const end = document.positionAt(mayChange ? clientHeadLength : headLength);
+    const text = document.getText(new vscode.Range(document.positionAt(0), end));
+    const mayBeLog = mayChange && (rawClue.test(text) || clientClue.test(text));
+    const hasClue = eventClue.test(text);
+    if ((!mayBeLog && !hasClue) || !this.host.enabled.valueFor(document.uri)) return;
+    const language = mayBeLog && !isAssociated(document) ? await languageOf(text) : undefined;
+    if (language !== undefined) await vscode.languages.setTextDocumentLanguage(document, language);
+    else if (hasClue && (await textKind()).holdsEvents(text)) this.host.onEvents(document.uri);
   }
+}
+
+/** Any extension may have claimed `.log` or `.txt` for a language of its own. */
+const logName = /\.(log|txt)$/i;
+
+function mayBeRaw({ languageId, uri }: vscode.TextDocument): boolean {
+  return languageId === 'log' || languageId === 'plaintext' || logName.test(uri.path);
 }
 
 /** Looks only at the inserted text, so typing costs nothing. Output channels and input boxes are documents too. */
 function mayAddLog({ document, contentChanges }: vscode.TextDocumentChangeEvent): boolean {
   if (!document.isUntitled && document.uri.scheme !== 'file') return false;
-  if (!openLanguages.includes(document.languageId)) return false;
   return contentChanges.some(({ text, rangeOffset }) => {
     const head = text.slice(0, Math.max(0, clientHeadLength - rangeOffset));
-    return clue.test(head) || clientClue.test(head);
+    return [rawClue, eventClue, clientClue].some((clue) => clue.test(head));
   });
 }
 
-async function isAuditLog(head: string): Promise<boolean> {
-  const { looksLikeAuditLog } = await import(
-    /* webpackChunkName: "language" */ '../../log/text/looksLikeAuditLog.js'
-  );
-  return looksLikeAuditLog(head);
+const textKind = () => import(/* webpackChunkName: "language" */ '../../log/embedded/textKind.js');
+
+async function languageOf(head: string): Promise<string | undefined> {
+  const mayBeAudit = rawClue.test(head);
+  if (mayBeAudit && (await textKind()).isRawLog(head)) return auditLanguage;
+  // The responses in wrapped events read like a client's errors.
+  if (mayBeAudit && (await textKind()).holdsEvents(head)) return undefined;
+  return clientClue.test(head) && (await isClientLog(head)) ? clientLanguage : undefined;
 }
 
 async function isClientLog(head: string): Promise<boolean> {
@@ -110,13 +137,14 @@ async function isClientLog(head: string): Promise<boolean> {
   return looksLikeClientLog(head);
 }
 
-/** Whether `files.associations` matches this file. */
+/** Whether the user's `files.associations` matches this file. Its defaults come from extensions. */
 function isAssociated(document: vscode.TextDocument): boolean {
-  const associations = vscode.workspace
-    .getConfiguration('files', document)
-    .get<Record<string, string>>('associations', {});
-  return Object.keys(associations).some((glob) => {
-    const pattern = glob.includes('/') ? glob : `**/${glob}`;
-    return vscode.languages.match({ pattern }, document) > 0;
-  });
+  const { globalValue, workspaceValue, workspaceFolderValue } =
+    vscode.workspace.getConfiguration('files', document).inspect<object>('associations') ?? {};
+  return Object.keys({ ...globalValue, ...workspaceValue, ...workspaceFolderValue }).some(
+    (glob) => {
+      const pattern = glob.includes('/') ? glob : `**/${glob}`;
+      return vscode.languages.match({ pattern }, document) > 0;
+    },
+  );
 }

@@ -23,3 +23,7 @@ export const resultLanguage = 'cloudhsm-result';
 
 /** The language of decoded CloudTrail events. */
 export const trailLanguage = 'cloudhsm-trail';
+
+export function isOwnLanguage(languageId: string): boolean {
+  return languageId.startsWith('cloudhsm-');
+}

@@ -1,4 +1,6 @@
 import * as vscode from 'vscode';
+import { eventClue } from '../../log/embedded/eventClue';
+import { type FileHead, fileHead } from '../../sources/files/fileHead';
 import { allTabs, openDocument, textUris } from '../openTexts';
 
 /** VS Code hides larger files from extensions. */
@@ -7,20 +9,28 @@ export const maxSyncedBytes = 50 * 1024 * 1024;
 /** How long VS Code may take to sync a document to extensions. */
 const syncDelayMs = 1500;
 
-/** Calls back for each tab that may hold an audit log but is too large for extensions. */
+/** Firehose's objects have no extension. */
+const logName = /\.(hsmaudit|log|txt|jsonl?|ndjson|csv|t?gz)$|\/[^./]*$/i;
+
+/**
+ * Calls back for each tab that may hold events, but whose text extensions do not get: it is too
+ * large or compressed.
+ */
 export function watchLargeTabs(
-  found: (uri: vscode.Uri) => Promise<unknown>,
+  found: (uri: vscode.Uri, head: FileHead) => Promise<unknown>,
   report: (error: unknown) => void,
 ): vscode.Disposable {
   const seen = new Set<string>();
   const check = async (uri: vscode.Uri): Promise<void> => {
     if (openDocument(uri) !== undefined) return;
-    const { size } = await vscode.workspace.fs.stat(uri);
-    if (size > maxSyncedBytes) await found(uri);
+    // The tab itself says why a file cannot be opened.
+    const head = await fileHead(uri.fsPath).catch(() => undefined);
+    if (head === undefined || !eventClue.test(head.text)) return;
+    if (head.isCompressed || head.fileBytes > maxSyncedBytes) await found(uri, head);
   };
   const look = (tabs: readonly vscode.Tab[]): void => {
     for (const uri of textUris(tabs)) {
-      if (uri.scheme !== 'file' || !/\.(hsmaudit|log|txt)$/i.test(uri.path)) continue;
+      if (uri.scheme !== 'file' || !logName.test(uri.path)) continue;
       if (seen.has(uri.toString())) continue;
       seen.add(uri.toString());
       setTimeout(() => void check(uri).catch(report), syncDelayMs);

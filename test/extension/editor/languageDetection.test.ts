@@ -62,8 +62,11 @@ describe('the language of a file', () => {
     const { setTextDocumentLanguage } = vscode.languages;
     const gone = () => Promise.reject(new Error('the document is gone'));
     Object.assign(vscode.languages, { setTextDocumentLanguage: gone });
-    const detection = new LanguageDetection({ valueFor: () => true }, (error) => {
-      reported.push(String(error));
+    const detection = new LanguageDetection({
+      enabled: { valueFor: () => true },
+      state: { keys: () => [], get: () => [], update: () => Promise.resolve() },
+      onEvents: () => undefined,
+      report: (error) => reported.push(String(error)),
     });
     try {
       await opened('detect/gone.log', audit);

@@ -4,11 +4,14 @@ import { parseSearch } from '../../../log/search/parseSearch';
 import { withoutTime } from '../../../log/search/search';
 import { withTerm } from '../../../log/search/searchTerms';
 import { clockOfNow } from '../../../log/search/searchTimes';
-import { looksLikeAuditLog } from '../../../log/text/looksLikeAuditLog';
+import { embeddedEventAt } from '../../../log/embedded/embeddedEvent';
+import { holdsEvents } from '../../../log/embedded/textKind';
+import { AuditLog } from '../../../log/table/auditLog';
 import { withoutLinks } from '../../../log/text/withoutLinks';
 import type { DecodedAddress } from '../../documents/asText/decodedAddress';
 import { clusterUri } from '../../documents/explorerAddress';
 import { baseName } from '../../documents/files/tabName';
+import { mayHoldEvents, pieceWithClue } from '../../editor/eventDocuments';
 import { clientLanguage, isAudit } from '../../editor/languages';
 import type { TabRequest } from '../../explorer/tabRequest';
 import { ReadAction } from '../../../answers/reading/readableLogs';
@@ -16,7 +19,7 @@ import { clientLineId } from '../../../answers/explorerModel/client/clientTimeli
 import { idOfRow } from '../../../answers/explorerModel/columns/eventIds';
 import type { Node } from '../../sidebar/nodes';
 import { sampleConnectionName } from '../../../sources/connections/connection';
-import { fileHead } from '../../../sources/files/byteChunks';
+import type { FileHead } from '../../../sources/files/fileHead';
 import { cursorEvent } from '../activeLog';
 import type { CommandFactory, Context } from '../context';
 import { pickClusterRow, pickStreamRow } from '../pickers/rowPick';
@@ -73,10 +76,13 @@ async function cursorId(
   const cursor = await cursorEvent(context, chosen);
   if (cursor !== undefined) return idOfRow(cursor.of.table, cursor.row);
   const editor = vscode.window.activeTextEditor;
-  if (editor?.document.languageId !== clientLanguage || !isSame(chosen, editor.document.uri))
-    return undefined;
-  const { line } = editor.selection.active;
-  return line === 0 ? undefined : clientId(line + 1);
+  if (editor === undefined || !isSame(chosen, editor.document.uri)) return undefined;
+  const { document, selection } = editor;
+  const { line } = selection.active;
+  if (document.languageId === clientLanguage) return line === 0 ? undefined : clientId(line + 1);
+  const piece = mayHoldEvents(document) ? pieceWithClue(document, selection.active) : undefined;
+  const found = piece && embeddedEventAt(piece.text, piece.at);
+  return found && idOfRow(AuditLog.of(found.text).table, 0);
 }
 
 /** Goes back to the explorer that led to a text. It keeps its search if that shows the cursor's event. */
@@ -228,24 +234,27 @@ export function orInExplorer(wish: string, onStream: CommandFactory): CommandFac
   };
 }
 
-const headBytes = 4096;
-
-/** Offers the explorer for an audit log that is too large for extensions. */
+/** Offers the explorer for a file with events that is too large for extensions, or compressed. */
 export const offerExplorer: CommandFactory =
   ({ largeLogs }) =>
-  async (uri: vscode.Uri) => {
-    if (!looksLikeAuditLog(await fileHead(uri.fsPath, headBytes))) return;
-    largeLogs.add(uri);
-    const explore = vscode.l10n.t('Explore');
-    const name = baseName(uri);
-    const choice = await vscode.window.showInformationMessage(
-      withoutLinks(
-        vscode.l10n.t(
+  async (
+    uri: vscode.Uri,
+    { text, isCompressed }: FileHead,
+    onEvents: (uri: vscode.Uri) => void,
+  ) => {
+    if (!holdsEvents(text)) return;
+    onEvents(uri);
+    if (!isCompressed) largeLogs.add(uri);
+    const message = isCompressed
+      ? vscode.l10n.t(
+          '{0} is a compressed CloudHSM audit log. You can read it without unpacking it.',
+          baseName(uri),
+        )
+      : vscode.l10n.t(
           '{0} is larger than 50 MB: VS Code shows its text, but extensions cannot explain or colour it.',
-          name,
-        ),
-      ),
-      explore,
-    );
-    if (choice === explore) await vscode.commands.executeCommand('cloudhsm.explore', uri);
+          baseName(uri),
+        );
+    const open = vscode.l10n.t('Open Log Decoded');
+    const choice = await vscode.window.showInformationMessage(withoutLinks(message), open);
+    if (choice === open) await vscode.commands.executeCommand('cloudhsm.explore', uri);
   };

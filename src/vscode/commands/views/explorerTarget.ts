@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import { wrappingContainer } from '../../../log/containers/containers';
+import { holdsEvents } from '../../../log/embedded/textKind';
 import { anyOf, searchOfTime } from '../../../log/search/searchText';
 import { allOf } from '../../../log/search/search';
 import { termOf } from '../../../log/search/searchTerms';
@@ -115,12 +116,26 @@ export function activeText(): vscode.Uri | undefined {
   // A file that is too large for extensions has a tab but no editor.
   if (document === undefined) return activeFile();
   const isLog = [auditLanguage, decodedLanguage, clientLanguage].includes(document.languageId);
-  // JSON or CSV that wraps events keeps its own language.
-  return isLog || wrappingContainer(document.getText()) !== undefined ? document.uri : undefined;
+  if (isLog) return document.uri;
+  // A document that wraps or quotes events keeps its own language.
+  const text = document.getText();
+  return wrappingContainer(text) !== undefined || holdsEvents(text) ? document.uri : undefined;
 }
 
 /** Extensions of files that may hold a log. Keep in sync with package.json. */
-export const logExtensions = ['hsmaudit', 'log', 'txt', 'json', 'jsonl', 'ndjson', 'csv', 'gz'];
+export const logExtensions = [
+  'hsmaudit',
+  'log',
+  'txt',
+  'json',
+  'jsonl',
+  'ndjson',
+  'csv',
+  'gz',
+  'zip',
+  'tar',
+  'tgz',
+];
 
 /** Asks what to explore; empty on Escape. */
 export async function askForLogs(

@@ -1,0 +1,36 @@
+import { open } from 'node:fs/promises';
+import { constants, gunzipSync } from 'node:zlib';
+
+export interface FileHead {
+  /** Good only for finding ASCII words, in UTF-8 or UTF-16. */
+  readonly text: string;
+  readonly isCompressed: boolean;
+  readonly fileBytes: number;
+}
+
+/** Gzip turns this into 16 MB at most. */
+const headBytes = 1 << 14;
+
+const maxTextLength = 1 << 18;
+
+/** Firehose compresses twice. */
+const maxDepth = 2;
+
+/**
+ * The start of a file, unpacked. It runs on other people's files, so it imports none of the readers.
+ * @throws if the file cannot be read or unpacked
+ */
+export async function fileHead(path: string): Promise<FileHead> {
+  const file = await open(path);
+  try {
+    const { buffer, bytesRead } = await file.read(Buffer.alloc(headBytes), 0, headBytes, 0);
+    let bytes = buffer.subarray(0, bytesRead);
+    let depth = 0;
+    for (; depth < maxDepth && bytes[0] === 0x1f && bytes[1] === 0x8b; depth++)
+      bytes = gunzipSync(bytes.subarray(0, headBytes), { finishFlush: constants.Z_SYNC_FLUSH });
+    const text = bytes.toString('latin1', 0, maxTextLength).replaceAll('\0', '');
+    return { text, isCompressed: depth > 0, fileBytes: (await file.stat()).size };
+  } finally {
+    await file.close();
+  }
+}

@@ -1,0 +1,91 @@
+import * as vscode from 'vscode';
+import { eventClue, eventReach } from '../../log/embedded/eventClue';
+import { isOwnLanguage } from './languages';
+
+/** Where events are looked for. The names serve files whose language another extension decides. */
+const searched: vscode.DocumentSelector = [
+  'json',
+  'jsonc',
+  'jsonl',
+  'csv',
+  'tsv',
+  'markdown',
+  'log',
+  'plaintext',
+  { pattern: '**/*.{json,jsonl,ndjson,csv,CSV,tsv,md,log,LOG,txt}' },
+];
+
+/** Whether a document may hold events, and has none of our languages. */
+export function mayHoldEvents(document: vscode.TextDocument): boolean {
+  return !isOwnLanguage(document.languageId) && vscode.languages.match(searched, document) > 0;
+}
+
+/** The text around a position. */
+export interface Piece {
+  readonly text: string;
+  /** The position's offset in `text`. */
+  readonly at: number;
+  readonly positionAt: (offset: number) => vscode.Position;
+}
+
+/** A bounded piece around a position, if it has the clue of an event. */
+export function pieceWithClue(
+  document: vscode.TextDocument,
+  position: vscode.Position,
+): Piece | undefined {
+  const offset = document.offsetAt(position);
+  const start = document.positionAt(offset - eventReach);
+  const text = document.getText(new vscode.Range(start, document.positionAt(offset + eventReach)));
+  if (!eventClue.test(text)) return undefined;
+  // A position cannot stand between CR and LF, so the start may have moved.
+  const from = document.offsetAt(start);
+  return { text, at: offset - from, positionAt: (at) => document.positionAt(from + at) };
+}
+
+/** Gives hovers and the menus of a log to documents that hold events but keep their own language. */
+export class EventDocuments implements vscode.HoverProvider {
+  private readonly known = new Map<string, vscode.Uri>();
+
+  /**
+   * @param enabled the per-file setting
+   * @param explain loads the decoder, so it is called only after a clue
+   */
+  constructor(
+    private readonly enabled: { valueFor(resource: vscode.Uri): boolean },
+    private readonly explain: (piece: Piece) => Promise<vscode.Hover | undefined>,
+  ) {}
+
+  register(): vscode.Disposable {
+    return vscode.Disposable.from(
+      vscode.languages.registerHoverProvider(searched, this),
+      vscode.workspace.onDidCloseTextDocument(({ uri }) => {
+        if (this.known.delete(uri.toString())) this.publish();
+      }),
+    );
+  }
+
+  add(uri: vscode.Uri): void {
+    if (this.known.has(uri.toString())) return;
+    this.known.set(uri.toString(), uri);
+    this.publish();
+  }
+
+  async provideHover(
+    document: vscode.TextDocument,
+    position: vscode.Position,
+  ): Promise<vscode.Hover | undefined> {
+    if (isOwnLanguage(document.languageId)) return undefined;
+    const piece = pieceWithClue(document, position);
+    if (piece === undefined || !this.enabled.valueFor(document.uri)) return undefined;
+    const hover = await this.explain(piece);
+    // The first event may come later than detection looks.
+    if (hover !== undefined) this.add(document.uri);
+    return hover;
+  }
+
+  /** As URIs, because a remote window knows its files by another scheme. */
+  private publish(): void {
+    const uris = [...this.known.values()];
+    void vscode.commands.executeCommand('setContext', 'cloudhsm.filesWithEvents', uris);
+  }
+}

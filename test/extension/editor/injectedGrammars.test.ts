@@ -1,0 +1,140 @@
+/** Runs in VS Code because it needs VS Code's own grammars. */
+import * as assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import * as path from 'node:path';
+import * as vscode from 'vscode';
+import { loadWASM, OnigScanner, OnigString } from 'vscode-oniguruma';
+import { INITIAL, parseRawGrammar, Registry } from 'vscode-textmate';
+import { projectRoot } from '../../host/projectPaths';
+import { auditText, loginOf } from '../auditTexts';
+
+interface Manifest {
+  readonly contributes?: {
+    readonly grammars?: readonly { scopeName: string; path: string; injectTo?: string[] }[];
+  };
+}
+
+const markdown = 'text.html.markdown';
+const jsonScopes = ['source.json', 'source.json.lines', 'source.json.comments'];
+
+function registry(hasInjections: boolean): Registry {
+  const grammars = vscode.extensions.all
+    .flatMap(({ extensionPath, packageJSON }) =>
+      ((packageJSON as Manifest).contributes?.grammars ?? []).map((one) => ({
+        ...one,
+        path: path.join(extensionPath, one.path),
+      })),
+    )
+    .filter(({ scopeName }) => /cloudhsm|^source\.json|^text\.html\.markdown$/.test(scopeName));
+  return new Registry({
+    onigLib: Promise.resolve({
+      createOnigScanner: (patterns) => new OnigScanner(patterns),
+      createOnigString: (text) => new OnigString(text),
+    }),
+    loadGrammar: async (scope) => {
+      const file = grammars.find(({ scopeName }) => scopeName === scope)?.path;
+      return file === undefined ? null : parseRawGrammar(await readFile(file, 'utf8'), file);
+    },
+    getInjections: (scope) =>
+      grammars
+        .filter(({ injectTo = [] }) => hasInjections && injectTo.some((to) => scope.startsWith(to)))
+        .map(({ scopeName }) => scopeName),
+  });
+}
+
+type Token = readonly [text: string, scopes: readonly string[]];
+
+async function tokens(grammars: Registry, scope: string, text: string): Promise<readonly Token[]> {
+  const grammar = await grammars.loadGrammar(scope);
+  assert.ok(grammar, scope);
+  let stack = INITIAL;
+  return text.split('\n').flatMap((line) => {
+    const result = grammar.tokenizeLine(line, stack);
+    stack = result.ruleStack;
+    return result.tokens.map((one) => [line.slice(one.startIndex, one.endIndex), one.scopes]);
+  });
+}
+
+/** The values that have one of our colours. */
+function coloured(all: readonly Token[]): readonly string[] {
+  return all.flatMap(([text, scopes]) => {
+    const own = scopes.find((one) => /^(?!meta|source|.*(label|escape)).*cloudhsm/.test(one));
+    return own === undefined ? [] : `${own.split('.')[0]}: ${text}`;
+  });
+}
+
+const refusal = auditText({
+  response: { code: 163, verdict: 'error', text: 'RET_USER_LOGIN_FAILURE' },
+});
+
+describe('the grammars for events in other documents', () => {
+  let ours: Registry;
+  let plain: Registry;
+  before(async () => {
+    await loadWASM(await readFile(require.resolve('vscode-oniguruma/release/onig.wasm')));
+    [ours, plain] = [registry(true), registry(false)];
+  });
+
+  it('colour the command type, the opcode and the response in a JSON string', async () => {
+    const login = [
+      'support: CN_MGMT_CMD',
+      'constant: (0x0)',
+      'entity: CN_LOGIN',
+      'constant: (0xd)',
+    ];
+    const failed = [...login, 'invalid: 163', 'invalid: HSM Error: RET_USER_LOGIN_FAILURE'];
+    for (const [message, expected] of [
+      [refusal, failed],
+      [refusal.replaceAll(' : ', '\t\t: '), failed],
+      [refusal.replaceAll('\n', ' '), failed],
+      [JSON.stringify({ message: refusal }), failed],
+      [loginOf('x Response:HSM Error: no'), [...login, 'markup: 0', 'markup: HSM Return: SUCCESS']],
+    ] as const) {
+      for (const scope of jsonScopes)
+        assert.deepEqual(
+          coloured(await tokens(ours, scope, JSON.stringify({ message }))),
+          expected,
+        );
+    }
+  });
+
+  it('end a string where JSON does, wherever the event is cut', async () => {
+    for (let length = 0; length < refusal.length; length++) {
+      const text = JSON.stringify([refusal.slice(0, length), ')', 7]);
+      const [own, usual] = await Promise.all(
+        [ours, plain].map((one) => tokens(one, 'source.json', text)),
+      );
+      assert.deepEqual(own?.slice(-8), usual?.slice(-8), text);
+    }
+  });
+
+  it('leave the tokens of JSON and Markdown without events as they are', async () => {
+    const similar = 'Opcode : ADD (0x1)\nResponse : 0\nResponse: 404: ERR_FAILED CN_LOGIN';
+    const own = (file: string) => readFile(path.join(projectRoot, file), 'utf8');
+    for (const [scope, text] of [
+      ['source.json', JSON.stringify({ Opcode: similar, [similar]: 1 })],
+      ['source.json', await own('package.json')],
+      [markdown, await own('README.md')],
+      [markdown, `~~~~\n~~~cloudhsm\n${refusal}\n~~~\n~~~~\n~~~cloudhsm-cli\n${refusal}\n~~~`],
+    ] as const)
+      assert.deepEqual(await tokens(ours, scope, text), await tokens(plain, scope, text));
+  });
+
+  it('colour a fence marked cloudhsm like a raw log, and nothing after it', async () => {
+    const raw = coloured(await tokens(plain, 'source.cloudhsm-audit', refusal));
+    assert.ok(raw.includes('entity: CN_LOGIN'));
+    const fence = `\`\`\`cloudhsm\n${refusal}\n\`\`\``;
+    for (const block of [
+      fence,
+      `Text:\n${fence}`,
+      fence.replaceAll('`', '~'),
+      fence.replace(/^/gm, '> '),
+      `1. Step\n\n${fence.replace(/^/gm, '   ')}`,
+    ])
+      assert.deepEqual(
+        coloured(await tokens(ours, markdown, `${block}\n\n${refusal}`)),
+        raw,
+        block,
+      );
+  });
+});
