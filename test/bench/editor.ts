@@ -21,6 +21,8 @@ import { countWords, printReport, ratio, runBench, shown, under, type Figure } f
 
 const smallBytes = amount(5_000_000, 100_000);
 const largeBytes = amount(50_000_000, 200_000);
+/** At least 30 MB as JSON. */
+const wrappedBytes = amount(24_000_000, 100_000);
 const seed = 20_210_304;
 const version = '1.139';
 /** The number of activation samples, one window each. */
@@ -31,7 +33,8 @@ const benchSettings = {
   'cloudhsm.detectLogFiles': false,
   'workbench.editorLargeFileConfirmation': 1000,
   // Otherwise VS Code detects the language from the first line.
-  'files.associations': { '*.data': 'plaintext' },
+  // VS Code's JSON server would answer each hover too, and be timed with it.
+  'files.associations': { '*.data': 'plaintext', '{indented,one-line}.json': 'plaintext' },
 };
 
 /** An event is missing near the end, so that the check finds something. */
@@ -71,7 +74,14 @@ async function timesIn(scratch: string): Promise<Times> {
   );
   const small = withGap(auditLogOfSize(smallBytes, seed).text);
   const large = withGap(auditLogOfSize(largeBytes, seed).text);
+  const wrapped = auditLogOfSize(wrappedBytes, seed).text;
+  const events = wrapped
+    .split('\n\n')
+    .map((message) => ({ timestamp: 1e12, message, ingestionTime: 1e12 }));
   for (const [name, text] of [
+    ['wrapped.hsmaudit', wrapped],
+    ['indented.json', JSON.stringify({ events }, undefined, 4)],
+    ['one-line.json', JSON.stringify({ events })],
     ['first.data', small.slice(0, 10_000)],
     ['5mb.data', small],
     ['5mb.hsmaudit', small],
@@ -140,6 +150,18 @@ function problems(what: string, log: Opening, plain: Opening, most?: number): re
   ];
 }
 
+function embeddedHovers([raw, ...others]: EditorTimes['embedded']): readonly Figure[] {
+  const compared = (what: string, ms: number, rawMs = NaN): Figure => ({
+    ...shown(what, ms),
+    beside: ratio(ms, 'in a raw log', rawMs),
+    goal: { words: 'at most twice that', met: ms <= 2 * rawMs },
+  });
+  return others.flatMap(({ file, ownMs, askedMs }) => [
+    compared(`Hover in ${file}, 30 MB, through VS Code`, askedMs, raw?.askedMs),
+    compared(`Hover in ${file}: the provider alone`, ownMs, raw?.ownMs),
+  ]);
+}
+
 async function editorBench(): Promise<void> {
   const scratch = await temporaryFolder('cloudhsm-bench-editor');
   try {
@@ -175,6 +197,7 @@ async function editorBench(): Promise<void> {
         under('Hover, first at its place', times.hoverMs, 2),
         under('Hover, the slowest place', times.worstHoverMs, 2),
         shown('Hover, the slowest of all, with pauses of the collector', times.slowestHoverMs),
+        ...embeddedHovers(times.embedded),
         {
           ...under('Outline', times.outlineMs, 150),
           beside: ratio(times.outlineMs, text, times.textMs),

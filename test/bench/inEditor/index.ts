@@ -17,6 +17,7 @@ import { Outline } from '../../../src/vscode/editor/symbols/outline';
 import { References } from '../../../src/vscode/editor/references/references';
 import { ViewportColours } from '../../../src/vscode/editor/viewportColours';
 import { median, milliseconds } from '../measure';
+import { embeddedHoverTimes } from './embeddedHovers';
 import { opening } from './opening';
 import { inEditorEnvironment, type EditorTimes } from './times';
 
@@ -158,6 +159,7 @@ async function measured(): Promise<EditorTimes> {
     coloursMs: await medianOf(() =>
       colours.provideDocumentRangeSemanticTokens(document, screen(document)),
     ),
+    embedded: await embeddedHoverTimes(folderFile),
   };
 }
 

@@ -8,6 +8,14 @@ export const inEditorEnvironment = {
   times: 'times.json',
 } as const;
 
+export interface HoverTime {
+  readonly file: string;
+  /** The provider alone. */
+  readonly ownMs: number;
+  /** As VS Code asks for it. */
+  readonly askedMs: number;
+}
+
 /** All times are in ms. */
 export interface EditorTimes {
   readonly events: number;
@@ -40,4 +48,6 @@ export interface EditorTimes {
   readonly highlightsMs: number;
   readonly hintsMs: number;
   readonly coloursMs: number;
+  /** The raw log comes first. */
+  readonly embedded: readonly HoverTime[];
 }
