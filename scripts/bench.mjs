@@ -35,6 +35,7 @@ const benches = [
     what: 'that cluster with tabs, CRLF and both layouts beside spaces',
     bundles: true,
   },
+  { name: 'archives', what: 'zip, tar and tgz beside the same logs as .gz files', bundles: true },
   { name: 'tokenise', what: "the grammar beside VS Code's `log` grammar" },
   { name: 'hover', what: 'the hover on every kind of field' },
   { name: 'decode', what: 'index and decode 50 MB beside a scan and wc' },

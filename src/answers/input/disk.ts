@@ -1,15 +1,16 @@
-import { statSync } from 'node:fs';
-import { stat } from 'node:fs/promises';
+import { existsSync, statSync } from 'node:fs';
 import { beginsClientLog } from '../../log/client/indexing/clientIndex';
 import type { LineMatchers } from '../../log/client/indexing/lineMatcher';
 import type { Listing } from '../../log/listings/listing';
 import { LogSeries } from '../../log/table/indexLog';
-import { byteChunks } from '../../sources/files/byteChunks';
+import { Archives } from '../../sources/files/archives/archives';
 import { type ClientSource, openClientFile } from '../../sources/files/clientPieces';
+import { storedChunks, type StoredFile } from '../../sources/files/fileBytes';
 import { openRawFile, type RawFile } from '../../sources/files/indexedFile';
 import { readListingFile } from '../../sources/files/listingFile';
 import { logFiles } from '../../sources/files/logFiles';
 import { type OpenedLog, openLog, type OpenLogOptions } from '../../sources/files/openLog';
+import { DamagedFile } from './inputErrors';
 
 export interface FileIdentity {
   /** Equal for all paths and links to one file; undefined if it is not a regular file. */
@@ -21,6 +22,8 @@ export interface FileIdentity {
   /** When its content was last written, and when anything about it last changed. In ns. */
   readonly written?: bigint;
   readonly touched?: bigint;
+  /** The archive of which it is a member. */
+  readonly archive?: string;
 }
 
 export type RawInput = Pick<RawFile, 'bytes' | 'parts'>;
@@ -30,7 +33,7 @@ export interface Disk {
   /** Reads a file from its start, or standard input for `-`. */
   read(file: string): AsyncIterable<Uint8Array>;
   /**
-   * Expands an operand: a file to itself, a folder to its files, recursively and sorted by name.
+   * Expands an operand: a file to itself, a folder or archive to its files, recursively and sorted by name.
    * @param beside all file operands
    */
   filesOf(word: string, beside?: readonly string[]): Promise<readonly string[]>;
@@ -61,36 +64,60 @@ interface DiskOptions {
   readonly signal?: AbortSignal;
 }
 
-export function nodeDisk({ standardInput, ...abortable }: DiskOptions = {}): Disk {
+export interface NodeDisk extends Disk {
+  /** @throws why an archive cannot be read, if the file is one */
+  stored(file: string): StoredFile;
+}
+
+export function nodeDisk({ standardInput, ...abortable }: DiskOptions = {}): NodeDisk {
   const series = new LogSeries();
+  const archives = new Archives(abortable.signal);
+  function stored(file: string): StoredFile {
+    const { member, names, faults = [], failure } = archives.at(file) ?? {};
+    if (failure !== undefined) throw failure;
+    if (faults.length > 0) throw new DamagedFile(faults, ['packed']);
+    if (names !== undefined) throw Object.assign(new Error('no files'), { code: 'EISDIR' });
+    return member ?? file;
+  }
+  async function* read(file: string): AsyncIterable<Uint8Array> {
+    if (!existsSync(file)) await archives.open(file);
+    yield* storedChunks(archives.at(file)?.member ?? file, abortable.signal);
+  }
+  function identify(file: string): FileIdentity | undefined {
+    const { root = file, member } = archives.at(file) ?? {};
+    const outer = identifyOnDisk(member === undefined ? file : root);
+    if (member === undefined || outer?.id === undefined) return outer;
+    const { path, size, archive } = member;
+    return { ...outer, id: outer.id + path.slice(root.length), size, archive };
+  }
   return {
-    read: (file) =>
-      file === '-' && standardInput ? standardInput() : byteChunks(file, abortable.signal),
-    filesOf,
+    stored,
+    read: (file) => (file === '-' && standardInput ? standardInput() : read(file)),
+    async filesOf(word, beside) {
+      const files: string[] = [];
+      for await (const file of logFiles(word, beside, archives)) files.push(file);
+      return files;
+    },
     identify,
-    openRaw: (file) => openRawFile(file, { series, ...abortable }),
-    openClient: openClientFile,
-    readListing: readListingFile,
-    open: (file, options) =>
-      openLog(file, { isOtherLog: beginsClientLog, ...options, ...abortable }),
-    sizeOf,
+    openRaw: (file) => openRawFile(stored(file), { series, ...abortable }),
+    openClient: (file, ...rest) => openClientFile(stored(file), ...rest),
+    readListing(file) {
+      try {
+        return readListingFile(stored(file));
+      } catch {
+        return undefined; // reading it as a log reports the error
+      }
+    },
+    open: async (file, options) =>
+      openLog(stored(file), { isOtherLog: beginsClientLog, ...options, ...abortable }),
+    sizeOf(file) {
+      const { id, size } = identify(file) ?? {};
+      return Promise.resolve(id === undefined || /\.t?gz$/i.test(file) ? undefined : size);
+    },
   };
 }
 
-async function filesOf(...request: Parameters<Disk['filesOf']>): Promise<readonly string[]> {
-  const files: string[] = [];
-  for await (const file of logFiles(...request)) files.push(file);
-  return files;
-}
-
-function sizeOf(file: string): Promise<number | undefined> {
-  return stat(file).then(
-    (one) => (one.isFile() && !/\.t?gz$/i.test(file) ? one.size : undefined),
-    () => undefined, // reading the file reports the error
-  );
-}
-
-function identify(file: string): FileIdentity | undefined {
+function identifyOnDisk(file: string): FileIdentity | undefined {
   try {
     const one = statSync(file, { bigint: true });
     const isFile = one.isFile();

@@ -78,18 +78,7 @@ export class FileVersion {
   async checksum(): Promise<Checksum | undefined> {
     const { size } = this;
     if (size === undefined) return undefined;
-    const hash = createHash('sha256');
-    let bytes = 0;
-    try {
-      for await (const chunk of this.disk.read(this.path)) {
-        const piece = chunk.subarray(0, Math.min(chunk.length, size - bytes));
-        hash.update(piece);
-        if ((bytes += piece.length) === size) break;
-      }
-    } finally {
-      this.assertSameFile();
-    }
-    return { bytes, sha256: hash.digest('hex') };
+    return checksumOf(this.disk.read(this.path), size).finally(() => this.assertSameFile());
   }
 
   private changed(): ChangedFile {
@@ -98,6 +87,21 @@ export class FileVersion {
       this.path,
     );
   }
+}
+
+/** Of the first `size` bytes. */
+export async function checksumOf(
+  chunks: AsyncIterable<Uint8Array>,
+  size: number,
+): Promise<Checksum> {
+  const hash = createHash('sha256');
+  let bytes = 0;
+  for await (const chunk of chunks) {
+    const piece = chunk.subarray(0, Math.min(chunk.length, size - bytes));
+    hash.update(piece);
+    if ((bytes += piece.length) === size) break;
+  }
+  return { bytes, sha256: hash.digest('hex') };
 }
 
 /** All that an answer can rest on. */

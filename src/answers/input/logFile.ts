@@ -8,6 +8,7 @@ import { namesInPath } from '../../sources/files/pathNames';
 import type { ListedHsm } from '../../log/client/links/hsmAddress';
 import type { Checksum } from '../namedLog';
 import type { Note } from '../note';
+import { archiveCopies, copiesMessage, type FoundFile } from './archiveCopies';
 import { ClientFiles } from './clientFiles';
 import { DamagedFile, ListingPipe } from './inputErrors';
 import { pipedListing } from './pipedListing';
@@ -68,6 +69,7 @@ export interface LogFile {
 
 /** Receives what the operands turn out to be. */
 interface OperandNotes {
+  add(code: 'repeated', file: undefined, sentence: string): void;
   again(file: string): void;
   foundIn(folder: string, file: string): void;
   listed(file: string, listing: Listing): void;
@@ -126,6 +128,7 @@ export async function namedLogs(
   const isOnlyInput = !hasOthers && words.length === 1;
   const onPiped = (file: string) =>
     isStreamed && isOnlyInput ? undefined : (listing: Listing) => take(file, listing, isOnlyInput);
+  const found: FoundFile[] = [];
   for (const word of words) {
     for (const file of await disk.filesOf(word, words)) {
       const identity = file === '-' ? undefined : disk.identify?.(file);
@@ -136,13 +139,19 @@ export async function namedLogs(
       }
       if (id !== undefined) seen.add(id);
       if (file !== word) notes.foundIn(word, file);
-      const isInFolder = !given.has(file);
-      const options = { otherwise, identity, clients, isInFolder, onPiped: onPiped(file) };
-      const log = logFile(file, disk, options);
-      logs.push(log);
-      const listing = identity?.id === undefined ? undefined : disk.readListing?.(file);
-      if (listing !== undefined) listings.set(log, listing);
+      found.push({ file, identity });
     }
+  }
+  const copies = await archiveCopies(found, disk);
+  if (copies.size > 0) notes.add('repeated', undefined, copiesMessage(copies.size));
+  for (const { file, identity } of found) {
+    if (copies.has(file)) continue;
+    const isInFolder = !given.has(file);
+    const options = { otherwise, identity, clients, isInFolder, onPiped: onPiped(file) };
+    const log = logFile(file, disk, options);
+    logs.push(log);
+    const listing = identity?.id === undefined ? undefined : disk.readListing?.(file);
+    if (listing !== undefined) listings.set(log, listing);
   }
   const isAlone =
     !hasOthers && [...listings.values()].filter((one) => !one.isOtherOutput).length === logs.length;

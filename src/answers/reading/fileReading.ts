@@ -145,7 +145,8 @@ export class FileReading {
     const origin = pathToFileURL(file.name).href;
     const fileName = path.relative(this.folder, file.name);
     // An error comes again when the file is read for its events.
-    const client = await readClientLog(file.name, { signal, progress }).catch(() => undefined);
+    const readClient = async () => readClientLog(this.disk.stored(file.name), { signal, progress });
+    const client = await readClient().catch(() => undefined);
     if (client !== undefined) {
       const { log, isCompressed } = client;
       this.clients.push({ log, name: fileName, origin, isCompressed });

@@ -1,4 +1,4 @@
-import { openSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { headLength } from '../../log/containers/containers';
 import { hostSlicing, inSlices } from '../../log/slices';
 import { ClientIndex, beginsClientLog, hasEvents } from '../../log/client/indexing/clientIndex';
@@ -8,7 +8,7 @@ import { looksLikeClientLog } from '../../log/client/lines/looksLikeClientLog';
 import { textOf } from '../../log/client/indexing/rowTexts';
 import { HumanError } from '../humanError';
 import { streamedClientLog } from './clientPieces';
-import { ReopenedBytes } from './fileBytes';
+import { openBytes, type StoredFile } from './fileBytes';
 import { openLog, type OpenedLog } from './openLog';
 import { VerifiedFile } from './verifiedFile';
 
@@ -20,18 +20,18 @@ import { VerifiedFile } from './verifiedFile';
  * @throws the error of the file system, or the reason of the signal
  */
 export async function readClientLog(
-  path: string,
+  stored: StoredFile,
   { signal, progress }: { signal: AbortSignal; progress?: (bytes: number) => void },
 ): Promise<{ log: ClientLog; isCompressed: boolean; notes: readonly string[] } | undefined> {
   // Peeking would consume a pipe's bytes.
-  if (!statSync(path).isFile()) return undefined;
-  const open = (): Promise<OpenedLog> => openLog(path, { signal, isOtherLog: beginsClientLog });
+  if (typeof stored === 'string' && !statSync(stored).isFile()) return undefined;
+  const open = (): Promise<OpenedLog> => openLog(stored, { signal, isOtherLog: beginsClientLog });
   const opened = await open();
   try {
     const isClient = await isClientLog(opened, { open });
     signal.throwIfAborted();
     if (!isClient) return undefined;
-    const file = new ReopenedBytes(openSync(path, 'r'), path);
+    const file = openBytes(stored);
     const memory = new ClientMemory();
     const verified = opened.hasPlaces ? new VerifiedFile(file, memory) : undefined;
     const index = new ClientIndex();

@@ -1,5 +1,4 @@
 import * as l10n from '@vscode/l10n';
-import { openSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { headLength } from '../../log/containers/containers';
 import { damageNotes } from '../../log/containers/notes/readingNotes';
@@ -9,7 +8,7 @@ import { ClientReader } from '../../log/client/indexing/clientReader';
 import type { LineMatcher, LineMatchers } from '../../log/client/indexing/lineMatcher';
 import { textOf } from '../../log/client/indexing/rowTexts';
 import { clientJob } from './clientParts';
-import { ReopenedBytes } from './fileBytes';
+import { openBytes, type ReopenedBytes, type StoredFile } from './fileBytes';
 import { FileIndexer, type IndexingOptions } from './fileIndexer';
 import { isGzip } from './gunzip';
 import { unsupportedFormat } from '../../log/containers/refusedFiles';
@@ -65,11 +64,11 @@ export function streamedClientLog(
  * @throws a file system error
  */
 export function openClientFile(
-  path: string,
+  stored: StoredFile,
   matchers: LineMatchers,
   { isClient = false, ...options }: Partial<IndexingOptions & { isClient: boolean }> = {},
 ): ClientSource | undefined {
-  const file = new ReopenedBytes(openSync(path, 'r'), path);
+  const file = openBytes(stored);
   let source: ClientSource | undefined;
   try {
     const head = file.head(headLength);
@@ -91,6 +90,7 @@ export function openClientFile(
         file.close();
       }
     }
+    const { path } = file;
     source = { path, hasPlaces: true, pieces: (notes) => completed(pieces(), reader, notes) };
     return source;
   } finally {
@@ -109,7 +109,7 @@ async function* afterHead(
   verified.add({ offset: 0, length: head.length, checksums: matcher.memory.checksums(head) });
   const indexer = new FileIndexer(
     clientJob(matcher, reader.form),
-    file.descriptor,
+    file,
     reader.rewind(),
     file.size,
     {

@@ -2,7 +2,7 @@ import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import * as l10n from '@vscode/l10n';
 import { placedText, type LogBytes, type PlacedText } from '../../log/scan/logBytes';
 import { HumanError } from '../humanError';
-import { truncatedFileError } from './byteChunks';
+import { byteChunks, chunksAt, truncatedFileError } from './byteChunks';
 
 /** The file has changed since it was indexed, so its text can no longer be read. */
 export class ChangedFile extends HumanError {
@@ -16,7 +16,11 @@ export class ChangedFile extends HumanError {
 
 /** Reads a file's bytes on demand. Threads may share the descriptor. */
 export class FileBytes implements LogBytes {
-  constructor(public descriptor: number) {}
+  /** @param start the place in the file at which offsets begin */
+  constructor(
+    public descriptor: number,
+    readonly start = 0,
+  ) {}
 
   fill(target: Uint8Array, offset: number): number {
     // Callers stay within the known size, so a short read means truncation.
@@ -27,7 +31,7 @@ export class FileBytes implements LogBytes {
 
   /** @returns the number of bytes read, which is short only at the end of the file */
   protected read(target: Uint8Array, offset: number): number {
-    return readAt(this.descriptor, target, offset);
+    return readAt(this.descriptor, target, this.start + offset);
   }
 
   text(start: number, end: number): PlacedText {
@@ -78,10 +82,11 @@ export class ReopenedBytes extends FileBytes {
   constructor(
     descriptor: number,
     readonly path: string,
+    private readonly member?: Member,
   ) {
-    super(descriptor);
+    super(descriptor, member?.start);
     const { size, ino, mtimeMs } = fstatSync(descriptor);
-    this.size = size;
+    this.size = member?.size ?? size;
     this.inode = ino;
     this.written = mtimeMs;
   }
@@ -100,6 +105,8 @@ export class ReopenedBytes extends FileBytes {
   }
 
   close(): void {
+    // Members share their descriptor.
+    if (this.member !== undefined) return;
     if (this.isOpen) closeSync(this.descriptor);
     this.isOpen = false;
   }
@@ -144,6 +151,36 @@ export class ReopenedBytes extends FileBytes {
         : error;
     }
   }
+}
+
+/** A file of an archive, unpacked to a range of a scratch file. */
+export interface Member {
+  /** ARCHIVE/PATH, which is no path on the disk. */
+  readonly path: string;
+  readonly archive: string;
+  readonly file: FileBytes;
+  readonly start: number;
+  readonly size: number;
+}
+
+/** A path on the disk, or a member. */
+export type StoredFile = string | Member;
+
+/** @throws a file system error */
+export function openBytes(stored: StoredFile): ReopenedBytes {
+  return typeof stored === 'string'
+    ? new ReopenedBytes(openSync(stored, 'r'), stored)
+    : new ReopenedBytes(stored.file.descriptor, stored.path, stored);
+}
+
+export function storedChunks(
+  stored: StoredFile,
+  signal?: AbortSignal,
+  start?: number,
+): AsyncIterable<Uint8Array> {
+  return typeof stored === 'string'
+    ? byteChunks(stored, signal, start)
+    : chunksAt(openBytes(stored), start);
 }
 
 function readAt(descriptor: number, target: Uint8Array, offset: number): number {

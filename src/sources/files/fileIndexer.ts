@@ -44,13 +44,13 @@ export class FileIndexer<Part, Message> {
   /** Indexes the bytes [from, to). */
   constructor(
     private readonly job: PartJob<Part, Message>,
-    private readonly descriptor: number,
+    { descriptor, start }: FileBytes,
     from: number,
     to: number,
     private readonly options: IndexingOptions,
   ) {
     const { partSize: size = partSize, ahead = 1 << 30 } = options;
-    this.log = new FileBytes(descriptor);
+    this.log = new FileBytes(descriptor, start);
     this.plan = { from, to, firstSize: Math.min(firstSize, size), size };
     this.parts = new FileParts(this.log, this.plan, job.partStart);
     this.counters[Counter.ahead] = ahead;
@@ -142,8 +142,9 @@ export class FileIndexer<Part, Message> {
 
   /** Resolves when the worker exits. */
   private startWorker(): Promise<void> {
-    const { descriptor, plan, counters, job } = this;
-    const task: WorkerTask = { setup: job.setup, descriptor, plan, counters };
+    const { plan, counters, job } = this;
+    const { descriptor, start } = this.log;
+    const task: WorkerTask = { setup: job.setup, descriptor, start, plan, counters };
     const worker = new Worker(this.workerProgram, { workerData: task });
     const receive = job.receiver();
     worker.on('message', ([number, message]: [number, Message]) => {

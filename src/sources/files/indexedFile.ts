@@ -1,4 +1,3 @@
-import { openSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { headLength } from '../../log/containers/containers';
 import { MemoryBytes } from '../../log/scan/logBytes';
@@ -7,7 +6,7 @@ import { AuditLog } from '../../log/table/auditLog';
 import { EventTable } from '../../log/table/eventTable';
 import { indexBytes, type LogSeries } from '../../log/table/indexLog';
 import { rawPart, type LogPart } from '../../log/table/logPart';
-import { BytesFrom, ReopenedBytes } from './fileBytes';
+import { BytesFrom, openBytes, type ReopenedBytes, type StoredFile } from './fileBytes';
 import { FileIndexer } from './fileIndexer';
 import { FileText } from './fileText';
 import { isGzip } from './gunzip';
@@ -41,11 +40,11 @@ export class RawFile {
 
   /** @throws a file system error */
   constructor(
-    path: string,
+    stored: StoredFile,
     private readonly options: IndexOptions = {},
   ) {
     // Synchronous: for thousands of small files, the thread pool takes ten times as long.
-    this.bytes = new ReopenedBytes(openSync(path, 'r'), path);
+    this.bytes = openBytes(stored);
   }
 
   /** Whether it is in the HSM's own format. */
@@ -100,10 +99,10 @@ export class RawFile {
 
   /** The parts that are not empty, each with its first line. */
   private async *indexedParts(ahead?: number): AsyncGenerator<IndexedPart & { line: number }> {
-    const { descriptor, size } = this.bytes;
+    const { size } = this.bytes;
     const { workers = availableParallelism() - 1, signal, partSize } = this.options;
     const { mark } = textEncoding(this.bytes.head(headLength));
-    const indexer = new FileIndexer(auditJob(), descriptor, mark, size, {
+    const indexer = new FileIndexer(auditJob(), this.bytes, mark, size, {
       workers,
       signal,
       partSize,
@@ -136,8 +135,8 @@ export class RawFile {
  * @returns undefined for any other format
  * @throws a file system error
  */
-export function openRawFile(path: string, options?: IndexOptions): RawFile | undefined {
-  const file = new RawFile(path, options);
+export function openRawFile(stored: StoredFile, options?: IndexOptions): RawFile | undefined {
+  const file = new RawFile(stored, options);
   let isRaw = false;
   try {
     ({ isRaw } = file);

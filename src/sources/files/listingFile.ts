@@ -1,5 +1,4 @@
 import { createHash } from 'node:crypto';
-import { closeSync, fstatSync, openSync, readFileSync, readSync } from 'node:fs';
 import { constants, gunzipSync } from 'node:zlib';
 import * as l10n from '@vscode/l10n';
 import { hasEvents } from '../../log/client/indexing/clientIndex';
@@ -11,6 +10,8 @@ import { mayBeListing, readListing } from '../../log/listings/readListing';
 import { readTrailListing } from '../../log/listings/trailListing';
 import { formatBytes } from '../../log/text/quantities';
 import { HumanError } from '../humanError';
+import { bytesAt } from './byteChunks';
+import { openBytes, type ReopenedBytes, type StoredFile } from './fileBytes';
 import { isGzip } from './gunzip';
 import { textOf } from './textEncoding';
 
@@ -22,20 +23,19 @@ const maxSearchedBytes = 4_000_000;
 const packedHeadLength = 512;
 
 /** Reads a regular file if it is a listing, or short `otherOutput`. */
-export function readListingFile(path: string): Listing | undefined {
-  let file: number | undefined;
+export function readListingFile(stored: StoredFile): Listing | undefined {
+  let file: ReopenedBytes | undefined;
   let text = '';
   try {
-    file = openSync(path, 'r');
-    const { size } = fstatSync(file);
-    const buffer = Buffer.allocUnsafe(Math.min(size, headLength));
-    const head = buffer.subarray(0, readSync(file, buffer, 0, buffer.length, 0));
+    file = openBytes(stored);
+    const { size } = file;
+    const head = bytesAt(file, 0, headLength);
     const isPacked = isGzip(head);
     text = savedText(isPacked ? head.subarray(0, packedHeadLength) : head).text;
     if (!mayBeListing(text)) {
       if (!isPacked && size <= head.length) return otherOutput(text);
       if (isPacked || size > maxSearchedBytes || hasEvents(text)) return undefined;
-      const bytes = readFileSync(file);
+      const bytes = bytesAt(file, 0, size);
       const marks = ['key-reference', 'cluster-coverage', '"eventSource"'];
       return marks.some((mark) => bytes.includes(mark)) ? listingIn(bytes) : undefined;
     }
@@ -43,12 +43,12 @@ export function readListingFile(path: string): Listing | undefined {
     const isLarge = size > maxListingBytes;
     if ((isLarge || hasEvents(text)) && readListing(text) === undefined) return undefined;
     if (isLarge) return tooLarge(text);
-    return listingIn(readFileSync(file)) ?? (isPacked ? undefined : otherOutput(text));
+    return listingIn(bytesAt(file, 0, size)) ?? (isPacked ? undefined : otherOutput(text));
   } catch (error) {
     const { code } = ((error as Error).cause ?? {}) as NodeJS.ErrnoException;
     return code === 'ERR_BUFFER_TOO_LARGE' ? tooLarge(text) : undefined; // reading it as a log reports any other
   } finally {
-    if (file !== undefined) closeSync(file);
+    file?.close();
   }
 }
 

@@ -1,8 +1,11 @@
-import { type Dirent, existsSync } from 'node:fs';
-import { readdir, readFile, realpath, stat } from 'node:fs/promises';
+import { existsSync, statSync } from 'node:fs';
+import { readdir, realpath } from 'node:fs/promises';
 import * as path from 'node:path';
+import { text as wholeText } from 'node:stream/consumers';
 import { parseTree, type ParseError } from 'jsonc-parser';
 import { cacheFolder } from '../spool/spoolFiles';
+import { Archives } from './archives/archives';
+import { storedChunks } from './fileBytes';
 
 /** Files that every evidence export has besides the logs. Reading them would duplicate events. */
 const alwaysBeside = ['events.ndjson', 'manifest.json', 'README.txt', 'SHA256SUMS'];
@@ -26,21 +29,23 @@ const rulesMembers: ReadonlySet<unknown> = new Set([
 ]);
 /** Larger files are assumed to be logs, so that they are not read twice. */
 const maxRulesBytes = 1 << 18;
+const maxManifestBytes = 1 << 26;
 
 /**
  * Expands a path to its files, recursively and sorted by name. From an evidence export, only the
  * logs are taken. Rules files, Git's folder and our cache are left out. An empty or unreadable folder is yielded
- * itself, so that reading it reports the error.
+ * itself, so that reading it reports the error. An archive is a folder, and is yielded too if it has a fault.
  * @param beside all paths given, since a shell expands `FOLDER/*` to every file of an evidence
  * export
  */
 export async function* logFiles(
   given: string,
   beside: readonly string[] = [],
+  archives = new Archives(),
 ): AsyncGenerator<string, void, undefined> {
-  if (await isBesideEvidence(given, beside)) return;
+  if (await isBesideEvidence(given, beside, archives)) return;
   let isEmpty = true;
-  for await (const file of filesOf(given, new Set())) {
+  for await (const file of filesOf(given, new Set(), archives)) {
     isEmpty = false;
     yield file;
   }
@@ -48,36 +53,32 @@ export async function* logFiles(
 }
 
 /** @param seen the real paths of the folders so far, since links can form a cycle */
-async function* filesOf(given: string, seen: Set<string>): AsyncGenerator<string, void, undefined> {
-  const entries = given === '-' ? undefined : await entriesOf(given);
-  if (entries === undefined) {
-    if (seen.size === 0 || !(await isRulesFile(given))) yield given;
+async function* filesOf(
+  given: string,
+  seen: Set<string>,
+  archives: Archives,
+): AsyncGenerator<string, void, undefined> {
+  const names = given === '-' ? undefined : await namesIn(given, archives);
+  if (names === undefined) {
+    if (seen.size === 0 || !(await isRulesFile(given, archives))) yield given;
     return;
   }
   const real = await realpath(given).catch(() => given);
-  const names = entries.map(({ name }) => name);
   if (seen.has(real) || stores.some((store) => store.every((name) => names.includes(name)))) return;
   if (path.basename(given) === cacheFolder) return;
   seen.add(real);
-  entries.sort((one, other) => (one.name < other.name ? -1 : 1));
-  const besides = (await isEvidence(given, entries)) ? besidesEvidence : [];
-  for (const entry of entries) {
-    if (besides.includes(entry.name)) continue;
-    const file = path.join(given, entry.name);
-    // Emacs marks a file that is being edited with a link that leads nowhere.
-    if (entry.name.startsWith('.#') && !existsSync(file)) continue;
-    if (entry.isDirectory() || entry.isSymbolicLink()) yield* filesOf(file, seen);
-    else if (entry.isFile() && !(await isRulesFile(file))) yield file;
+  if ((archives.at(given)?.faults.length ?? 0) > 0) yield given;
+  const besides = (await isEvidence(given, names, archives)) ? besidesEvidence : [];
+  for (const name of names.sort()) {
+    if (!besides.includes(name)) yield* filesOf(path.join(given, name), seen, archives);
   }
 }
 
 /** Whether a file holds audit rules and nothing else. */
-async function isRulesFile(file: string): Promise<boolean> {
+async function isRulesFile(file: string, archives: Archives): Promise<boolean> {
   if (!/\.jsonc?$/i.test(file)) return false;
   try {
-    const stats = await stat(file);
-    if (!stats.isFile() || stats.size > maxRulesBytes) return false;
-    const text = await readFile(file, 'utf8');
+    const text = await shortText(file, maxRulesBytes, archives);
     if (!/"(?:rules|levels|exceptions|thresholds|reviews)"/.test(text)) return false;
     const errors: ParseError[] = [];
     const root = parseTree(text.trimStart(), errors, { allowTrailingComma: true });
@@ -89,23 +90,50 @@ async function isRulesFile(file: string): Promise<boolean> {
 }
 
 /** Whether a file accompanies exported logs that were also given. */
-async function isBesideEvidence(given: string, others: readonly string[]): Promise<boolean> {
+async function isBesideEvidence(
+  given: string,
+  others: readonly string[],
+  archives: Archives,
+): Promise<boolean> {
   if (!besidesEvidence.includes(path.basename(given))) return false;
   const folder = path.dirname(given);
   const hasLogs = others.some(
     (one) => path.dirname(one) === folder && !besidesEvidence.includes(path.basename(one)),
   );
-  return hasLogs && (await isEvidence(folder, (await entriesOf(folder)) ?? []));
+  return hasLogs && (await isEvidence(folder, (await namesIn(folder, archives)) ?? [], archives));
 }
 
-async function isEvidence(folder: string, entries: readonly Dirent[]): Promise<boolean> {
-  const names = new Set(entries.map(({ name }) => name));
-  if (!alwaysBeside.every((name) => names.has(name))) return false;
-  const manifest = await readFile(path.join(folder, 'manifest.json'), 'utf8').catch(() => '');
-  return manifest.includes('"cloudhsm-evidence/');
+async function isEvidence(
+  folder: string,
+  names: readonly string[],
+  archives: Archives,
+): Promise<boolean> {
+  if (!alwaysBeside.every((name) => names.includes(name))) return false;
+  const manifest = shortText(path.join(folder, 'manifest.json'), maxManifestBytes, archives);
+  return (await manifest.catch(() => '')).includes('"cloudhsm-evidence/');
 }
 
-/** Undefined if the path is not a readable folder. */
-function entriesOf(folder: string): Promise<Dirent[] | undefined> {
-  return readdir(folder, { withFileTypes: true }).catch(() => undefined);
+/** Empty for a longer file, and for a pipe. */
+async function shortText(file: string, most: number, archives: Archives): Promise<string> {
+  const member = archives.at(file)?.member;
+  const { size } = member ?? statSync(file);
+  return size > 0 && size <= most ? wholeText(storedChunks(member ?? file)) : '';
+}
+
+/** Undefined if the path is neither a readable folder nor an archive. */
+async function namesIn(folder: string, archives: Archives): Promise<string[] | undefined> {
+  await archives.open(folder);
+  const archived = archives.at(folder);
+  if (archived !== undefined) return archived.names && [...archived.names];
+  try {
+    if (!statSync(folder).isDirectory()) return undefined;
+    const entries = await readdir(folder, { withFileTypes: true });
+    // Emacs marks a file that is being edited with a link that leads nowhere.
+    return entries
+      .filter((entry) => entry.isFile() || entry.isDirectory() || entry.isSymbolicLink())
+      .map(({ name }) => name)
+      .filter((name) => !name.startsWith('.#') || existsSync(path.join(folder, name)));
+  } catch {
+    return undefined;
+  }
 }

@@ -14,8 +14,8 @@ import { unsupportedFormat } from '../../log/containers/refusedFiles';
 import { unwrappedPart } from '../../log/containers/unwrappedPart';
 import { LogSeries } from '../../log/table/indexLog';
 import type { LogPart } from '../../log/table/logPart';
-import { byteChunks } from './byteChunks';
 import { ByteQueue } from './byteQueue';
+import { storedChunks, type StoredFile } from './fileBytes';
 import {
   defaultLimits,
   gunzipped,
@@ -80,13 +80,17 @@ const maxGzipDepth = 3;
  * Opens a file, or standard input for `-`, and detects its format from the content.
  * @throws a file system error
  */
-export async function openLog(path: string, options: OpenLogOptions = {}): Promise<OpenedLog> {
+export async function openLog(
+  stored: StoredFile,
+  options: OpenLogOptions = {},
+): Promise<OpenedLog> {
   const { signal, standardInput = process.stdin } = options;
   const reading = new ReadResult();
+  const path = typeof stored === 'string' ? stored : stored.path;
   // A pipe cannot be reread.
-  const isFile = path !== '-' && statSync(path).isFile();
-  const again = isFile ? (offset: number) => byteChunks(path, signal, offset) : undefined;
-  const bytes = path === '-' ? standardInput : byteChunks(path, signal);
+  const isFile = path !== stored || (path !== '-' && statSync(path).isFile());
+  const again = isFile ? (offset: number) => storedChunks(stored, signal, offset) : undefined;
+  const bytes = path === '-' ? standardInput : storedChunks(stored, signal);
   const source = options.onBytes === undefined ? bytes : observed(bytes, options.onBytes);
   const { queue, isCompressed } = await unpacked(new ByteQueue(source), reading, options, again);
   await Promise.race([queue.peek(headLength), sleep(headMs, undefined, { ref: false })]);

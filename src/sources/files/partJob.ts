@@ -20,6 +20,7 @@ export interface PartJob<Part, Message> {
 export interface WorkerTask<Setup = object> {
   readonly setup: Setup;
   readonly descriptor: number;
+  readonly start: number;
   readonly plan: PartPlan;
   /** Shared by all threads: see `Counter`. */
   readonly counters: Int32Array;
@@ -56,9 +57,9 @@ function waitForTurn(counters: Int32Array, part: number): void {
 /** Runs in a worker: indexes parts of the file until none are left. */
 export function work<Part, Message>(
   job: PartJob<Part, Message>,
-  { descriptor, plan, counters }: WorkerTask,
+  { descriptor, start, plan, counters }: WorkerTask,
 ): void {
-  const log = new FileBytes(descriptor);
+  const log = new FileBytes(descriptor, start);
   const parts = new FileParts(log, plan, job.partStart);
   for (;;) {
     const number = takePart(counters, parts);

@@ -4,6 +4,7 @@ import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
 import { parseLogGroupArn } from '../cloudwatch/arn';
 import { HumanError } from '../humanError';
+import { archiveAround } from './archives/archives';
 import { isFilePattern } from './filePatterns';
 
 /** Explains a read error and its remedy in plain words. */
@@ -81,6 +82,7 @@ function missing(file: string, platform: NodeJS.Platform): string {
   if (platform === 'win32' && isFilePattern(file)) {
     return l10n.t('no file matches this pattern. Check its folder and its spelling.');
   }
+  if (archiveAround(file) !== undefined) return l10n.t('there is no such file. Check its path.');
   if (lstatSync(file, { throwIfNoEntry: false })?.isSymbolicLink() === true) {
     return l10n.t('this link leads to a file that is not there. Specify the target file instead.');
   }

@@ -1,27 +1,18 @@
-import { closeSync, openSync, unlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { MemoryBytes, type LogBytes } from '../../log/scan/logBytes';
 import { blankLine } from '../../log/table/joinedLog';
 import { AsciiBytes } from '../../log/text/asciiBytes';
 import { ChainedText } from '../../log/text/chainedText';
 import type { LogText } from '../../log/text/logText';
-import { BytesFrom, FileBytes } from './fileBytes';
+import { BytesFrom } from './fileBytes';
 import { FileText } from './fileText';
+import { ScratchFile } from './scratchFile';
 
 /** A shorter text takes less memory than the objects around it. */
 const shortest = 1024;
 
-/** Frees a file when no text refers to it any more. Tabs and exports share texts, so none of them can. */
-const unused = new FinalizationRegistry<number>(closeSync);
-
-/**
- * Moves log text from memory to a temporary file, to be read back on demand. The file is private to
- * the user and unlinked before the first write, so no text remains however the process ends.
- */
+/** Moves log text from memory to a temporary file, to be read back on demand. */
 export class TextSpill {
-  private file: FileBytes | undefined;
-  private size = 0;
+  private readonly file = new ScratchFile();
 
   /** @param room bytes of text to keep in memory before spilling */
   constructor(private room = 16 << 20) {}
@@ -37,11 +28,7 @@ export class TextSpill {
 
   /** Frees the file at once. The texts in it cannot be read afterwards. */
   close(): void {
-    if (this.file !== undefined) {
-      unused.unregister(this.file);
-      closeSync(this.file.descriptor);
-    }
-    this.file = undefined;
+    this.file.close();
   }
 
   private stays({ length }: LogText): boolean {
@@ -62,25 +49,14 @@ export class TextSpill {
   private written(bytes: Uint8Array): LogBytes | undefined {
     if (this.room === Infinity) return undefined;
     try {
-      this.file ??= namelessFile();
-      writeFileSync(this.file.descriptor, bytes);
+      this.file.append(bytes);
     } catch {
       // The disk is full or read-only, as in many containers: the rest stays in memory.
       this.room = Infinity;
       return undefined;
     }
-    this.size += bytes.length;
-    return new BytesFrom(this.file, this.size - bytes.length);
+    return new BytesFrom(this.file.bytes, this.file.size - bytes.length);
   }
-}
-
-function namelessFile(): FileBytes {
-  const path = join(tmpdir(), `cloudhsm-logs-${crypto.randomUUID()}`);
-  const descriptor = openSync(path, 'wx+', 0o600);
-  unlinkSync(path);
-  const file = new FileBytes(descriptor);
-  unused.register(file, descriptor, file);
-  return file;
 }
 
 /** A string in an encoding of fixed width, so that its offsets stay the same. */

@@ -1,5 +1,5 @@
 import * as assert from 'node:assert/strict';
-import { readFile } from 'node:fs/promises';
+import { readdir, readFile } from 'node:fs/promises';
 import { gzipSync } from 'node:zlib';
 import * as vscode from 'vscode';
 import { exploredLog } from '../../../src/answers/explorerModel/exploredLog';
@@ -9,6 +9,7 @@ import type { ReadLogs } from '../../../src/answers/reading/readableLogs';
 import { atOnce } from '../../../src/log/slices';
 import { logsUri } from '../../../src/vscode/documents/explorerAddress';
 import { problemCode } from '../../../src/vscode/editor/problems/problemSource';
+import { zipOf } from '../../fixtures/archives';
 import { textOf } from '../../fixtures/exploredCluster';
 import { searched } from '../../fixtures/filters';
 import { sampleTexts } from '../../fixtures/sample/sampleTexts';
@@ -60,6 +61,10 @@ const inputs: Readonly<Record<string, () => Files>> = {
         ? { [`${name}.log`]: joined(events.with(20, `/   ${events[20]}`)) }
         : { [`${name}.log.gz`]: gzipSync(joined(events)).subarray(0, -40) },
     ),
+  archived: () => ({
+    'logs.zip': zipOf(filesOf((name, events) => ({ [`logs/${name}.log`]: joined(events) }))),
+    ...filesOf((name, events, at) => (at === 0 ? { [`${name}.log`]: joined(events) } : {})),
+  }),
   mixed: () => ({
     ...filesOf((name, events, at) => {
       const records = events.map((message) => ({ logStreamName: name, timestamp: 1, message }));
@@ -165,6 +170,34 @@ describe('the command line and the editor', () => {
       );
     });
   }
+
+  it('keep a member of an archive as evidence, under the archive’s name', async () => {
+    const [name, events] = hsms()[0]!;
+    const archive = await file('one/sent/logs.zip', zipOf({ [`a/${name}.log`]: joined(events) }));
+    const parent = vscode.Uri.joinPath(await file('one/kept/.keep', ''), '..');
+    await vscode.commands.executeCommand('vscode.open', logsUri([archive]));
+    answer('showErrorMessage', () => undefined); // until it is read
+    answer('showInformationMessage', () => undefined);
+    answer('showOpenDialog', () => [parent]);
+    await until('it is exported', async () => {
+      await vscode.commands.executeCommand('cloudhsm.exportEvidence');
+      return (await readdir(parent.fsPath)).length > 1;
+    });
+    const evidence = `${parent.fsPath}/${(await readdir(parent.fsPath)).sort().at(-1)}`;
+    assert.equal(await readFile(`${evidence}/source-1-${name}.log`, 'utf8'), joined(events));
+    for (const part of ['manifest.json', 'events.ndjson', 'report.html'])
+      assert.match(
+        await readFile(`${evidence}/${part}`, 'utf8'),
+        /logs\.zip[\\/]+a[\\/]+hsm-/,
+        part,
+      );
+
+    const files: Record<string, Buffer> = {};
+    for (const part of await readdir(evidence)) files[part] = await readFile(`${evidence}/${part}`);
+    const { fsPath } = await file('one/evidence.zip', zipOf(files));
+    const { code, complaints } = await runOnDisk(['verify', archive.fsPath, '--against', fsPath]);
+    assert.deepEqual([code, complaints], [0, '']);
+  });
 
   it('find the same faults and the same incidents in one open log', async () => {
     const [name, events] = hsms()[0]!;

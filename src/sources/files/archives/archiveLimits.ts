@@ -6,7 +6,7 @@ import { defaultLimits } from '../gunzip';
 const archiveLimits = { members: 250_000, bytes: 32e9, depth: 3 };
 
 /** What an archive holds, together with the archives in it. */
-export type ArchiveSize = typeof archiveLimits;
+type ArchiveSize = typeof archiveLimits;
 
 export class RefusedArchive extends Error {
   constructor(reason: string) {

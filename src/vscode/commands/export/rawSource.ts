@@ -1,4 +1,6 @@
+import { buffer } from 'node:stream/consumers';
 import * as vscode from 'vscode';
+import { nodeDisk } from '../../../answers/input/disk';
 import type { NamedLog } from '../../../answers/namedLog';
 import { formatSearchQuery } from '../../../log/cloudwatchSearch/searchQuery';
 import { isoMicroseconds } from '../../../log/time/moments';
@@ -11,6 +13,7 @@ import type { SourceLog } from '../../documents/asText/sourceLogs';
 import type { RawSource } from '../../documents/export/evidenceFiles';
 import type { SourceRange } from '../../documents/export/manifest';
 import { streamAddress, type StreamAddress } from '../../documents/streams/streamAddress';
+import { archiveAround } from '../../../sources/files/archives/archives';
 import { HumanError } from '../../../sources/humanError';
 import { endOfTime, type TimeRange } from '../../../sources/timeRange';
 import type { Context } from '../context';
@@ -39,10 +42,11 @@ export async function rawSources(
     );
   }
   const read = new Map<string, Promise<RawSource>>();
+  const disk = nodeDisk({ signal });
   return Promise.all(
     logs.map((log) =>
       getOrAdd(read, log.source.toString(), () =>
-        rawSource(context, log.source, signal, log.isExplored === true ? log : undefined),
+        rawSource(context, log.source, signal, log.isExplored === true ? log : undefined, disk),
       ),
     ),
   );
@@ -54,10 +58,14 @@ export async function rawSource(
   uri: vscode.Uri,
   signal: AbortSignal,
   explored?: NamedLog,
+  disk = nodeDisk({ signal }),
 ): Promise<RawSource> {
   const stream = streamAddress(uri);
   if (stream !== undefined) return rawStream(context, uri, stream, signal, explored);
-  const bytes = await vscode.workspace.fs.readFile(uri);
+  const isMember = uri.scheme === 'file' && archiveAround(uri.fsPath) !== undefined;
+  const bytes = await (isMember
+    ? buffer(disk.read(uri.fsPath))
+    : vscode.workspace.fs.readFile(uri));
   const found = searchAddress(uri);
   if (found !== undefined) return rawFound(context, uri, { address: found, bytes }, signal);
   const span = rangeAddress(uri)?.span;

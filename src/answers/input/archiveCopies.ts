@@ -1,0 +1,99 @@
+import { basename } from 'node:path';
+import { pipeline } from 'node:stream';
+import { createGunzip } from 'node:zlib';
+import * as l10n from '@vscode/l10n';
+import { getOrAdd, groupedBy } from '../../log/maps';
+import { formatInteger } from '../../log/text/quantities';
+import { defaultLimits } from '../../sources/files/gunzip';
+import { namesInPath } from '../../sources/files/pathNames';
+import type { Disk, FileIdentity } from './disk';
+import { checksumOf } from './fileVersion';
+
+export interface FoundFile {
+  readonly file: string;
+  readonly identity: FileIdentity | undefined;
+}
+
+interface Candidate {
+  readonly file: string;
+  /** Empty for a file on the disk. */
+  readonly archive: string;
+  readonly size: number;
+  read(): AsyncIterable<Uint8Array>;
+}
+
+/** Enough to tell most files of one name apart. */
+const headBytes = 4096;
+
+/**
+ * Finds the files that an archive and its unpacked copy have in common. Only audit events have
+ * numbers by which to count them once. If one of the two has grown since, the other is the copy.
+ * @returns for each file that need not be read, the one that has all its bytes
+ */
+export async function archiveCopies(
+  found: readonly FoundFile[],
+  disk: Pick<Disk, 'read'>,
+): Promise<ReadonlyMap<string, string>> {
+  const copies = new Map<string, string>();
+  if (found.every(({ identity }) => identity?.archive === undefined)) return copies;
+  const files = found.flatMap(({ file, identity }) => {
+    const { id, archive = '', size = 0 } = identity ?? {};
+    return id === undefined ? [] : { file, archive, size, read: () => disk.read(file) };
+  });
+  for (const named of groupedBy(files, nameOf).values()) {
+    if (new Set(named.map(({ archive }) => archive)).size === 1) continue;
+    const hasPlain = !named.every(isPacked);
+    const alike: Candidate[] = [];
+    for (const one of named) alike.push(hasPlain && isPacked(one) ? await unpacked(one) : one);
+    // Among equals, the file on the disk is read, because an editor can open it.
+    alike.sort((one, other) => other.size - one.size || one.archive.length - other.archive.length);
+    const head = Math.min(headBytes, alike.findLast(({ size }) => size > 0)?.size ?? 0);
+    const byHead = new Map<string, Candidate[]>();
+    for (const one of alike) {
+      const kept = getOrAdd(byHead, await digest(one, head), () => []);
+      for (const other of kept) {
+        if (other.archive === one.archive || copies.has(one.file)) continue;
+        if ((await digest(one)) === (await digest(other, one.size)))
+          copies.set(one.file, other.file);
+      }
+      if (!copies.has(one.file)) kept.push(one);
+    }
+  }
+  return copies;
+}
+
+export function copiesMessage(count: number): string {
+  return count === 1
+    ? l10n.t('1 file is a duplicate, as in an unpacked archive, and is counted once.')
+    : l10n.t(
+        '{0} files are duplicates, as in an unpacked archive, and are counted once.',
+        formatInteger(count),
+      );
+}
+
+/** Without the characters that differ between code pages, or that Windows replaces. */
+function nameOf({ file }: Candidate): string {
+  const name = basename(file, '.gz')
+    .normalize()
+    .replace(/[^a-z\d]/gi, '');
+  return `${namesInPath(file).stream ?? ''}/${name}`;
+}
+
+function isPacked({ file }: Candidate): boolean {
+  return file.endsWith('.gz');
+}
+
+/** A damaged file stays as it is, so that it is read and reported. */
+function unpacked(one: Candidate): Promise<Candidate> {
+  const read = () => pipeline(one.read(), createGunzip({ chunkSize: 1 << 18 }), () => undefined);
+  const most = defaultLimits.ratio * one.size;
+  return checksumOf(read(), most).then(
+    ({ bytes: size }) => (size < most ? { ...one, size, read } : one),
+    () => one,
+  );
+}
+
+/** Of the first `length` bytes. An unreadable file equals no other. */
+async function digest(one: Candidate, length = one.size): Promise<string> {
+  return (await checksumOf(one.read(), length).catch(() => undefined))?.sha256 ?? one.file;
+}

@@ -1,0 +1,32 @@
+import { basename } from 'node:path';
+import { constants, gunzipSync } from 'node:zlib';
+import { hasEvents } from '../../../log/client/indexing/clientIndex';
+import { bytesAt, type SizedBytes } from '../byteChunks';
+import { isGzip } from '../gunzip';
+
+/** Enough to unpack the first header of a tar file. */
+const sample = 768;
+
+/** Tells an archive by its beginning, or by its name if it is nothing else that we read. */
+export function archiveForm(path: string, bytes: SizedBytes): 'zip' | 'tar' | undefined {
+  const head = bytesAt(bytes, 0, sample);
+  const text = (isGzip(head) ? unpackedHead(head) : head).toString('latin1', 0, sample);
+  // The magic word, or the checksum of a header without it. No text in a log can spell the zero.
+  if (/^(?:.{257}ustar {0,2}\0|.{148}[0-7]{6}\0 )/s.test(text)) return 'tar';
+  if (isGzip(head)) return undefined;
+  if (text.startsWith('PK\x03\x04')) return 'zip';
+  const extension = /^(?!\._).*\.(zip|tar|tgz|tar\.gz)$/i.exec(basename(path))?.[1];
+  if (extension === undefined) return undefined;
+  // A misnamed log, unless it ends as a part of an archive does.
+  if (hasEvents(text) && !bytesAt(bytes, Math.max(0, bytes.size - sample), sample).includes(0))
+    return undefined;
+  return extension.toLowerCase() === 'zip' ? 'zip' : 'tar';
+}
+
+function unpackedHead(head: Buffer): Buffer {
+  try {
+    return gunzipSync(head, { finishFlush: constants.Z_SYNC_FLUSH });
+  } catch {
+    return head; // reading it as a log reports the damage
+  }
+}

@@ -1,0 +1,183 @@
+import * as path from 'node:path';
+import { text } from 'node:stream/consumers';
+import { Readable } from 'node:stream';
+import * as l10n from '@vscode/l10n';
+import { getOrAdd } from '../../../log/maps';
+import { hostSlicing } from '../../../log/slices';
+import { printable } from '../../../log/text/printable';
+import { HumanError } from '../../humanError';
+import type { SizedBytes } from '../byteChunks';
+import { type Member, openBytes } from '../fileBytes';
+import type { ScratchFile } from '../scratchFile';
+import type { ArchiveEntry } from './archiveEntry';
+import { archiveForm } from './archiveForm';
+import { assertWithinLimits, RefusedArchive } from './archiveLimits';
+import { tarEntries } from './tarEntries';
+import { zipEntries } from './zipEntries';
+
+/** What makes a zip file one document or program: Office, OpenDocument, iWork and Java. */
+const documentPart = /^(?:\[Content_Types\]\.xml|mimetype|Index\/Document\.iwa|META-INF\/.*)$/;
+/** For the name of a member and the target of a link. */
+const longestPath = 4096;
+
+/** An archive and the archives in it, by paths of the form ARCHIVE/PATH. These are only keys. */
+export class UnpackedArchive {
+  readonly members = new Map<string, Member>();
+  /** The names in each archive and folder. */
+  readonly folders = new Map<string, Set<string>>();
+  /** For each archive: why parts of it are unread, and which members. */
+  private readonly faults = new Map<string, Map<string, string[]>>();
+  private readonly clashes = new Map<string, number>();
+  private readonly total = { members: 0, bytes: 0 };
+
+  constructor(
+    private readonly scratch: ScratchFile,
+    private readonly packedSize: number,
+    private readonly signal: AbortSignal | undefined,
+  ) {}
+
+  /** @throws HumanError if there is no room, a file system error, or the signal's reason */
+  async unpack(archive: string, bytes: SizedBytes): Promise<void> {
+    const { size } = this.scratch;
+    try {
+      await this.addArchive(archive, bytes, 1);
+    } catch (error) {
+      this.scratch.truncate(size);
+      for (const map of [this.members, this.folders, this.faults]) map.clear();
+      if (!(error instanceof RefusedArchive)) throw error;
+      this.addFault(archive, error.message);
+    }
+  }
+
+  /** One sentence for each cause, however many members it affects. */
+  faultsOf(archive: string): readonly string[] {
+    return [...(this.faults.get(archive) ?? [])].map(([reason, [first, ...others]]) => {
+      if (first === undefined) return reason;
+      return others.length === 0
+        ? l10n.t('cannot read {0}: {1}', printable(first), reason)
+        : l10n.t('cannot read {0} and {1} more: {2}', printable(first), others.length, reason);
+    });
+  }
+
+  private async addArchive(archive: string, bytes: SizedBytes, depth: number): Promise<void> {
+    const form = archiveForm(archive, bytes);
+    if (form === undefined || (form === 'zip' && (await this.isDocument(archive, bytes)))) return;
+    this.folders.set(archive, new Set());
+    const links = new Map<string, string>();
+    try {
+      for await (const entry of form === 'zip' ? zipEntries(bytes) : tarEntries(bytes)) {
+        this.total.bytes += entry.size;
+        await this.pace(++this.total.members);
+        assertWithinLimits({ ...this.total, depth }, this.packedSize);
+        const { kind } = entry;
+        const name = path.join(archive, ...namesOf(entry));
+        if (kind === 'file') await this.addFile(archive, entry, depth, form === 'tar');
+        else if (kind === 'link' && entry.size <= longestPath)
+          links.set(name, await text(Readable.from(entry.chunks())));
+        else if (kind !== 'empty') this.addFault(archive, reasons()[kind], name);
+      }
+    } catch (error) {
+      this.assertIsDamage(error);
+      this.addFault(archive, reasons().damaged);
+    }
+    for (const [link, target] of links) {
+      // The target is read under its own name. Emacs's lock is a link that leads nowhere.
+      const file = path.join(link, '..', target, '.');
+      const isInside = [this.members, this.folders, links].some((known) => known.has(file));
+      if (!isInside && !path.basename(link).startsWith('.#'))
+        this.addFault(archive, reasons().link, link);
+    }
+  }
+
+  /** Reads the whole list of members, so that an archive beyond the limits is refused at once. */
+  private async isDocument(archive: string, bytes: SizedBytes): Promise<boolean> {
+    let count = 0;
+    try {
+      for await (const { name } of zipEntries(bytes)) {
+        if (documentPart.test(name) && !/\.zip$/i.test(archive)) return true;
+        await this.pace(++count);
+      }
+    } catch (error) {
+      this.assertIsDamage(error); // unpacking reports it
+    }
+    return false;
+  }
+
+  /** @param isCutOnly whether the bytes before an error are sound */
+  private async addFile(
+    archive: string,
+    entry: ArchiveEntry,
+    depth: number,
+    isCutOnly: boolean,
+  ): Promise<void> {
+    const { scratch } = this;
+    const start = scratch.size;
+    const names = namesOf(entry);
+    try {
+      for await (const chunk of entry.chunks()) {
+        this.signal?.throwIfAborted();
+        scratch.append(chunk);
+      }
+    } catch (error) {
+      this.assertIsDamage(error);
+      if (!isCutOnly) this.addFault(archive, reasons().damaged, path.join(archive, ...names));
+      if (!isCutOnly || scratch.size === start) return;
+    }
+    const version = this.versionFolder(archive, names);
+    let file = archive;
+    for (const name of [...version, ...names]) {
+      getOrAdd(this.folders, file, () => new Set()).add(name);
+      file += path.sep + name;
+    }
+    const place = { file: scratch.bytes, start, size: scratch.size - start };
+    const member = { path: file, archive: path.join(archive, ...version), ...place };
+    this.members.set(file, member);
+    await this.addArchive(file, openBytes(member), depth + 1);
+  }
+
+  /** A member whose name is taken, as after `tar --append`, becomes ARCHIVE/(2)/PATH. */
+  private versionFolder(archive: string, names: readonly string[]): readonly string[] {
+    const isTaken = (parts: readonly string[]): boolean => {
+      let file = archive;
+      const isFile = parts.some((part) => this.members.has((file += path.sep + part)));
+      return isFile || this.folders.has(file);
+    };
+    if (!isTaken(names)) return [];
+    const key = path.join(archive, ...names);
+    let number = this.clashes.get(key) ?? 2;
+    while (isTaken([`(${number})`, ...names])) number++;
+    this.clashes.set(key, number);
+    return [`(${number})`];
+  }
+
+  private addFault(archive: string, reason: string, ...members: string[]): void {
+    const own = getOrAdd(this.faults, archive, () => new Map<string, string[]>());
+    getOrAdd(own, reason, () => []).push(...members);
+  }
+
+  /** Rethrows an error for which the archive's bytes are not to blame. */
+  private assertIsDamage(error: unknown): void {
+    this.signal?.throwIfAborted();
+    if (error instanceof RefusedArchive || error instanceof HumanError) throw error;
+    if (error instanceof Error && 'syscall' in error) throw error;
+  }
+
+  private async pace(count: number): Promise<void> {
+    if (count % 16 === 0) await hostSlicing.pause();
+    this.signal?.throwIfAborted();
+  }
+}
+
+/** The parts of a member's path, without any that would lead out of the archive. */
+function namesOf({ name }: ArchiveEntry): readonly string[] {
+  const parts = name.slice(-longestPath).split(/[\\/]/);
+  const names = parts.filter((part) => !/^\.{0,2}$/.test(part));
+  return names.length > 0 ? names : ['-'];
+}
+
+const reasons = () => ({
+  damaged: l10n.t('the archive is damaged or incomplete. Fetch or copy it again.'),
+  encrypted: l10n.t('the archive is encrypted. Unpack it with its password first.'),
+  unsupported: l10n.t('the archive uses an unsupported compression method. Unpack it first.'),
+  link: l10n.t('the archive has only a link, without its target. Pack the target too.'),
+});

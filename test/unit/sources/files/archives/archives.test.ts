@@ -1,0 +1,255 @@
+import assert from 'node:assert/strict';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import * as path from 'node:path';
+import { text } from 'node:stream/consumers';
+import { gzipSync } from 'node:zlib';
+import { nodeDisk } from '../../../../../src/answers/input/disk';
+import { FileReading } from '../../../../../src/answers/reading/fileReading';
+import { assertWithinLimits } from '../../../../../src/sources/files/archives/archiveLimits';
+import { RawFile } from '../../../../../src/sources/files/indexedFile';
+import { archiveForms, packed, zipOf } from '../../../../fixtures/archives';
+import { finderFile, noiseOf } from '../../../../fixtures/binaryFiles';
+import { clientLogLines } from '../../../../fixtures/clientLines';
+import { logFiles, smallCluster } from '../../../../fixtures/cluster/clusterStory';
+import { keyList, plainKey } from '../../../../fixtures/listings';
+import { temporaryFolder, type TemporaryFolder } from '../../../../host/temporaryFolder';
+import { runOnDisk } from '../../../cli/fakeIo';
+
+type Files = Readonly<Record<string, string | Uint8Array>>;
+
+const root = path.join(__dirname, '../../../../../..');
+/** Each has Prüfung/a.log, and is named after the program that wrote it. */
+const ofTool = (name: string): string => path.join(root, 'test/fixtures/toolArchives', name);
+
+describe('An archive', () => {
+  const logs = logFiles(smallCluster(1, false).hsms);
+  const [firstName, firstLog] = Object.entries(logs)[0]!;
+  const lines = clientLogLines(1);
+  const clientLines = Array.from({ length: 80 }, () => `${lines.next().value}\n`);
+  const client = clientLines.join('');
+  const all = {
+    ...logs,
+    'app/cloudhsm-pkcs11.log': client,
+    'keys.json': keyList([plainKey(7, 'root')]),
+    'trail.json.gz': readFileSync(path.join(root, 'sample/cloudtrail.json.gz')),
+    'rules.json': '{"rules": []}',
+  };
+  let scratch: TemporaryFolder;
+  before(async () => (scratch = await temporaryFolder('archives')));
+  after(() => scratch.remove());
+
+  function folderOf(files: Files): string {
+    const folder = mkdtempSync(path.join(scratch.path, 'logs-'));
+    for (const [name, content] of Object.entries(files)) {
+      mkdirSync(path.join(folder, name, '..'), { recursive: true });
+      writeFileSync(path.join(folder, name), content);
+    }
+    return folder;
+  }
+  const saved = (bytes: Uint8Array, name = 'logs.zip'): string =>
+    path.join(folderOf({ [name]: bytes }), name);
+
+  async function contents(archive: string, disk = nodeDisk()): Promise<Files> {
+    const found: Record<string, string> = {};
+    for (const file of await disk.filesOf(archive))
+      found[path.relative(archive, file).replaceAll('\\', '/')] = await text(disk.read(file));
+    return found;
+  }
+
+  async function explored(operand: string): Promise<FileReading> {
+    const reading = new FileReading(new AbortController().signal);
+    await reading.read([operand]);
+    return reading;
+  }
+  const countsOf = (reading: FileReading) => ({
+    events: reading.logs.map(({ log }) => log.length),
+    lines: reading.clients.map(({ log }) => log.length),
+    lists: reading.listings.length,
+  });
+
+  for (const form of archiveForms) {
+    it(`gives the answers of its folder, as ${form} of any name @slow`, async () => {
+      const [folder, archive] = [folderOf(all), saved(await packed(form, all), 'download')];
+      for (const command of ['audit', 'check', 'state', 'count --by who', 'decode --format csv']) {
+        const answer = async (operand: string) => {
+          const { code, output, complaints } = await runOnDisk([...command.split(' '), operand]);
+          return [code, (output + complaints).replaceAll(operand, '').replace(/ +/g, ' ')];
+        };
+        assert.deepEqual(await answer(archive), await answer(folder), command);
+      }
+      assert.equal((await runOnDisk(['verify', folder, '--against', archive])).code, 0);
+    });
+
+    it(`counts logs, client logs, lists and CloudTrail once beside their ${form}`, async () => {
+      const expected = countsOf(await explored(folderOf(all)));
+      const archive = { [`logs.${form}`]: await packed(form, all) };
+      const both = { ...all, ...archive };
+      for (const files of [archive, both, { 'again.zip': zipOf(both) }])
+        assert.deepEqual(countsOf(await explored(folderOf(files))), expected);
+    });
+
+    it(`is a fault wherever the ${form} is cut`, async () => {
+      const whole = await packed(form, { 'a.txt': 'a', 'ü.txt': noiseOf(600) });
+      const [step, end] = form === 'tar' ? [256, whole.length - 512] : [97, whole.length];
+      for (let length = 0; length < end; length += step) {
+        const folder = folderOf({ ...logs, [`more.${form}`]: whole.subarray(0, length) });
+        const { code, complaints } = await runOnDisk(['summary', folder]);
+        assert.equal(code, 2, `at ${length}`);
+        assert.ok(complaints.includes(`more.${form}: `));
+      }
+    });
+
+    it(`keeps every member of a ${form} apart and inside, whatever its name`, async () => {
+      const names = ['../../up', '/etc/x', 'logs\\win', 'same', './same', 'same/below', 'etc'];
+      const archive = saved(
+        await packed(
+          form,
+          names.map((name) => [name, name] as const),
+        ),
+      );
+      assert.deepEqual(await contents(archive), {
+        up: '../../up',
+        'etc/x': '/etc/x',
+        'logs/win': 'logs\\win',
+        same: 'same',
+        '(2)/same': './same',
+        '(3)/same/below': 'same/below',
+        '(2)/etc': 'etc',
+      });
+      assert.deepEqual(readdirSync(path.dirname(archive)), ['logs.zip']);
+    });
+  }
+
+  for (const name of [
+    '7zip-deflate64.zip',
+    'infozip-zip64.zip',
+    'infozip-link.zip',
+    'bsdtar-cp437.zip',
+    'gnutar-v7.tgz',
+    'gnutar-incremental.tgz',
+    'gnutar-gnu-links.tgz',
+    'gnutar-pax-links.tgz',
+  ]) {
+    it(`is read as in ${name}`, async () => {
+      assert.deepEqual(await contents(ofTool(name)), { 'Prüfung/a.log': 'line\n'.repeat(20_000) });
+    });
+  }
+
+  it('passes with what Finder adds, also when named together with its copy', async () => {
+    const header = '\0\x05\x16\x07\0\x02\0\0Mac OS X        \0\x01\0\0\0\x09\0\0\0\x26\0\0\0\x20';
+    const archive = saved(
+      zipOf({
+        ...logs,
+        '.DS_Store': finderFile(Object.keys(logs)),
+        '__MACOSX/': '',
+        [`__MACOSX/._${firstName}`]: header.padEnd(70, '\0'),
+        '__MACOSX/._older.zip': header.padEnd(70, '\0'),
+      }),
+    );
+    const { output } = await runOnDisk(['audit', folderOf(logs)]);
+    for (const operands of [[archive], [archive, folderOf(logs)]]) {
+      const outcome = await runOnDisk(['audit', ...operands]);
+      assert.deepEqual([outcome.code, outcome.output], [0, output]);
+    }
+  });
+
+  const half = clientLines.slice(0, 40).join('');
+  const changed = half + clientLines.slice(40).reverse().join('');
+  for (const [what, member, copy, read] of [
+    ['the copy that has grown', half, { 'a.log': client }, [client]],
+    ['the member that has grown', client, { 'a.log': half }, [client]],
+    ['a copy in gzip once', client, { 'a.log.gz': gzipSync(client) }, [client]],
+    ['both files if only their ends differ', client, { 'a.log': changed }, [changed, client]],
+  ] as const) {
+    it(`reads ${what}`, async () => {
+      const expected = await explored(folderOf(Object.fromEntries(read.entries())));
+      const folder = folderOf({ ...copy, 'logs.zip': zipOf({ 'a.log': member }) });
+      assert.deepEqual(countsOf(await explored(folder)), countsOf(expected));
+    });
+  }
+
+  const nested = (levels: number): Buffer =>
+    zipOf(levels === 1 ? { a: 'a' } : { 'in.zip': nested(levels - 1) });
+  const flipped = (bytes: Buffer, at: number): Buffer => bytes.fill(bytes[at]! ^ 1, at, at + 1);
+  const faults: Record<string, readonly [() => Buffer, RegExp]> = {
+    'a password': [() => zipOf({ a: 'a', b: 'b' }, { flags: 1 }), /zip.a and 1 more: .*encrypted/],
+    AES: [() => readFileSync(ofTool('7zip-aes.zip')), /is encrypted/],
+    bzip2: [() => readFileSync(ofTool('7zip-bzip2.zip')), /unsupported compression/],
+    'a link that leads out': [() => readFileSync(ofTool('gnutar-dangling.tgz')), /only a link/],
+    'a flipped bit': [() => flipped(zipOf({ a: noiseOf(200) }), 99), /zip.a: .*damaged/],
+    'a false size': [() => zipOf({ a: 'abc' }, { size: 1 }), /damaged/],
+    'unlisted members': [() => Buffer.concat([nested(1), nested(2)]), /damaged/],
+    'a damaged archive in it': [() => zipOf({ 'in.zip': 'PK' }), /zip.in\.zip: .*damaged/],
+    'four levels': [() => nested(4), /more than 3 levels/],
+    'a bomb': [() => zipOf({ a: 'a' }, { size: 1e9 }), /more than 500 times/],
+  };
+  for (const [what, [bytes, message]] of Object.entries(faults)) {
+    it(`is a fault with ${what}`, async () => {
+      const folder = folderOf({ ...logs, 'more.zip': bytes() });
+      const { code, output, complaints } = await runOnDisk(['audit', folder]);
+      assert.equal(code, 2);
+      assert.match(complaints, message);
+      assert.match(output, /more\.zip|in\.zip/);
+    });
+  }
+
+  it('is read up to the limits that the manual states', async () => {
+    assert.deepEqual(await contents(saved(nested(3))), { 'in.zip/in.zip/a': 'a' });
+    assertWithinLimits({ members: 250_000, bytes: 32e9 }, 1e9);
+    assert.throws(() => assertWithinLimits({ members: 250_001 }, 1e9), /250,000 members/);
+    assert.throws(() => assertWithinLimits({ bytes: 32e9 + 1 }, 1e9), /32 GB/);
+  });
+
+  it('gives the members beside a damaged one', async () => {
+    const archive = saved(flipped(zipOf({ a: noiseOf(200), b: 'b' }), 99));
+    assert.equal((await contents(archive)).b, 'b');
+  });
+
+  it('is one file if it is a document', async () => {
+    const file = saved(zipOf({ 'xl/workbook.xml': '', '[Content_Types].xml': '' }), 'a.xlsx');
+    assert.deepEqual(await nodeDisk().filesOf(file), [file]);
+  });
+
+  it('gives one member by its name', async () => {
+    const archive = saved(zipOf(logs));
+    assert.equal(await text(nodeDisk().read(path.join(archive, firstName))), firstLog);
+    const { complaints } = await runOnDisk(['summary', path.join(archive, 'none')]);
+    assert.match(complaints, /there is no such file/);
+  });
+
+  it('has large members indexed in threads @slow', async () => {
+    const long = firstLog.repeat(Math.ceil(3e6 / firstLog.length));
+    const disk = nodeDisk();
+    const [, file] = await disk.filesOf(saved(zipOf({ a: 'before', b: long })));
+    const log = await new RawFile(disk.stored(file!), { workers: 1, partSize: 20_000 }).whole();
+    assert.equal(log.length, long.split('usecs:').length - 1);
+    for (let row = 0; row < log.length; row += 50) assert.match(log.eventText(row), /^Time:/);
+  });
+
+  it('is unpacked again once it has changed, and its old events are no evidence', async () => {
+    const [archive, disk] = [saved(zipOf(logs)), nodeDisk()];
+    const [before] = (await explored(archive)).logs;
+    await contents(archive, disk);
+    writeFileSync(archive, zipOf({ a: 'a' }));
+    assert.deepEqual(await contents(archive, disk), { a: 'a' });
+    await assert.rejects(before!.input!.assertUnchanged(), /was changed/);
+  });
+
+  it('leaves nothing in the temporary folder, and says so if there is none', async () => {
+    const [archive, temporary] = [saved(zipOf(logs)), folderOf({})];
+    const variable = process.platform === 'win32' ? 'TEMP' : 'TMPDIR';
+    const before = process.env[variable];
+    try {
+      process.env[variable] = temporary;
+      assert.equal((await runOnDisk(['summary', archive])).code, 0);
+      assert.deepEqual(readdirSync(temporary), []);
+      process.env[variable] = path.join(temporary, 'none');
+      const { code, complaints } = await runOnDisk(['summary', archive]);
+      assert.equal(code, 2);
+      assert.match(complaints, /full or not writable/);
+    } finally {
+      if (before === undefined) Reflect.deleteProperty(process.env, variable);
+      else process.env[variable] = before;
+    }
+  });
+});
