@@ -80,6 +80,8 @@ export interface LogInput {
   readonly unread: readonly string[];
   /** The faults in all that was read with it. The list grows until the reading ends. */
   readonly faults: readonly Fault[];
+  /** Likewise the files that are not logs. */
+  readonly skipped: readonly string[];
   /** For a log group that was read: asks AWS how well it keeps its events. */
   readonly safety?: ((hasKeyStore: boolean) => Promise<GroupSafety | undefined>) | undefined;
   /** Of the bytes that were read; undefined if they cannot be read again. */

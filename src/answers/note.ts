@@ -28,7 +28,7 @@ export const noteKinds = {
   'partial-calls': { exitCode: 1, effect: 'cut-list' },
   /** A file without events that was given as a log, or is named after an HSM. */
   'unknown-log': { exitCode: 1, effect: 'unknown-file' },
-  /** Any other in a folder, unless it is plainly something else. */
+  /** Any other in a folder, if there is evidence that it holds events, or should. */
   'unknown-file': { exitCode: 0, effect: 'unknown-file' },
   /** A file or folder that was given as a log, but is plainly something else. */
   eventless: { exitCode: 1, effect: 'harmless' },

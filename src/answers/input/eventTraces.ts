@@ -2,16 +2,37 @@
 import type { Fault } from '../../cluster/findings/activity/faults';
 import { dayOf } from '../../cluster/findings/series';
 import { looksLikeClientLog } from '../../log/client/lines/looksLikeClientLog';
+import { endsInError } from '../../log/containers/notes/pages';
 import { hsmIdIn } from '../../log/event/hsmId';
 import { callCell } from '../../log/listings/otherOutput';
 import type { StrayText } from '../../log/table/logPart';
 import { otherPlaces } from '../../log/table/otherText';
 import type { LogText } from '../../log/text/logText';
-import type { Disk } from './disk';
 import type { EventBatch } from './eventBatch';
 
-/** Parts of an event, in any syntax. */
-const traces = [
+function anyOf(...parts: readonly RegExp[]): RegExp {
+  return new RegExp(parts.map(({ source }) => `(${source})`).join('|'), 'gi');
+}
+
+/** An event's own labels with values, in any syntax: its command, its number, its handles or user, and its time. */
+const fields = anyOf(
+  /op_?code\W{0,9}[:=>]\W{0,9}(?:CN_|\d)|HSM.(?:Return|Error)\W{0,3}:|MGMT_(?:CMD|\w{3,20}_LOG)/,
+  /(?:seq(?:uence)?[ _-]?(?:no|num(?:ber)?)?|reboot[ _-]?counter)\W{0,9}[:=>]\W{0,9}\d/,
+  /(?:session|key|object)[ _-]?handle\W{0,9}[:=>]\W{0,9}\d|\nUser Name\s*: \w/,
+  /time\W{1,9}\d\d\/\d\d\/\d\d\b/,
+  /usecs[^]{1,9}\d{13}/,
+);
+
+/** Events in rows. Our own tables have aligned columns, whole hours, or microseconds with a zone. */
+const rows =
+  /^(?:(?![-*|]|.{0,400} {2})(?=.{0,400}\bCN_[A-Z]).{0,400}?\d[ T]\d\d:(?!00:00)\d\d:\d\d(?!\.\d{6}[Z+-]).{0,400}\r?\n){4}/m;
+
+/** A command type and a session handle in cells, or an entry of an HSM's log stream with any message. */
+const entries =
+  /CN_MGMT_CMD[^]{0,200}\b0x[\da-f]{7}\b|logStream\w*\W{1,9}hsm-\w{11,17}\W{1,32}(?:message|timestamp)\W/;
+
+/** Between events, less is suspect: any parts of one. */
+const parts = anyOf(
   /\bop_?code\W{0,3}[:=>]|CN_[A-Z][A-Z_]{3}/,
   /seq(?:uence)?[ _-]?(?:no|num(?:ber)?)?\W{0,3}[:=>]/,
   /(?:session|key|object)[ _-]?handle\W{0,3}[:=>]/,
@@ -19,8 +40,7 @@ const traces = [
   /usecs|(?<![\w.])1\d{12}(?:\d{3})?\b/,
   /HSM (?:Return|Error)|MGMT_\w{3,20}_LOG/,
   /\d\d:\d\d:\d\d(?=[^\n]{0,200}CN_[A-Z])/,
-];
-const anyTrace = new RegExp(traces.map(({ source }) => `(${source})`).join('|'), 'gi');
+);
 
 /** Notes may mention such parts here and there. An event has several within this many characters. */
 const maxApart = 300;
@@ -31,9 +51,9 @@ const request = /^(?=.{0,400}$).*(?:aws logs \w+-|cloudhsm-logs \w+ .*--|filter.
 /** What is saved in place of events: the error of a download that stopped, or a pointer of Git LFS. */
 const standIn = /when calling the (?:\w+LogEvents|GetQueryResults|LookupEvents) op|^oid sha256:/m;
 
-function hasTraces(text: string): boolean {
+function hasSeveral(traces: RegExp, text: string): boolean {
   let last = { trace: 0, index: -Infinity };
-  for (const match of text.replace(request, '').replaceAll('\0', '').matchAll(anyTrace)) {
+  for (const match of text.replace(request, '').replaceAll('\0', '').matchAll(traces)) {
     const [trace, { index }] = [match.lastIndexOf(match[0]), match];
     if (trace !== last.trace && index - last.index < maxApart) return true;
     last = { trace, index };
@@ -41,15 +61,18 @@ function hasTraces(text: string): boolean {
   return false;
 }
 
+/** Whether a piece of a file has the trace of an audit event or of a call in CloudTrail, in any encoding. */
+export function hasEventTrace(text: string): boolean {
+  const hasCalls = callCell.test(text) && /\d[ T]\d\d:\d\d:\d\d/.test(text);
+  const hasRows = text.includes('CN_') && rows.test(text);
+  return hasCalls || hasRows || entries.test(text) || hasSeveral(fields, text);
+}
+
 /** Base64 of gzip, of a Time line and of JSON. */
 const encodedEvents = /H4sI[\w+/]{40}|VGltZTog|eyJ[\w+/]{160}/;
 
 /** A kilobyte of base64. A signature is shorter, and checksums have no letter after F. */
 const base64 = /(?<![\w+/])(?=[\w+/]{0,40}[G-Z])(?:[\w+/]{1024}|(?:[\w+/]{60,80}\r?\n){16})/;
-
-/** Pictures, PDF, programs, certificates, and the metadata of macOS. */
-const otherFormats =
-  /^(?:.PNG|GIF8|.{2,6}(?:JFIF|Exif)|RIFF|%PDF|.ELF|MZ|.{4}Bud1|.{8}Mac OS X|Certificate:|-----BEGIN (?!PGP MESSAGE))/s;
 
 /** Whether text is really a kilobyte or more of encrypted or compressed bytes. */
 function isBinary(text: string): boolean {
@@ -60,52 +83,16 @@ function isBinary(text: string): boolean {
 const sliceLength = 1 << 20;
 
 export function mayHideEvents(text: LogText, from = 0, to = text.length): boolean {
-  const isOther = otherFormats.test(text.slice(from, Math.min(to, from + 32)));
+  const isCertificate = /^(?:Certificate:|-+BEGIN CERT)/.test(
+    text.slice(from, Math.min(to, from + 32)),
+  );
   for (let at = from; at < to; at += sliceLength) {
     const slice = text.slice(at, Math.min(to, at + sliceLength + 1024));
-    if (hasTraces(slice) || standIn.test(slice) || callCell.test(slice)) return true;
-    if (!isOther && (encodedEvents.test(slice) || base64.test(slice) || isBinary(slice)))
+    if (hasSeveral(parts, slice) || standIn.test(slice) || callCell.test(slice)) return true;
+    if (encodedEvents.test(slice) || (!isCertificate && base64.test(slice)) || isBinary(slice))
       return true;
   }
   return false;
-}
-
-/** The header of a binary format has padding between its fields. Packed bytes have none. */
-const padding = /[^\0]\0{16}/;
-
-/** gzip, zip, xz, zstd or encryption within another format, such as a mail or a disk image. */
-const packedParts = ['\x1f\x8b\b\0', '\x1f\x8b\b\b', 'PK\x03\x04', '\xfd7zXZ', '(\xb5/\xfd'];
-const encrypted = /^(?:LUKS|encrcdsa)|EncryptedPackage/;
-
-/** Binary files hold file names in UTF-16, and a name may have an opcode and a Unix time. */
-const wideNumber = /(?:\0\d){13}/g;
-
-/** Whether a whole file is binary, is not packed, and has no trace of an event in UTF-8 or UTF-16. */
-export async function isOtherBinary(file: string, disk: Pick<Disk, 'open'>): Promise<boolean> {
-  const opened = await disk.open(file, { isMixed: true });
-  try {
-    const head = Buffer.from(opened.head).toString('latin1', 0, 1024);
-    const isKnown = otherFormats.test(head);
-    if (opened.container !== 'raw' || !(isKnown || padding.test(head))) return false;
-    let bytes = '';
-    for await (const chunk of opened.text()) {
-      bytes = bytes.slice(-2048) + Buffer.from(chunk).toString('latin1');
-      const text = bytes.replace(wideNumber, '').replaceAll('\0', '');
-      if (hasTraces(text) || standIn.test(text) || callCell.test(text)) return false;
-      if (isKnown) continue;
-      if (packedParts.some((start) => bytes.includes(start))) return false;
-      if (encodedEvents.test(text) || encrypted.test(text)) return false;
-    }
-    return opened.reading.damages.size === 0;
-  } finally {
-    await opened.close();
-  }
-}
-
-/** Whether a part of a file without events could be a log all the same. */
-export function mayBeLog({ log: { content }, rest: { texts } }: EventBatch): boolean {
-  const isOfHsm = texts.some(({ stream = '' }) => hsmIdIn(stream));
-  return isOfHsm || [content, ...texts.map(({ text }) => text)].some((text) => mayHideEvents(text));
 }
 
 /**
@@ -131,6 +118,8 @@ export function strayFaults(batch: EventBatch, isOfGroup: boolean): readonly Fau
         .map(({ row }) => ({ before: row }));
   const faults = new Map<string, Fault>();
   for (const { before, stream, time: own } of suspects) {
+    // That is an incomplete download, which another file may continue.
+    if (!isOfGroup && before >= table.length && endsInError(log.content)) continue;
     const row = Math.max(0, Math.min(before, table.length) - 1);
     const hasEvents = table.length > 0;
     const hsm = stream ?? (hasEvents ? batch.stream(row) : context.stream);

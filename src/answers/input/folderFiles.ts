@@ -4,12 +4,13 @@ import { beginsCheckpoint } from '../../cluster/checkpoints/checkpointFile';
 import type { Damage } from '../../log/containers/notes/describeDamage';
 import { Has } from '../../log/scan/shape';
 import { tallyOf } from '../../log/table/pieceTally';
-import type { LogText } from '../../log/text/logText';
 import { ChangedEncoding } from '../../sources/files/textEncoding';
+import type { Disk } from './disk';
 import type { Batch } from './eventBatch';
 import { hasClientText } from './eventlessFiles';
-import { mayBeLog } from './eventTraces';
+import { contentOf } from './fileContent';
 import { DamagedFile, SkippedFile } from './inputErrors';
+import { hsmOf } from './logPlaces';
 
 /** How `audit` begins its reports, which quote events, and its SARIF. */
 const reportStarts = [
@@ -29,23 +30,22 @@ const historyStarts = [
   /^(?:User|Key) .{1,300}: .*(?:this log|(?:created|imported) on \d).*\.\r?\n(?:\r?\n|Key )/,
 ];
 
-/** How our other output begins. It may quote parts of events, but has no whole one. */
-const outputStarts = [
-  /^(?:cloudhsm-logs \d|From \d{4}-|(?:Already r|R)eviewed [\w-]+-[\da-f]{4,8}: |At \d{4}-|(?:User|Key)s? \(\d| *events +bytes +Files)/,
-  /^.{1,500}(?:Events +Commands|: (?:error|warning|note): .* \[[\w-]+\])\r?\n/,
-  /^\{\s*"v":\s*\d/,
-  /^Events(?: {4}| \()\d/,
-];
-
 /** @throws SkippedFile if this is the beginning of one of our own reports */
 export function skipReport(head: Uint8Array): void {
-  const text = new TextDecoder().decode(head.subarray(0, 1024));
-  if (reportStarts.some((start) => start.test(text)))
-    throw new SkippedFile(l10n.t('it is an audit report, not a log.'));
+  const text = new TextDecoder()
+    .decode(head.subarray(0, 1 << 14))
+    .replace(/^cloudhsm-logs: .*\r?\n/gm, '');
+  // A date or the command may stand above it. Lines of events may not, since a user name can say anything.
+  const beginnings = [text.slice(0, 2048)];
+  for (const above of text
+    .slice(0, 512)
+    .match(/(?!.*(?:Time|CN_|User)).*\r?\n/gy)
+    ?.slice(0, 3) ?? [])
+    beginnings.push(beginnings.at(-1)?.slice(above.length) ?? '');
+  const begins = (start: RegExp): boolean => beginnings.some((one) => start.test(one));
+  if (reportStarts.some(begins)) throw new SkippedFile(l10n.t('it is an audit report, not a log.'));
   if (text.startsWith('b0VIM')) throw new SkippedFile(l10n.t('it is a swap file of Vim.'));
-  if (text.startsWith('PK') && new TextDecoder().decode(head).includes('word/document.xml'))
-    throw new SkippedFile(l10n.t('it is a Word document.'));
-  if (historyStarts.some((start) => start.test(text)))
+  if (historyStarts.some(begins))
     throw new SkippedFile(l10n.t('it is the history of a key or user, not a log.'));
 }
 
@@ -57,37 +57,27 @@ export function skipCheckpoint(head: Uint8Array): void {
     throw new SkippedFile(l10n.t('it is a checkpoint, not a log.'));
 }
 
-/** Damage that shows a file to be a log, or that hides whether it is one. */
-const damageOfLogs: readonly Damage[] = [
-  'gzip',
-  'checksum',
-  'bomb',
-  'packed',
-  'lines',
-  'output',
-  'python',
-];
+/** Damage that hides whether a file is a log. */
+const hiding: readonly Damage[] = ['gzip', 'checksum', 'bomb', 'packed'];
 
-/** Formats that cannot be looked into. */
-const closedFormats: readonly Damage[] = ['archive', 'tar', 'parquet', 'workbook'];
+/** Logs in a form that is not read. Other text can resemble them. */
+const otherForms: readonly Damage[] = ['lines', 'output', 'python'];
 
 /**
  * Passes on the batches of a file that has at least one whole event, or is a client log.
  * @param read reads the file from its start
- * @param isHarmless takes a second look at a file that is suspect as text
  * @throws SkippedFile for any other file that can be read
  */
 export async function* unlessEventless(
+  file: string,
+  disk: Disk,
   read: () => AsyncIterable<Batch> | Iterable<Batch>,
-  isHarmless: () => Promise<boolean>,
 ): AsyncGenerator<Batch, void, undefined> {
   const records = { skipped: 0, ofOtherGroups: 0 };
-  const noEvent = l10n.t('there is no complete audit event in it.');
   let isFirst = true;
   let isLog = false;
   let isClient = false;
-  let isOwn = false;
-  let isSuspect = false;
+  let damage: DamagedFile | ChangedEncoding | undefined;
   try {
     for await (const batch of read()) {
       isLog ||= hasWholeEvent(batch);
@@ -95,40 +85,44 @@ export async function* unlessEventless(
       if (isLog && !isFirst) break;
       if (isLog) yield batch;
       else if (batch.client === undefined) {
-        isOwn ||= isFirst && isOwnOutput(batch.log.content);
         isFirst = false;
         isClient ||= hasClientText(batch);
-        isSuspect ||= !isClient && !isOwn && mayBeLog(batch);
         records.skipped += batch.rest.skipped;
         records.ofOtherGroups += batch.rest.ofOtherGroups ?? 0;
       }
     }
   } catch (error) {
-    if (!isLog && error instanceof ChangedEncoding && (await isHarmless()))
-      throw new SkippedFile(noEvent);
-    if (isLog || !(error instanceof DamagedFile) || isOfLog(error)) throw error;
-    isSuspect ||= error.kinds.some((kind) => closedFormats.includes(kind));
-    throw new SkippedFile(error.notes.join(' '), isSuspect && !error.kinds.includes('table'));
+    const isOfForm =
+      error instanceof ChangedEncoding || (error instanceof DamagedFile && !isHiding(error));
+    if (isLog || !isOfForm) throw error;
+    damage = error;
   }
   if (isLog && !isFirst) yield* read();
   if (isLog) return;
-  const reason = isClient
-    ? l10n.t('it is a client log. “cloudhsm-logs summary” lists its failures.')
-    : noEvent;
-  throw new SkippedFile(reason, isSuspect && !isClient && !(await isHarmless()), records);
+  if (isClient)
+    throw new SkippedFile(
+      l10n.t('it is a client log. “cloudhsm-logs summary” lists its failures.'),
+    );
+  const { kinds = [], notes = [] } = damage instanceof DamagedFile ? damage : {};
+  const isKnown = kinds.includes('table') || kinds.includes('azure');
+  const content = isKnown ? 'other' : await contentOf(file, disk);
+  const isOtherForm =
+    damage instanceof ChangedEncoding || kinds.some((one) => otherForms.includes(one));
+  const cause = (isKnown || content === 'events') && notes.join(' ');
+  const reason = cause || l10n.t('there is no complete audit event in it.');
+  if (content !== 'events') throw new SkippedFile(reason, content, records);
+  if (!isOtherForm && hsmOf(file) === undefined) throw new SkippedFile(reason, content);
+  // What is plainly a log is read as far as possible, and fails like one.
+  yield* read();
 }
 
-function isOwnOutput(text: LogText): boolean {
-  return outputStarts.some((start) => start.test(text.slice(0, Math.min(text.length, 1024))));
+function isHiding({ kinds, isCompressed }: DamagedFile): boolean {
+  return kinds.some((kind) => hiding.includes(kind) || (kind === 'cut' && isCompressed));
 }
 
-function isOfLog({ kinds, isCompressed }: DamagedFile): boolean {
-  return kinds.some((kind) => damageOfLogs.includes(kind) || (kind === 'cut' && isCompressed));
-}
-
-/** Whether an event has its time, its command, and its number or result. */
+/** Whether an event has its time, its command, and its number or result. An empty page counts too. */
 function hasWholeEvent(batch: Batch): boolean {
-  if (batch.client !== undefined) return true;
+  if (batch.client !== undefined || (batch.length === 0 && batch.rest.pages)) return true;
   return [...batch.table.parts()].some(({ piece, rows }) => {
     const { kinds, times } = tallyOf(piece, rows);
     if (times.withoutTime === rows) return false;

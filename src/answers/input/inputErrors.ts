@@ -1,5 +1,4 @@
 import type { Damage } from '../../log/containers/notes/describeDamage';
-import type { SkippedRecords } from './skippedFiles';
 
 /** Parts of a file could not be read; the rest was. */
 export class DamagedFile extends Error {
@@ -19,12 +18,22 @@ export class UnfetchedParts extends DamagedFile {}
 /** A pipe has turned out to be a listing, which has been noted. */
 export class ListingPipe extends Error {}
 
-/** A file in a folder has turned out to be no log. The message says why. */
+export interface SkippedRecords {
+  skipped: number;
+  ofOtherGroups: number;
+}
+
+/**
+ * What a file that gave no events holds: their trace or packed bytes, the AWS CLI's error or a pointer of
+ * Git LFS, what any other failure leaves, something that is known to be no audit log, or anything else.
+ */
+export type Content = 'events' | 'stand-in' | 'failure' | 'known' | 'other';
+
+/** A file in a folder gave no events. The message says why. */
 export class SkippedFile extends Error {
-  /** @param mayBeLog false if it is plainly something else */
   constructor(
     reason: string,
-    readonly mayBeLog = false,
+    readonly content: Content = 'known',
     readonly records: SkippedRecords = { skipped: 0, ofOtherGroups: 0 },
   ) {
     super(reason);

@@ -1,7 +1,7 @@
+import { createHash } from 'node:crypto';
 import { basename, dirname, join } from 'node:path';
 import * as l10n from '@vscode/l10n';
 import type { Fault } from '../../cluster/findings/activity/faults';
-import { hsmIdIn } from '../../log/event/hsmId';
 import { skippedRecordsMessages } from '../../log/containers/notes/readingNotes';
 import {
   irregularEvents,
@@ -31,10 +31,13 @@ import { readErrorMessage } from '../../sources/files/readErrors';
 import { SkippedFiles } from './skippedFiles';
 import { formatInteger } from '../../log/text/quantities';
 import { DamagedFile, ListingPipe, SkippedFile, UnfetchedParts } from './inputErrors';
-import { mayBeLog, strayFaults } from './eventTraces';
+import { strayFaults } from './eventTraces';
+import { LogPlaces } from './logPlaces';
+import { type Span, spansOf } from './readSpans';
 
-/** The start of a raw event, or of a JSON record that holds one. */
-const ofOtherForm = /Time\s*:\s*\d\d\/\d\d\/\d\d|^\s*\{.*"(?:opcode|message|@message)"\s*:/;
+/** The start of a raw event, and of a JSON record that may hold one. */
+const eventStart = /Time\s*:\s*\d\d\/\d\d\/\d\d/;
+const recordStart = /^\s*\{.*"(?:opcode|message|@message)"\s*:/;
 
 /** A JSON record directly below an event, which was parsed as one of the event's lines. */
 const recordBelow = /\n.*usecs:\d{16}\\[nr]|\n\{.*"(?:opcode|message|@message)"\s*:/;
@@ -55,8 +58,9 @@ interface FileState {
   bytesBetween: number;
   /** Whether it has client lines that were not read as such. */
   hasClientText: boolean;
-  /** Whether it could be a log, as long as it has no events. */
-  mayBeLog: boolean;
+  /** Whether it is the answer of an API, which may rightly be empty. */
+  isPage: boolean;
+  readonly spans: Span[];
   /** Its stray text that could be events. */
   readonly strays: Fault[];
   /** The number of places with stray text, and how many of them the batches list. */
@@ -76,7 +80,7 @@ interface FileState {
 
 /** The result of reading a file, for reports. */
 export type FileResult = Readonly<
-  Omit<FileState, 'hasClientText' | 'mayBeLog' | 'strays' | 'named' | 'doubts'>
+  Omit<FileState, 'hasClientText' | 'isPage' | 'spans' | 'strays' | 'named' | 'doubts'>
 >;
 
 /** Follows the reading of files, and notes all that was not read or not understood. */
@@ -85,6 +89,10 @@ export class InputNotes {
   readonly all: Note[] = [];
   /** What could hide a command from an audit. */
   readonly faults: Fault[] = [];
+  /** For each file that is not read because of an archive, the one that has its bytes. */
+  readonly copies = new Map<string, string>();
+  /** The SHA-256 of each file that was not read, or only in part. */
+  private readonly digests = new Map<string | undefined, string>();
   /** The lists of keys and users among the files. */
   readonly listings: NamedListing[] = [];
   /** Includes those that list nothing. */
@@ -97,12 +105,12 @@ export class InputNotes {
   private readonly files = new Map<string, FileState>();
   /** Maps a file to the folder operand in which it was found. */
   private readonly folders = new Map<string, string>();
-  private readonly skipped = new SkippedFiles();
+  readonly skipped = new SkippedFiles();
   /** The `stemOf` each client log that was read. */
   private readonly clientStems = new Set<string>();
 
   constructor(
-    private readonly disk: Pick<Disk, 'identify'>,
+    private readonly disk: Pick<Disk, 'identify' | 'read'>,
     private readonly onNote?: (note: Note) => void,
   ) {}
 
@@ -113,7 +121,7 @@ export class InputNotes {
 
   /** Passes on a file's batches. An error, in the file or in `onBatch`, ends only this file. */
   async readAll(file: LogFile, onBatch: (batch: Batch) => void): Promise<void> {
-    this.begin(file.name);
+    const state = this.state(file.name);
     try {
       for await (const batch of file.batches()) {
         this.read(file.name, batch);
@@ -123,6 +131,14 @@ export class InputNotes {
       this.failed(file.name, error);
     }
     for (const note of file.notes?.() ?? []) this.addNote(note);
+    if (file.version === undefined || (state.events > 0 && state.unread.length === 0)) return;
+    const hash = createHash('sha256');
+    try {
+      for await (const chunk of this.disk.read(file.name)) hash.update(chunk);
+    } catch {
+      // Reading it as a log has reported that.
+    }
+    this.digests.set(file.name, hash.digest('hex'));
   }
 
   read(file: string, { whole: batch }: Batch): void {
@@ -169,10 +185,9 @@ export class InputNotes {
 
   private readEvents(file: string, state: FileState, batch: EventBatch): void {
     this.hasAuditEvents ||= batch.length > 0;
-    if (state.events === 0) {
-      state.hasClientText ||= hasClientText(batch);
-      state.mayBeLog ||= !state.hasClientText && mayBeLog(batch);
-    }
+    if (state.events === 0) state.hasClientText ||= hasClientText(batch);
+    state.isPage ||= batch.rest.pages !== undefined;
+    if (this.folders.size > 0) for (const span of spansOf(batch)) state.spans.push(span);
     const isOfGroup = batch.context.file === undefined;
     state.strays.push(...strayFaults(batch, isOfGroup));
     const { texts, places, bytes, skipped } = batch.rest;
@@ -191,7 +206,8 @@ export class InputNotes {
       this.failed(file, new DamagedFile([otherEncodingMessage(line)]));
     const other = texts.find(({ text }) => isOtherEncoding(text));
     if (other !== undefined) otherEncoding(other.line);
-    const events = texts.find(({ text }) => ofOtherForm.test(text));
+    const starts = isOfGroup || state.events > 0 ? [eventStart, recordStart] : [eventStart];
+    const events = texts.find(({ text }) => starts.some((start) => start.test(text)));
     if (events !== undefined && isOfGroup) this.otherEntries(file);
     else if (events !== undefined) this.otherForm(file, events.line);
     const isBeginning = state.events === batch.length;
@@ -249,12 +265,8 @@ export class InputNotes {
     if (error instanceof SkippedFile) {
       this.files.delete(file);
       const other = this.otherOutputs.get(file);
-      if (error.mayBeLog) {
-        this.add('unknown-file', file, other ?? l10n.t('it may be a log, but {0}', error.message));
-        return;
-      }
-      const records = other === undefined ? error.records : { skipped: 0, ofOtherGroups: 0 };
-      this.skipped.add(this.folders.get(file) ?? file, file, other ?? error.message, records);
+      const skipped = other === undefined ? error : new SkippedFile(other, error.content);
+      this.skipped.add(this.folders.get(file) ?? file, file, skipped);
       return;
     }
     const state = this.state(file);
@@ -366,8 +378,7 @@ export class InputNotes {
       } else if (state.unread.length === 0 && !this.mayBeEventless(file, state, hasEvents)) {
         const isPipe = file === '-' || this.disk.identify?.(file)?.isPipe === true;
         const isOther = other !== undefined || state.hasClientText;
-        const isLog = state.mayBeLog || state.bytes === 0 || hsmIdIn(basename(file)) !== undefined;
-        const code = isLog && !isOther ? 'unknown-log' : 'eventless';
+        const code = isOther ? 'eventless' : 'unknown-log';
         this.add(code, file, other ?? eventlessFileMessage(state, isPipe));
       }
     }
@@ -375,14 +386,20 @@ export class InputNotes {
     for (const file of this.hasAuditEvents || hasOthers ? [] : this.listingFiles)
       if (!this.files.has(file))
         this.add(hasEvents ? 'listing' : 'eventless', file, loneListingMessage(trails.has(file)));
-    const used = [...this.files.keys(), ...this.listingFiles];
-    const read = new Set(used.map((file) => this.folders.get(file)));
-    for (const { code, file, sentence } of this.skipped.notes(read)) this.add(code, file, sentence);
+    const used = new Set([...this.files.keys(), ...this.listingFiles]);
+    for (const [copy, file] of this.copies) if (used.has(file)) used.add(copy);
+    const read = new Set(Array.from(used, (file) => this.folders.get(file)));
+    const places = new LogPlaces([...this.files.values()].filter(({ spans }) => spans.length > 0));
+    for (const note of this.skipped.notes(read, places)) this.addNote(note);
+    for (const [at, fault] of this.faults.entries())
+      if (fault.time === undefined)
+        this.faults[at] = { ...fault, sha256: this.digests.get(fault.file) };
   }
 
   /** An object of an archive may hold only records that are skipped. */
   private mayBeEventless(file: string, state: FileState, othersHaveEvents: boolean): boolean {
-    const isSkipped = othersHaveEvents && state.skipped > 0 && state.places === 0;
+    const isSkipped =
+      othersHaveEvents && (state.isPage || (state.skipped > 0 && state.places === 0));
     return isSkipped || this.isEmptyClientLog(file, state);
   }
 
@@ -399,7 +416,8 @@ export class InputNotes {
       bytes: 0,
       bytesBetween: 0,
       hasClientText: false,
-      mayBeLog: false,
+      isPage: false,
+      spans: [],
       strays: [],
       places: 0,
       named: 0,

@@ -1,5 +1,4 @@
 import { createHash } from 'node:crypto';
-import { basename } from 'node:path';
 import { damageNotes } from '../../log/containers/notes/readingNotes';
 import type { Lapse } from '../../sources/fetch/cachedStreams';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
@@ -20,17 +19,12 @@ import { ChangedEncoding, utf16Start } from '../../sources/files/textEncoding';
 import { irregularEvents } from '../../log/event/irregularity';
 import { type Batch, EventBatch } from './eventBatch';
 import type { LogPart } from '../../log/table/logPart';
-import { isOtherBinary } from './eventTraces';
 import { FileVersion } from './fileVersion';
 import { skipCheckpoint, skipReport, unlessEventless } from './folderFiles';
-import { hsmIdIn } from '../../log/event/hsmId';
 import { headLength } from '../../log/containers/containers';
 
 /** Records of a container are indexed this many at a time, unless they arrive through a pipe. */
 const minBatchEvents = 256;
-
-/** Hidden files and the permission test of an S3 export need not be logs, even in the folder of an HSM. */
-const besideLogs = /^\.|^aws-logs-write-test$/;
 
 type Batches = AsyncIterable<Batch> | Iterable<Batch>;
 
@@ -69,6 +63,7 @@ export interface LogFile {
 
 /** Receives what the operands turn out to be. */
 interface OperandNotes {
+  readonly copies: Map<string, string>;
   add(code: 'repeated', file: undefined, sentence: string): void;
   again(file: string): void;
   foundIn(folder: string, file: string): void;
@@ -90,7 +85,7 @@ interface OtherInputs {
 /**
  * Resolves operands to logs. A folder expands to its files, or to itself if empty. A file reached
  * by several paths is read once. A file in a folder is skipped when it is read, if it turns out to
- * be no log. One that is given itself, or is named after an HSM, is skipped only if it is a checkpoint.
+ * be no log. One that is given itself is skipped only if it is a checkpoint.
  * A listing of keys or users goes to the notes, and is returned too only if it is also a client log.
  * @param otherwise the stream name to use if neither the content nor the file name gives one
  * @param hasClients whether to read client logs; otherwise they count as files without events
@@ -143,6 +138,7 @@ export async function namedLogs(
     }
   }
   const copies = await archiveCopies(found, disk);
+  for (const [copy, file] of copies) notes.copies.set(copy, file);
   if (copies.size > 0) notes.add('repeated', undefined, copiesMessage(copies.size));
   for (const { file, identity } of found) {
     if (copies.has(file)) continue;
@@ -178,10 +174,6 @@ function logFile(
   const { stream, cluster } = namesInPath(file);
   const context = { file, stream: stream ?? otherwise, cluster };
   const isOnce = file === '-' || identity?.isPipe === true;
-  const isAside = besideLogs.test(basename(file));
-  const maySkip = isInFolder && (isAside || hsmIdIn(stream ?? '') === undefined);
-  // A report may be saved in the folder of an HSM.
-  const mayBeReport = isInFolder && (isAside || hsmIdIn(basename(file)) === undefined);
   const version = new FileVersion(file, identity, disk, () => fromDisk(0));
   let onBytes: ((bytes: Uint8Array) => void) | undefined;
   let checksum: (() => Checksum) | undefined;
@@ -189,7 +181,7 @@ function logFile(
   let kept: { readonly bytes: ReopenedBytes; readonly batches: readonly EventBatch[] } | undefined;
 
   async function* inPlace(raw: RawInput, maxKept: number): AsyncIterable<EventBatch> {
-    if (mayBeReport) skipRawReport(raw);
+    if (isInFolder) skipRawReport(raw);
     const batches: EventBatch[] = [];
     let events = 0;
     let other: number | undefined;
@@ -220,7 +212,7 @@ function logFile(
     const opened = await unlessListing(await disk.open(file, { onBytes }));
     try {
       skipCheckpoint(opened.head);
-      if (mayBeReport) skipReport(opened.head);
+      if (isInFolder) skipReport(opened.head);
       const lines = await clients?.batches(opened, isOnce);
       if (lines !== undefined) {
         yield* lines;
@@ -252,8 +244,7 @@ function logFile(
     // What an earlier pass has learned must apply to this one.
     if (wasOpened) version.assertSameFile();
     wasOpened = true;
-    const isHarmless = () => isOtherBinary(file, disk);
-    return maySkip ? unlessEventless(() => fromDisk(maxKept), isHarmless) : fromDisk(maxKept);
+    return isInFolder ? unlessEventless(file, disk, () => fromDisk(maxKept)) : fromDisk(maxKept);
   }
 
   function beginChecksum(): () => Checksum {

@@ -35,6 +35,7 @@ export async function readLog(
     isFile,
     unread: result.unread,
     faults: notes.faults,
+    skipped: notes.skipped.names,
     safety: file.safety,
     checksum: async () => piped?.() ?? version?.checksum(),
     // A file that could not be read has been reported.

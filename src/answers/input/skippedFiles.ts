@@ -1,61 +1,63 @@
+import { basename, relative } from 'node:path';
 import * as l10n from '@vscode/l10n';
+import { formatSome } from '../../cluster/findings/phrases';
 import { getOrAdd } from '../../log/maps';
 import { skippedRecordsMessages } from '../../log/containers/notes/readingNotes';
+import { formatInteger } from '../../log/text/quantities';
 import { type Note, shownName } from '../note';
-
-export interface SkippedRecords {
-  skipped: number;
-  ofOtherGroups: number;
-}
+import type { SkippedFile, SkippedRecords } from './inputErrors';
+import { hsmOf, type LogPlaces } from './logPlaces';
 
 interface Folder {
   /** Those of all its files, of which an archive may have thousands. */
   readonly records: SkippedRecords;
-  /** The reason for each other file. */
-  readonly reasons: Map<string, string>;
+  readonly files: Map<string, SkippedFile>;
 }
 
-/** Further files of a folder are only counted. */
-const maxNamed = 5;
-
-/** The files and records in folders that turned out not to be logs. */
+/** The files and records in folders that gave no events. */
 export class SkippedFiles {
+  /** After `notes`: the files that are no fault, by their path below their folder. */
+  readonly names: string[] = [];
   private readonly folders = new Map<string, Folder>();
 
-  add(folder: string, file: string, reason: string, records: SkippedRecords): void {
-    this.addRecords(folder, records);
-    if (records.skipped === 0) this.folders.get(folder)?.reasons.set(file, reason);
+  add(folder: string, file: string, skipped: SkippedFile): void {
+    this.addRecords(folder, skipped.records);
+    if (skipped.records.skipped === 0) this.folders.get(folder)?.files.set(file, skipped);
   }
 
   addRecords(folder: string, records: SkippedRecords): void {
     const known = getOrAdd(this.folders, folder, () => ({
       records: { skipped: 0, ofOtherGroups: 0 },
-      reasons: new Map<string, string>(),
+      files: new Map<string, SkippedFile>(),
     }));
     known.records.skipped += records.skipped;
     known.records.ofOtherGroups += records.ofOtherGroups;
   }
 
   /** @param read the folders that hold a log. Any other was given in vain. */
-  *notes(read: ReadonlySet<string | undefined>): Iterable<Note> {
-    for (const [folder, { records, reasons }] of this.folders) {
-      const about = (sentence: string): Note => ({ code: 'skipped', file: folder, sentence });
-      yield* skippedRecordsMessages(records).map(about);
-      const all = [...reasons];
-      for (const [file, reason] of all.slice(0, maxNamed))
-        yield { code: 'skipped', file, sentence: l10n.t('skipped: {0}', reason) };
-      const [next] = all[maxNamed] ?? [];
-      if (next !== undefined) {
-        const more = all.length - maxNamed;
-        yield about(
-          l10n.t(
-            'other files skipped because they are not logs: {0}. The first is {1}.',
-            more,
-            shownName(next),
-          ),
-        );
+  *notes(read: ReadonlySet<string | undefined>, places: LogPlaces): Iterable<Note> {
+    for (const [folder, { records, files }] of this.folders) {
+      const about = (sentence: string, file = folder): Note => ({
+        code: 'skipped',
+        file,
+        sentence,
+      });
+      yield* skippedRecordsMessages(records).map((sentence) => about(sentence));
+      const harmless = new Map<string, Note>();
+      for (const [file, { content, message }] of files) {
+        const name = relative(folder, file) || basename(file);
+        const code = hsmOf(file) ? 'unknown-log' : 'unknown-file';
+        if (content === 'events')
+          yield { code, file, sentence: l10n.t('it may be a log, but {0}', message) };
+        else if (places.lacks(file, name, content))
+          yield { code, file, sentence: failedDownloadMessage() };
+        else harmless.set(name, about(l10n.t('skipped: {0}', message), file));
       }
-      const isFile = reasons.has(folder);
+      for (const name of harmless.keys()) this.names.push(name);
+      const some = [formatInteger(harmless.size), formatSome([...harmless.keys()], shownName)];
+      if (harmless.size < 2) yield* harmless.values();
+      else yield about(l10n.t('skipped {0} files that are not audit logs: {1}.', ...some));
+      const isFile = files.has(folder);
       if (isFile ? read.size > 0 : read.has(folder)) continue;
       const sentence = isFile
         ? l10n.t(
@@ -65,4 +67,10 @@ export class SkippedFiles {
       yield { code: 'eventless', file: folder, sentence };
     }
   }
+}
+
+function failedDownloadMessage(): string {
+  return l10n.t(
+    'there are no audit events in it, and it looks like a failed download. Fetch it again, or move it out of the folder.',
+  );
 }

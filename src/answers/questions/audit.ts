@@ -20,7 +20,7 @@ import { strayFaults } from '../input/eventTraces';
 import type { LogSet } from '../logSet';
 import type { NamedLog } from '../namedLog';
 import { faultOf } from '../note';
-import { differingCopiesOf } from './differingCopies';
+import { differingCopiesOf, sameLogsOf } from './differingCopies';
 import { whyNoEvents } from './events';
 import { FoundInRecord } from './foundInRecord';
 import { observedSafety } from './logSafety';
@@ -82,7 +82,8 @@ export function* faultsOf(set: LogSet): Steps<readonly Fault[]> {
     return found.flatMap((one) => days?.map((time) => ({ ...one, time })) ?? one);
   });
   const noted = (yield* set.recordNotes()).flatMap((note) => faultOf(note) ?? []);
-  return [...lists, strays, noted, maskedValues(set), yield* differingCopiesOf(set)].flat();
+  const copies = [...sameLogsOf(set), ...(yield* differingCopiesOf(set))];
+  return [...lists, strays, noted, maskedValues(set), copies].flat();
 }
 
 /** Narrows the verdict on a set to what rests on matching events, without applying the rules again. */

@@ -1,7 +1,10 @@
+import * as l10n from '@vscode/l10n';
 import { contradict } from '../../cluster/check/contradiction';
 import type { Fault } from '../../cluster/findings/activity/faults';
 import { eachInSteps } from '../../cluster/findings/series';
 import { placeOf } from '../../cluster/record/recordLog';
+import { hsmIdIn } from '../../log/event/hsmId';
+import { getOrAdd } from '../../log/maps';
 import type { Steps } from '../../log/slices';
 import type { AuditLog } from '../../log/table/auditLog';
 import type { EventTable } from '../../log/table/eventTable';
@@ -45,6 +48,27 @@ export function* differingCopiesOf(set: LogSet): Steps<readonly Fault[]> {
     }
   });
   return differing;
+}
+
+/** The files that begin or end with the same event as another HSM's, as when a script fetches one stream twice. */
+export function sameLogsOf({ logs }: LogSet): readonly Fault[] {
+  const owners = new Map<string, string>();
+  return logs.flatMap((named): Fault | [] => {
+    const { table } = named.log;
+    for (const row of table.length > 1 && !named.arn ? [0, table.length - 1] : []) {
+      const hsm = hsmIdIn(streamOfRow(named, row) ?? '');
+      if (hsm === undefined || Number.isNaN(table.time(row))) continue;
+      const event = [
+        table.time(row),
+        table.rebootCounter(row),
+        ...identity.map((read) => read(table, row)),
+      ];
+      const other = getOrAdd(owners, event.join(), () => hsm);
+      const sentence = l10n.t('{0} has the same events as {1}.', hsm, other);
+      if (other !== hsm) return { kind: 'same-log', hsm, sentence };
+    }
+    return [];
+  });
 }
 
 function differs(one: Copy, other: Copy): boolean {

@@ -41,7 +41,8 @@ export async function* reportOf(
   const eventCounts = await run(eventCountsOf(set, record, request.verdict), task);
   const subject = subjectOf(set, paths);
   const rulesHash = rulesHashOf(request.verdict);
-  const whole = { ...request, subject, rulesHash, files: listed, eventCounts };
+  const skipped = [...new Set(set.logs.map(({ input }) => input?.skipped ?? []))].flat();
+  const whole = { ...request, subject, rulesHash, files: listed, skipped, eventCounts };
   const writer = await run(reportWriter(whole, format), task);
   const { evidence } = writer;
   await set.assertUnchanged();

@@ -31,6 +31,8 @@ export interface ReportRequest extends Pick<LoadedRules, 'rulesFile'> {
   readonly verdict: Verdict;
   readonly subject: ReportSubject;
   readonly files: readonly ReportFile[];
+  /** The files beside them that are not logs. Untrusted. */
+  readonly skipped?: readonly string[];
   /** By HSM, the number of its events in the audited period. */
   readonly eventCounts: ReadonlyMap<string, number>;
   /** Undefined if the logs were not verified. */

@@ -9,6 +9,7 @@ export type FaultKind =
   | 'no-name'
   | 'contradiction'
   | 'differing-copies'
+  | 'same-log'
   | 'unknown-opcodes'
   | 'masked'
   | 'renumbered'
@@ -27,6 +28,8 @@ export interface Fault {
   /** Where it is: the name of an HSM or its log, or else a file as it was given. */
   readonly hsm?: string | undefined;
   readonly file?: string | undefined;
+  /** Of a file that was not read in full. A review covers only that content. */
+  readonly sha256?: string | undefined;
   /** How many events or places it has; 1 by default. */
   readonly count?: number | undefined;
   /** When the first of them was, Unix µs. All are on that day. Without a time, it is in every period. */

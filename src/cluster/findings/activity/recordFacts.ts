@@ -372,6 +372,11 @@ export class RecordFacts {
     return this.isPart || hasForeignCopies || this.newKeysOut.length > 0;
   }
 
+  /** Whether the only HSM of the logs shows that there are others. */
+  get isOneOfSeveral(): boolean {
+    return this.record.hsms.length === 1 && this.lacksOtherHsms(this.end);
+  }
+
   /** A handle, with its label at a time. */
   labelled(handle: ExactNumber, time: number): MentionedKey {
     const life = this.record.keys.indexAt(handle, time);

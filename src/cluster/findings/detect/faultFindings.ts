@@ -39,7 +39,13 @@ export function faultFindings(
       why: () => l10n.t('It could hide a command, since no rule can see it.'),
     };
     const parts = groupedBy(all, (row) => exceptionOf(finding, row));
-    return Array.from(parts, ([exception, own]) => ({ ...finding, exception, rows: counted(own) }));
+    return Array.from(parts, ([exception, own]) => {
+      const content = own
+        .map(({ fault }) => fault.sha256 ?? '')
+        .sort()
+        .join('');
+      return { ...finding, exception, content, rows: counted(own) };
+    });
   });
 }
 

@@ -21,6 +21,10 @@ const words: Readonly<Record<FaultKind, Words>> = {
     'two copies of an event differ, and only one was audited',
     'Run “cloudhsm-logs check” to see both copies, and compare them with the log group.',
   ],
+  'same-log': [
+    'the same events were saved under the names of two HSMs',
+    'Fetch the log stream of each HSM again. One of them is probably missing.',
+  ],
   'unknown-opcodes': [
     'no opcode is known',
     'Read the events yourself. If the HSM wrote them this way, send the output of “cloudhsm-logs check --shapes” with a bug report.',

@@ -100,6 +100,8 @@ export interface Finding<Row extends FactRow = FactRow> extends Grade {
   readonly anchor?:
     | { readonly subject: string; readonly isDated: boolean; readonly isGroup?: boolean }
     | undefined;
+  /** The checksums of its unread files. They are part of its id and identity, except up to version 0.4.0. */
+  readonly content?: string | undefined;
   /** The findings of an incident that have the same key are described as one. */
   readonly mergeKey?: string | undefined;
 

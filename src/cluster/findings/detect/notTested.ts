@@ -87,6 +87,10 @@ export function notesOn(context: AuditContext): readonly string[] {
     .map(({ name }) => name);
   const notes = [...unseenHsmNotes(context.history.unseenCopies)];
   const note = (sentence: string, ...values: string[]) => notes.push(l10n.t(sentence, ...values));
+  if (notes.length === 0 && !facts.isPart && facts.isOneOfSeveral)
+    note(
+      'The log may be incomplete: it is that of one HSM, but keys were copied to or from others. Pass their logs too.',
+    );
   const retired = Object.entries(bundledThresholds).flatMap(([name, { status }]) =>
     status === 'retired' && context.isSet(name as keyof Thresholds) ? name : [],
   );

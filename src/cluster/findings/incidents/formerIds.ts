@@ -39,7 +39,8 @@ export function possibleIdsOf(
           times.push(time, activity.rowAt(near).login?.time ?? time);
       }
     }
-    return [idAfter(finding, context), ...times.map((time) => idAt(time))];
+    const ids = [finding, { ...finding, content: '' }].map((one) => idAfter(one, context));
+    return [...ids, ...times.map((time) => idAt(time))];
   };
   return distinct(findings.flatMap(idsOf));
 }

@@ -117,7 +117,9 @@ function* recordsOf(
     const seen = parts.filter(([one], at) => at === 0 || given.length === 0 || timeOf(one) < end);
     const state = reviewStateOf(seen.flat().sort(byStart), given, context);
     const extent = once(() => extentOf(members, context));
-    const record = { id: formerIds[0] ?? own, possibleIds, formerIds, extent, ...state };
+    // The next review of a file must not take an id that covers only its name.
+    const id = members[0]?.content && !state.review ? own : (formerIds[0] ?? own);
+    const record = { id, possibleIds, formerIds, extent, ...state };
     return seen.map((part) => [part, record] as const);
   });
   return new Map(records);

@@ -21,8 +21,8 @@ export function idOf(members: readonly Finding[], context: AuditContext): string
 
 /** The id of an incident that begins with this finding. */
 export function idAfter(finding: Finding, context: AuditContext): string {
-  const { anchor, joins, rule, rows } = finding;
-  if (anchor !== undefined) return `${rule.id}-${hashOf(anchor.subject)}`;
+  const { anchor, content = '', joins, rule, rows } = finding;
+  if (anchor !== undefined) return `${rule.id}-${hashOf(anchor.subject + content)}`;
   if (isState(finding))
     return idAt(latestOf(finding, context), `${rule.id} ${involvedIn(finding).users.join()}`);
   // A silence is named after the last act before it.

@@ -69,6 +69,10 @@ export class DescribedFinding implements IncidentStep {
    * names are left out, because later events can reveal them.
    */
   get identity(): string {
+    return this.identityByName + (this.plain.content ?? '');
+  }
+
+  private get identityByName(): string {
     const finding = this.plain.whole ?? this.plain;
     const { anchor, rows, rule } = finding;
     const own = isState(finding) ? subjectOf(finding) : undefined;
@@ -78,8 +82,9 @@ export class DescribedFinding implements IncidentStep {
     return JSON.stringify([rule.id, isDated ? rows[0]?.time : undefined, subject]);
   }
 
-  /** Its identity under each of the other rules that found the same. */
+  /** Its identity under each of the other rules that found the same, or in a baseline of version 0.4.0. */
   get otherIdentities(): readonly string[] {
+    if (this.plain.content) return [this.identityByName];
     return (this.plain.aliases ?? []).map(({ rule, time }) =>
       JSON.stringify([rule, time, undefined]),
     );

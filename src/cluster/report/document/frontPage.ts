@@ -14,7 +14,7 @@ import { type FrontPage, inlinesOf, type Section, type Text } from './document';
 import { type DocumentFacts, isDated } from './documentFacts';
 import { incidentLines } from './incidents';
 import { keyCount } from './inventory';
-import { daysWithoutLog, isOneOfSeveral, isPartlyRead, logSentences } from './logSentence';
+import { daysWithoutLog, isPartlyRead, logSentences } from './logSentence';
 import { rulesTurnedOff, testedRules } from './rules';
 import { muted } from './wording';
 
@@ -142,7 +142,7 @@ function inventorySentence(known: DocumentFacts): Text {
     facts.isWhole &&
     facts.gapsBetween(-Infinity, facts.end).length === 0 &&
     !isPartlyRead(known) &&
-    !isOneOfSeveral(known) &&
+    !known.facts.isOneOfSeveral &&
     known.verdict.history.unseenCopies.length === 0;
   // A key of unknown kind may have gone with its connection.
   const isUpperLimit = isAll && state.keys.some(({ kind }) => kind === null);

@@ -63,11 +63,6 @@ export function isPartlyRead({ facts, files }: DocumentFacts): boolean {
   );
 }
 
-/** Whether the only HSM of the logs shows that there are others. */
-export function isOneOfSeveral({ facts }: DocumentFacts): boolean {
-  return facts.record.hsms.length === 1 && facts.lacksOtherHsms(facts.end);
-}
-
 /** Also if they are reviewed or excepted, because that does not make them readable. */
 function notAudited({ facts }: DocumentFacts): Claim | undefined {
   const faults = faultsOf(facts);
@@ -130,7 +125,7 @@ export function daysWithoutLog({ facts, begin, calendar }: DocumentFacts): reado
 function lackingLogs(known: DocumentFacts): Claim | undefined {
   const { facts, begin, calendar } = known;
   const doubt = l10n.t('The log may be incomplete:');
-  if (isOneOfSeveral(known))
+  if (facts.isOneOfSeveral)
     return [doubt, l10n.t('it is that of one HSM, but keys were copied to or from others')];
   const unseen = known.verdict.history.unseenCopies.filter((time) => facts.isInTime(time));
   if (unseen.length > 0) {

@@ -1,6 +1,6 @@
 /** The appendix on what the report was made from. */
 import * as l10n from '@vscode/l10n';
-import { capitalised } from '../../../log/text/printable';
+import { capitalised, printable } from '../../../log/text/printable';
 import { formatHex } from '../../../log/text/exactNumber';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
@@ -63,7 +63,7 @@ function checksum(sha256: string | null): Inline {
   return sha256 === null ? '–' : { kind: 'code', text: sha256 };
 }
 
-function fileBlocks({ files }: DocumentFacts): readonly Block[] {
+function fileBlocks({ files, skipped = [] }: DocumentFacts): readonly Block[] {
   const columns = [
     column(l10n.t('Source')),
     column(l10n.t('Events'), 'number'),
@@ -88,10 +88,12 @@ function fileBlocks({ files }: DocumentFacts): readonly Block[] {
   const remark = l10n.t(
     'For a source that is not a saved file, the checksum is that of its events, each followed by an empty line.',
   );
+  const others = skipped.map((name) => printable(name)).join(', ');
   return [
     heading(l10n.t('Logs')),
     ...table,
     ...(files.some((one) => one.isOfEvents) ? [note(remark)] : []),
+    ...(others ? [note(l10n.t('Skipped, because they are not audit logs: {0}.', others))] : []),
   ];
 }
 

@@ -31,8 +31,6 @@ describe('text without a readable event', () => {
       '$ aws logs filter-log-events --start-time 1772438400000 --filter-pattern CN_LOGIN',
     'the pattern of an alarm': 'FilterPattern: "Opcode : CN_LOGIN" "HSM Error"',
     'a certificate with its text': `Certificate:\n  Data:\n-----BEGIN CERTIFICATE-----\n${wrapped}`,
-    'a picture in WebP': `RIFF0000WEBP${noise.toString()}`,
-    'a picture': `\ufffdPNG${noise.toString()}`,
   };
 
   for (const [name, text] of Object.entries(suspect))

@@ -32,6 +32,7 @@ describe('a binary file beside the logs', () => {
     'a gzipped .DS_Store': [gzipSync(finder)],
     'a Thumbs.db': [compoundFile(thumbnail, noiseOf(9000))],
     'a Thumbs.db with short names': [compoundFile('1', noiseOf(9000))],
+    'a picture in WebP': [Buffer.from('RIFF\x34\x23\0\0WEBPVP8 \x28\x23\0\0'), noiseOf(9000)],
     'a PDF with a title in UTF-16': [
       Buffer.from('%PDF-1.4\n1 0 obj\n<< /Title ('),
       wide('\ufeffThe key ceremony').swap16(),
@@ -60,7 +61,6 @@ describe('a binary file beside the logs', () => {
     'an encrypted document': [compoundFile('EncryptedPackage', noiseOf(9000))],
     'the header of an archive': [Buffer.from('PK\x03\x04'), finder],
     'only noise and a name': [noiseOf(2000), wide(thumbnail)],
-    'only zeroes': [Buffer.alloc(4096)],
   };
   for (const [name, parts] of Object.entries(suspect)) {
     it(`is a fault if it has ${name}`, async () => {

@@ -367,9 +367,7 @@ describe('decoding files on the command line', () => {
     assert.equal(code, 1);
     assert.deepEqual(complaints.trimEnd().split('\n'), [
       'cloudhsm-logs: b.txt: there are no audit events in it. Check that it is a CloudHSM audit log. If it is the output of a tool, run “cloudhsm-logs explain - < FILE”.',
-      ...['notes.txt', 'pic\\u001b.png', 'z.log'].map(
-        (file) => `cloudhsm-logs: logs/${file}: skipped: there is no complete audit event in it.`,
-      ),
+      'cloudhsm-logs: logs: skipped 3 files that are not audit logs: notes.txt, pic\\u001b.png, z.log.',
     ]);
   });
 

@@ -1,13 +1,15 @@
 /** Whatever happens to the events of a theft, the audit does not pass. Harmless clutter changes nothing. */
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
-import { mkdir, mkdtemp, symlink, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, readFile, symlink, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import { deflateRawSync, gzipSync } from 'node:zlib';
 import fc from 'fast-check';
-import { finderFile } from '../../../fixtures/binaryFiles';
+import { type ArchiveForm, archiveForms, packed, zipOf } from '../../../fixtures/archives';
+import { appleDouble, compoundFile, finderFile, wordFile } from '../../../fixtures/binaryFiles';
 import { logFiles, smallCluster } from '../../../fixtures/cluster/clusterStory';
 import type { KnownEvent } from '../../../fixtures/cluster/simulatedHsm';
+import { filterPage, incompleteDownloads, readTimeout } from '../../../fixtures/downloads';
 import type { Sarif } from '../../../fixtures/sarif';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
 import { aDay, daily, visit } from '../../cluster/findings/scenarios/scenario';
@@ -85,7 +87,16 @@ const places: Record<string, (texts: readonly string[]) => Files> = {
   'a hidden file': (texts) => ({ [`.${hsm}.log`]: textOf(texts) }),
   'a hidden folder': (texts) => ({ [`.more/${hsm}.log`]: textOf(texts) }),
   'a linked folder': (texts) => ({ 'more@': textOf(texts) }),
-  'an archive': (texts) => ({
+  'an archive': (texts) => ({ 'more.zip': zipOf({ [`${hsm}.log`]: textOf(texts) }) }),
+  'an encrypted archive': (texts) => ({ 'more.zip': zipOf({ a: textOf(texts) }, { flags: 1 }) }),
+  'a document': (texts) => ({ 'ticket.docx': wordFile(textOf(texts)) }),
+  'a file in UTF-16': (texts) => ({
+    'notes.txt': Buffer.from(`\ufeff${textOf(texts)}`, 'utf16le'),
+  }),
+  'an attachment': (texts) => ({
+    'mail.eml': `Subject: Log\n\n${gzipSync(textOf(texts)).toString('base64')}`,
+  }),
+  'a damaged archive': (texts) => ({
     'more.zip': Buffer.concat([Buffer.from('PK\x03\x04'), deflateRawSync(textOf(texts))]),
   }),
   'a cut archive': (texts) => ({ 'more.gz': gzipSync(textOf(texts)).subarray(0, 60) }),
@@ -102,7 +113,24 @@ const places: Record<string, (texts: readonly string[]) => Files> = {
   }),
 };
 
+/** Each stands in place of the first HSM's log, and lacks the theft. */
+const downloads = Object.values(incompleteDownloads(earlier, theft)).map((files) => ({
+  [`${hsm}.log`]: textOf(textsOf(earlier.slice(0, 9))),
+  ...files,
+}));
+const failedDownloads: readonly Files[] = [
+  ...downloads,
+  ...[`${hsm}.2.log`, 'cloudhsm-2026-12-01.json'].flatMap((name) =>
+    ['', readTimeout, 'bash: aws: command not found'].map((text) => ({ [name]: text })),
+  ),
+  { [`${hsm}.log`]: textOf(textsOf(quiet[1]!.events)) },
+];
+
+/** How the whole folder is packed, if at all. */
+const packings = fc.option(fc.constantFrom(...archiveForms), { freq: 2, nil: undefined });
+
 const thefts = fc.record({
+  packing: packings,
   place: fc.constantFrom(...Object.keys(places)),
   form: fc.option(fc.constantFrom(...Object.keys(otherForms)), { freq: 2, nil: undefined }),
   damages: fc.array(fc.option(damagedLines), { minLength: theft.length, maxLength: theft.length }),
@@ -125,8 +153,10 @@ describe('an audit of a folder @slow', () => {
     return folder;
   }
 
-  async function audit(files: Files) {
-    const words = ['audit', await folderOf(files), '--fail-on', 'high', '--format', 'sarif'];
+  async function audit(files: Files, packing?: ArchiveForm) {
+    const input = packing ? path.join(scratch.path, `logs.${packing}`) : await folderOf(files);
+    if (packing) await writeFile(input, await packed(packing, { ...logFiles(quiet), ...files }));
+    const words = ['audit', input, '--fail-on', 'high', '--format', 'sarif'];
     const { code, output, complaints } = await runOnDisk(words);
     const { results } = (JSON.parse(output) as Sarif).runs[0]!;
     const rules = results.filter(({ level }) => level === 'error').map(({ ruleId }) => ruleId);
@@ -135,12 +165,13 @@ describe('an audit of a folder @slow', () => {
 
   it('has a theft whose events are damaged, or says that it could not audit them', () =>
     fc.assert(
-      fc.asyncProperty(thefts, async ({ place, form, damages }) => {
+      fc.asyncProperty(thefts, async ({ place, form, damages, packing }) => {
         const texts = theft.map(({ text }, at) => damages[at]?.(text) ?? text);
         const isLeft = texts.some((text) => /CN_WRAP_KEY|0x1a\b/.test(text));
         fc.pre(isLeft);
         const { code, rules } = await audit(
           places[place]!(form === undefined ? texts : texts.map(otherForms[form]!)),
+          packing,
         );
         const isFound = rules.includes('key-exported') || rules.includes('not-audited');
         assert.ok(code !== 0 && isFound, `${rules.join()}\n${textOf(texts)}`);
@@ -148,18 +179,33 @@ describe('an audit of a folder @slow', () => {
       { numRuns: 100, endOnFailure: true },
     ));
 
+  it('says that it could not audit a download that failed before the theft', () =>
+    fc.assert(
+      fc.asyncProperty(fc.constantFrom(...failedDownloads), packings, async (files, packing) => {
+        const { code, rules, complaints } = await audit(files, packing);
+        assert.ok(code !== 0 && rules.includes('not-audited'), complaints);
+      }),
+      { numRuns: 40, endOnFailure: true },
+    ));
+
   it('passes a quiet cluster, whatever harmless things are beside or in its logs', async () => {
     const [own, log] = [await folderOf({}), textOf(textsOf(earlier))];
-    const printed = async (...words: string[]): Promise<Files> => ({
-      [`${words.join('_')}.out`]: (await runOnDisk([...words, own])).output,
-    });
+    const printed = async (...words: string[]): Promise<Files> => {
+      const [name, { output }] = [words.join('_'), await runOnDisk([...words, own])];
+      const above = `$ cloudhsm-logs ${words.join(' ')}\ncloudhsm-logs: a: skipped.\n`;
+      const transcript = `\ufeff${above}${output}`.replace(/\r?\n/g, '\r\n');
+      return { [`${name}.out`]: output, [`${name}.txt`]: Buffer.from(transcript, 'utf16le') };
+    };
     const outputs = await Promise.all([
       ...['text', 'html', 'md', 'json', 'csv', 'sarif'].map((one) =>
         printed('audit', '--format', one),
       ),
       ...['summary', 'state', 'check', 'checkpoint', 'decode'].map((one) => printed(one)),
       ...['summary', 'state', 'check'].map((one) => printed(one, '--format', 'json')),
-      printed('life', '--user', 'payments_app'),
+      ...['text', 'json', 'csv'].map((one) =>
+        printed('life', '--user', 'payments_app', '--format', one),
+      ),
+      printed('decode', '--columns', 'time,opcode,by'),
       printed('count', '--by', 'opcode'),
       printed('check', '--shapes'),
     ]);
@@ -181,18 +227,28 @@ describe('an audit of a folder @slow', () => {
       { [`${hsm}.log`]: page(head, { nextToken: 'a' }), [`${hsm}.2.json`]: page(tail, {}) },
       { [`${hsm}.log`]: page(head, { NextToken: 'a' }) + page(tail, { NextToken: null }) },
       { [`${hsm}.log`]: page([...head, ...tail], { nextForwardToken: 'f/1' }) },
+      { [`${hsm}.log`]: log, [`${hsm}.2.json`]: page([], {}) },
+      ...Object.values(incompleteDownloads(earlier.slice(0, 30), earlier.slice(30))).map(
+        (files) => ({ ...files, 'page-3.json': filterPage(earlier) }),
+      ),
     ];
     const clutter: readonly Files[] = [
       ...outputs,
       { 'README.md': '# Logs\nLook for the opcode CN_WRAP_KEY and its key handle.\n' },
       { SHA256SUMS: `${noise.toString('hex', 0, 32)}  ${hsm}.log\n`.repeat(40) },
       { 'checkpoint.sig': noise.subarray(0, 512) },
-      { 'screen.png': Buffer.concat([Buffer.from('\x89PNG\r\n', 'latin1'), noise]) },
+      { 'screen.png': await readFile('media/pictures/explorer-dark.png') },
       { '.DS_Store': finderFile([`${hsm}.log`]) },
-      { [`._${hsm}.log`]: Buffer.concat([Buffer.from('\0\x05\x16\x07\0\x02\0\0Mac OS X'), noise]) },
+      { [`._${hsm}.log`]: appleDouble() },
+      { 'Thumbs.db': compoundFile('256_5f3a9c0e7b21d648', noise) },
+      { [`${hsm}.log\uf03aZone.Identifier`]: '[ZoneTransfer]\r\nZoneId=3\r\n' },
+      { [`${hsm}.log.sha256`]: noise.toString('hex', 0, 32), [`${hsm}.err`]: '' },
+      { 'notes.md': '- 09:21:40 CN_WRAP_KEY (0x1a): expected\n'.repeat(9) },
+      { 'cloudhsm-2026-03-08.log': '' },
+      { 'logs.zip': zipOf(logFiles(quiet)), 'logs.tgz': await packed('tgz', logFiles(quiet)) },
       { '.gitkeep': '', '.git/HEAD': 'ref', '.git/objects/a': noise, '.git/refs/a': '' },
       { '.cache/a/stream.json': '{}', '.cache/a/used': '', '.cache/a/1.text': noise },
-      { 'notes.docx': Buffer.concat([Buffer.from('PK\x03\x04word/document.xml'), noise]) },
+      { 'notes.docx': wordFile('Look for CN_WRAP_KEY (0x1a).') },
       { 'aws-logs-write-test': 'Permission Check Successful' },
       { 'rules.json': '{ "levels": { "key-exported": "critical" } }' },
       { 'trail.json': '{"Records":[]}' },
@@ -203,15 +259,18 @@ describe('an audit of a folder @slow', () => {
           '2026-03-03T10:00:00.000Z ERROR [1] ThreadId(1) [cloudhsm_pkcs11::sign] C_SignInit failed, returning 0x00000006\n',
       },
     ];
-    const assertPasses = async (all: readonly Files[]): Promise<void> => {
+    const assertPasses = async (all: readonly Files[], packing?: ArchiveForm): Promise<void> => {
       const files = Object.assign({}, ...all) as Files;
-      const { code, rules, complaints } = await audit(files);
+      const { code, rules, complaints } = await audit(files, packing);
       assert.deepEqual([code, rules], [0, []], complaints);
     };
     await assertPasses(clutter);
     await fc.assert(
-      fc.asyncProperty(fc.constantFrom(...ownLogs), fc.subarray([...clutter]), (one, others) =>
-        assertPasses([one, ...others]),
+      fc.asyncProperty(
+        fc.constantFrom(...ownLogs),
+        fc.subarray([...clutter]),
+        packings,
+        (one, others, packing) => assertPasses([one, ...others], packing),
       ),
       { numRuns: 25, endOnFailure: true },
     );

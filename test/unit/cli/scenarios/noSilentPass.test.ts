@@ -92,11 +92,10 @@ describe('an answer on files', () => {
       write('logs/empty', '');
       const { output, complaints, code } = await runOnDisk(['audit', logs]);
       assert.deepEqual([output, code], [before.output, 0]);
-      assert.deepEqual(complaints.match(/[\w.]+(?=: skipped)/g), [
-        'chart.png',
-        'empty',
-        'note.txt',
-      ]);
+      assert.equal(
+        complaints,
+        `cloudhsm-logs: ${logs}: skipped 3 files that are not audit logs: chart.png, empty, note.txt.\n`,
+      );
     });
 
     it('never skips a file that is given, or named after an HSM', async () => {

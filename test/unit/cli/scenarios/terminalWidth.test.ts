@@ -81,6 +81,6 @@ describe('the text of the commands @slow', () => {
       );
     const { code, complaints } = await runOnDisk(['state', folder]);
     assert.equal(code, 0);
-    assert.match(complaints, /0\.txt: skipped: it is the history of a key or user/);
+    assert.match(complaints, new RegExp(`saved: skipped ${commands.length} files that are not`));
   });
 });

@@ -1,0 +1,72 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { gunzipSync } from 'node:zlib';
+import { logFiles, smallCluster } from '../../../fixtures/cluster/clusterStory';
+import { scriptedTexts } from '../../../fixtures/cluster/scriptedLog';
+import { runCommand } from '../fakeIo';
+import { firstReview } from '../firstReview';
+
+describe('an audit of a folder as people keep it', () => {
+  const logs = logFiles(smallCluster(1, false).hsms);
+  const folder = (others: Record<string, string>) =>
+    Object.fromEntries(
+      Object.entries({ ...logs, ...others }).map(([name, text]) => [`logs/${name}`, text]),
+    );
+  const [one = {}, other = {}] = ['one', 'other'].map((text) =>
+    folder({ 'more.bz2': `BZh91AY&SY ${text}` }),
+  );
+  const codeOf = async (files: typeof one, option: string, stored: string): Promise<number> =>
+    (
+      await runCommand(['audit', 'logs', '--fail-on', 'high', option, 'stored'], {
+        ...files,
+        stored,
+      })
+    ).code;
+
+  it('lets a review or a baseline cover the content of an unread file, not its name', async () => {
+    const rules = await firstReview(['logs'], one);
+    const { output: baseline } = await runCommand(['audit', 'logs', '--format', 'sarif'], one);
+    for (const [option, stored] of Object.entries({ '--rules': rules, '--baseline': baseline }))
+      assert.deepEqual(
+        [await codeOf(one, option, stored), await codeOf(other, option, stored)],
+        [0, 1],
+      );
+  });
+
+  it('applies the review and the baseline of version 0.4.0', async () => {
+    const read = (name: string) => readFileSync(`test/fixtures/released/unreadFile-0.4.0/${name}`);
+    assert.equal(await codeOf(one, '--rules', read('rules.json').toString()), 0);
+    assert.equal(
+      await codeOf(one, '--baseline', gunzipSync(read('baseline.sarif.gz')).toString()),
+      0,
+    );
+  });
+
+  it('lists the skipped files in the report, as text', async () => {
+    const files = folder({ '<b>.md': 'Notes', 'old/.gitkeep': '' });
+    const { output } = await runCommand(['audit', 'logs', '--format', 'html'], files);
+    assert.match(output, /not audit logs: &(?:lt|#60);b&(?:gt|#62);\.md, old.\.gitkeep\./);
+  });
+
+  it('names two HSMs that have the same log', async () => {
+    const [name, text] = Object.entries(logs)[0]!;
+    const { output } = await runCommand(['audit', 'logs'], folder({ 'hsm-zzzzzzzzzzz.log': text }));
+    assert.ok(
+      output.includes(`hsm-zzzzzzzzzzz has the same events as ${name.slice(0, -4)}.`),
+      output,
+    );
+  });
+
+  it('begins by saying that the log of an HSM seems absent', async () => {
+    const script = [
+      '0 a 1.1 LOGIN app',
+      '1 a 1.3 INSERT_MASKED_OBJECT_USER 700',
+      '2 a 1.1 LOGOUT app',
+    ];
+    const [log = ''] = scriptedTexts(script).values();
+    const { output } = await runCommand(['audit', 'hsm-aaaaaaaaaaa.log'], {
+      'hsm-aaaaaaaaaaa.log': log,
+    });
+    assert.match(output, /^From .*\nThe log may be incomplete: it is that of one HSM/);
+  });
+});
