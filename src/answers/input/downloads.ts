@@ -54,6 +54,8 @@ export function tokenMessage(): string {
 
 class Downloads {
   private readonly parts: Part[] = [];
+  /** The first answer in each file, by `pageName`. */
+  private readonly numbered = new Map<string, Part>();
   /** The times of each HSM's events, without duplicates. */
   private readonly times = new Map<string, number[]>();
 
@@ -66,7 +68,7 @@ class Downloads {
     for (const row of distinct)
       if (table.time(row)) getOrAdd(this.times, hsmOf(log, row), () => []).push(table.time(row));
     for (const page of pages ?? [{ from: 0, to: table.length }]) {
-      const hsms = new Set<string>(page.to === 0 && name && hsmIdIn(name) ? [name] : []);
+      const hsms = new Set<string>(page.to === 0 && name && hsmIdIn(name) ? [name] : page.hsms);
       let [first, last, trend] = [Infinity, -Infinity, 0];
       for (let row = page.from; row < Math.min(page.to, table.length); row++) {
         const time = table.time(row);
@@ -75,7 +77,9 @@ class Downloads {
         if (time > last) [last, trend] = [time, trend + 1];
       }
       const file = fileName ?? name ?? '';
-      this.parts.push({ ...page, file, hsms: [...hsms], first, last, isNewestFirst: trend < 0 });
+      const part = { ...page, file, hsms: [...hsms], first, last, isNewestFirst: trend < 0 };
+      this.parts.push(part);
+      if (pages) getOrAdd(this.numbered, pageName(file, 0), () => part);
     }
   }
 
@@ -88,7 +92,8 @@ class Downloads {
   lackOf(part: Part): string | undefined {
     const { stop, rows = 0, total = 0, times, hsms } = part;
     if (times !== undefined) {
-      const count = this.count(this.times.keys(), times.first - maxSkew, times.last + maxSkew);
+      const named = hsms.length > 0 ? hsms : this.times.keys();
+      const count = this.count(named, times.first - maxSkew, times.last + maxSkew);
       if (count >= total) return undefined;
       return l10n.t('its rows have no messages. Run the query again with the field @message.');
     }
@@ -159,9 +164,7 @@ class Downloads {
   /** The answer after this one: in its file, or in the file with the next number. */
   private next(part: Part): Part | undefined {
     const after = this.parts[this.parts.indexOf(part) + 1];
-    if (after?.file === part.file) return after;
-    const wanted = pageName(part.file, 1);
-    return this.parts.find((one) => one.rows !== undefined && pageName(one.file, 0) === wanted);
+    return after?.file === part.file ? after : this.numbered.get(pageName(part.file, 1));
   }
 
   private sharingHsm({ hsms }: Part): readonly Part[] {

@@ -1,4 +1,4 @@
-import { endsInError, type Page } from '../../log/containers/notes/pages';
+import { type Page, type PageClaims, textClaims } from '../../log/containers/notes/pages';
 import { lastAtOrBefore } from '../../log/ordering/binarySearch';
 import { AuditLog } from '../../log/table/auditLog';
 import { EventTable } from '../../log/table/eventTable';
@@ -29,7 +29,12 @@ export async function readLog(
   const { name, version } = file;
   const result = notes.begin(name);
   const piped = file.beginChecksum?.();
-  const read: { parts?: FileParts; log?: NamedLog; isClient?: boolean; isStopped?: boolean } = {};
+  const read: {
+    parts?: FileParts;
+    log?: NamedLog;
+    isClient?: boolean;
+    claims?: PageClaims | undefined;
+  } = {};
   const inputOf = (table: EventTable, isFile: boolean): LogInput => ({
     name,
     isFile,
@@ -44,8 +49,9 @@ export async function readLog(
   await notes.readAll(file, (batch) => {
     if (batch.client === undefined) {
       const parts = (read.parts ??= new FileParts(batch.part, spill));
-      if (batch.context.file !== undefined && result.events > 0 && batch.log.content.length > 0)
-        read.isStopped = endsInError(batch.log.content);
+      const hasText = batch.context.file !== undefined && batch.log.content.length > 0;
+      // Only a query's status stands at the beginning.
+      if (hasText && read.claims?.stop !== 'query') read.claims = textClaims(batch.log.content);
       parts.add(batch.part);
       read.log ??= namedLog(
         parts,
@@ -58,7 +64,8 @@ export async function readLog(
   });
   if (notes.isSkipped(name)) return undefined;
   const pages = read.parts?.pages ?? [];
-  if (read.isStopped) pages.push({ stop: 'error', from: 0, to: result.events });
+  const { events: rows } = result;
+  if (read.claims && rows > 0) pages.push({ ...read.claims, rows, from: 0, to: rows });
   if (read.log !== undefined && pages.length > 0) return { ...read.log, pages };
   if (read.log !== undefined || read.isClient === true) return read.log;
   const log = AuditLog.of('');

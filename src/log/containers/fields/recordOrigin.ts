@@ -41,7 +41,7 @@ export function mayNameOrigin(name: string): boolean {
 
 /** Drops case, all punctuation except dots, and the suffix of Grafana's own columns. */
 function plainPath(name: string): string {
-  return name.toLowerCase().replace(/grafana_internal|[^a-z0-9.]/g, '');
+  return name.toLowerCase().replace(/grafana.?internal|[^a-z0-9.]/g, '');
 }
 
 /**

@@ -10,6 +10,8 @@ export interface PageClaims {
   readonly total?: number | undefined;
   /** For rows without messages: their earliest and latest time, Unix µs. */
   readonly times?: { readonly first: number; readonly last: number };
+  /** The HSMs that such rows name. */
+  readonly hsms?: readonly string[];
 }
 
 /** An answer, which has the events of its file from row `from` up to `to`. */
@@ -55,8 +57,16 @@ export function searchClaims({ members }: JsonValue): PageClaims | undefined {
 export const awsCliError =
   /^(?:aws: \[ERROR\]: |(?:aws(?:\.exe)? : |botocore\.[\w.]+: )?(?:An error occurred (?:\(|while reading)|An HTTP Client |(?:Read|Connect) timeout on endpoint|Could not connect to the endpoint|Connection was closed before|Failed to connect to proxy|SSL validation failed|Unable to locate credentials|Error when retrieving (?:token|credentials)|Error loading SSO Token|The SSO session associated|Your session has expired|Credentials were refreshed, but|\(?['"]Connection (?:broken|aborted)))/m;
 
-/** Whether a text has that error after its last event. */
-export function endsInError(text: LogText): boolean {
-  const tail = text.slice(Math.max(0, text.length - 4096), text.length);
-  return awsCliError.test(tail.slice(tail.lastIndexOf('usecs:') + 1));
+/** `get-query-results --output text` begins with the status, and ends with the matched and scanned rows. */
+const statusRow = /^(?:\w+\t)?(?:Running|Failed|Cancelled|Timeout)\r?\nRESULTS\t/;
+const statisticsRow = /^STATISTICS.*\t(\d+)\.0\t\d+\.0\b/m;
+
+/** What a plain text says before its first event and after its last. */
+export function textClaims(text: LogText): PageClaims | undefined {
+  if (statusRow.test(text.slice(0, Math.min(text.length, 64)))) return { stop: 'query' };
+  const end = text.slice(Math.max(0, text.length - 4096), text.length);
+  const tail = end.slice(end.lastIndexOf('usecs:') + 1);
+  if (awsCliError.test(tail)) return { stop: 'error' };
+  const [, total] = statisticsRow.exec(tail) ?? [];
+  return total === undefined ? undefined : { total: Number(total) };
 }

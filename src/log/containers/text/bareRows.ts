@@ -30,7 +30,8 @@ class BareRows extends RecordReader {
     const printed = (text.match(timestamps) ?? []).sort();
     const usecsAt = (at: number): number => Date.parse(`${printed.at(at)}Z`) * 1000;
     const total = printed.length / (text.includes('@ingestionTime') ? 2 : 1);
-    this.sink.page?.({ total, times: { first: usecsAt(0), last: usecsAt(-1) } });
+    const hsms = [...new Set(text.match(/\bhsm-[a-z\d]{11,17}/g))];
+    this.sink.page?.({ total, hsms, times: { first: usecsAt(0), last: usecsAt(-1) } });
     // Another query's events may have been appended.
     if (text.includes('usecs:')) this.reportDamage('lines', 0, text.length);
     this.sink.note({ kind: 'blank', bytes: text.length });

@@ -7,7 +7,7 @@ const eventSign = /Time[ \t]*:[ \t]*\d\d\/|"(?:object_handle|op_code)"/;
 
 /** A row up to the cell with a whole event. A frame around each line of an event is another form. */
 const rowStart =
-  /^[ \t]*\|(?:[^|\n]*\|){0,32}?\s*(?=Time ?:[^|\n]{1,40}usecs:\d+(?:\s+[A-Z]|<br|\\+[nr])|\{\s*"(?:object_handle|op_code)")/m;
+  /^[ \t]*\|(?:[^|\n]*\|){0,32}?(?: \r?\n|[ \t]*)(?=Time ?:[^|\n]{1,40}usecs:\d+(?:\s+[A-Z]|<br|\\+[nr])|\{\s*"(?:object_handle|op_code)")/m;
 /** A user name may end in a bar, but then another field follows. */
 const rowEnd = /\|[ \t\r]*(?:$|\n(?![\w ]{1,24}\t*: ))/;
 
@@ -22,8 +22,9 @@ export const copiedTable: Container = {
   isText: false,
   // Only the first event decides, so no value in a log can trigger this form.
   recognises: ({ text }) => {
-    const line = text.lastIndexOf('\n', text.search(eventSign)) + 1;
-    return text.slice(line, lineEnd(text, line) + 64).search(rowStart) === 0;
+    const event = Math.max(0, text.search(eventSign));
+    const line = text.slice(0, event).trimEnd().lastIndexOf('\n') + 1;
+    return text.slice(line, event + 128).search(rowStart) === 0;
   },
   unwrap: (sink, options) => new TableRows(sink, options),
 };

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { AuditLog } from '../../../log/table/auditLog';
 import { unwrappedText, type UnwrappedText } from '../../../answers/input/unwrappedText';
-import { endsInError } from '../../../log/containers/notes/pages';
+import { textClaims } from '../../../log/containers/notes/pages';
 import { clusterInPath } from '../../../log/containers/streamNames';
 import type { NamedLog } from '../../../answers/namedLog';
 import { hsmIdIn } from '../../../log/event/hsmId';
@@ -58,8 +58,8 @@ export class SourceLogs {
     const cluster = clusterInPath(source.path);
     const unwrapped = this.unwrapped(log);
     if (unwrapped !== undefined) return { source, name, cluster, ...unwrapped };
-    const stopped = { stop: 'error', from: 0, to: log.length } as const;
-    const pages = endsInError(log.content) ? [stopped] : undefined;
+    const claims = textClaims(log.content);
+    const pages = claims && [{ ...claims, rows: log.length, from: 0, to: log.length }];
     return { source, log, name, cluster, pages, missing: await this.missingOf(source) };
   }
 

@@ -25,6 +25,7 @@ describe('a copied table', () => {
   for (const [name, text] of Object.entries({
     'its query above it': query + markdown + rows(' '),
     'line breaks in its cells': markdown + rows('\n'),
+    'a line break before each message': markdown + rows('\n').replaceAll('| Time', '| \nTime'),
     'HTML line breaks': markdown + rows('<br>'),
     'the line ends of Windows': (query + markdown + rows('\n')).replaceAll('\n', '\r\n'),
     'no header': rows(' '),

@@ -1,0 +1,115 @@
+import assert from 'node:assert/strict';
+import { smallCluster } from '../../../fixtures/cluster/clusterStory';
+import {
+  filterPage,
+  incompleteDownloads,
+  insightsResult,
+  readTimeout,
+  searchResult,
+} from '../../../fixtures/downloads';
+import { runCommand } from '../../cli/fakeIo';
+import { aDay, daily, visit } from '../../cluster/findings/scenarios/scenario';
+
+const cluster = smallCluster(1, false);
+cluster.pass(2 * aDay);
+daily(cluster, 6, () => [visit(cluster, 'payments_app'), visit(cluster, 'signing_app')]);
+const [ofA = [], ofB = []] = cluster.hsms.map(({ events }) => events);
+const all = [...ofA, ...ofB].sort((one, other) => Number(one.usecs - other.usecs));
+const [saved, lost] = [all.slice(0, -8), all.slice(-8)];
+const [hsmA, hsmB] = cluster.hsms.map(({ name }) => name);
+const raw = (events: typeof ofA): string => events.map(({ text }) => `${text}\n`).join('\n');
+const limited = (events: typeof ofA, recordsMatched = all.length): string =>
+  insightsResult(events, { recordsMatched });
+
+async function assertAudit(files: Record<string, string>, isComplete: boolean): Promise<void> {
+  const named = Object.entries(files).map(([name, text]) => [`logs/${name}`, text] as const);
+  const words = ['audit', 'logs', '--fail-on', 'high', '--format', 'sarif'];
+  const { code, output } = await runCommand(words, Object.fromEntries(named));
+  const faults = [...new Set(output.match(/(?<="fault": ")[\w-]+/g))];
+  assert.deepEqual([code, faults], isComplete ? [0, []] : [1, ['next-page']]);
+}
+
+describe('a download', () => {
+  for (const [name, files] of Object.entries(incompleteDownloads(saved, lost)))
+    it(`is incomplete with ${name}, until another file makes up for it`, async () => {
+      await assertAudit(files, false);
+      await assertAudit({ ...files, 'page-3.json': filterPage(all) }, true);
+    });
+
+  const running = insightsResult(lost.toReversed(), { status: 'Running' });
+  const throttled =
+    '\nAn error occurred (ThrottlingException) when calling the GetLogEvents operation\n';
+  const rawB = { [`${hsmB}.log`]: raw(ofB) };
+  const complete = {
+    'an empty last page': { 'p9.json': filterPage(all, 'Bx'), 'p10.json': filterPage([]) },
+    'empty pages in the same file': {
+      a: filterPage([], 'Bx') + filterPage(all, 'By') + filterPage([]),
+    },
+    'an empty last page of an HSM': {
+      a: filterPage(all),
+      [`${hsmA}-2.json`]: filterPage([]),
+      [`${hsmB}-2.txt`]: 'b/38/s\tf/39/s\n',
+    },
+    'an empty page between others of its kind': {
+      '06-01.json': filterPage(saved),
+      '06-02.json': filterPage([], 'Bx'),
+      '06-03.json': filterPage(lost),
+    },
+    'all pages of a search': {
+      a: searchResult(saved, all.length),
+      b: searchResult(lost, all.length),
+      c: searchResult([], all.length),
+    },
+    'a poll beside the result': { poll: running, result: insightsResult(all) },
+    'a limited query and the older events': { a: limited(lost.toReversed()), b: filterPage(saved) },
+    'statistics beside it': {
+      a: filterPage(all),
+      counts: JSON.stringify({
+        results: [[{ field: 'n', value: '9' }]],
+        statistics: { recordsMatched: 9 },
+      }),
+    },
+    'an error that a second try follows': {
+      ...rawB,
+      [`${hsmA}.log`]: raw(ofA.slice(0, -4)) + throttled,
+      [`${hsmA}-2.log`]: raw(ofA.slice(-4)),
+    },
+  };
+  for (const [name, files] of Object.entries(complete))
+    it(`is complete with ${name}`, () => assertAudit(files, true));
+
+  const asText = (status: string, total: number) => {
+    const rows = ofA.map(({ text }) => `RESULTS\t@message\t${text}\n\n`).join('');
+    return { ...rawB, [`${hsmA}.txt`]: `${status}\n${rows}STATISTICS\t5.0\t${total}.0\t999.0\n` };
+  };
+  it('is complete with all rows as text', () => assertAudit(asText('Complete', ofA.length), true));
+
+  const incomplete = {
+    'a limited query as text': asText('Complete', 999),
+    'a running query as text': asText('Running', ofA.length),
+    'no messages of one HSM': { ...rawB, a: insightsResult(ofA.slice(-2), { fields: 2 }) },
+    'a page missing before the empty one': { p1: filterPage(saved, 'Bx'), p3: filterPage([]) },
+    'an empty page of the next day': { '06-09': filterPage(saved, 'Bx'), '06-10': filterPage([]) },
+    'only an empty page of an HSM': { ...rawB, [`${hsmA}.json`]: filterPage([]) },
+    'a limited query after many earlier events': {
+      a: filterPage(saved),
+      b: limited(lost.slice(0, 4), 8),
+    },
+    'a limited query saved twice': { a: limited(saved), b: limited(saved) },
+    'a limited query before a complete one': {
+      a: limited(ofA.slice(0, -2), ofA.length) + insightsResult(ofB),
+    },
+    'a limited query for each HSM': {
+      a: limited(ofA, all.length - 9),
+      b: limited(ofB, all.length - 9),
+    },
+    'a poll after earlier events': { a: filterPage(saved), poll: running },
+    'a raw log that ends in an error': { ...rawB, [`${hsmA}.log`]: raw(ofA) + readTimeout },
+    'an error directly below an event': {
+      ...rawB,
+      [`${hsmA}.log`]: raw(ofA).trimEnd() + readTimeout,
+    },
+  };
+  for (const [name, files] of Object.entries(incomplete))
+    it(`is incomplete with ${name}`, () => assertAudit(files, false));
+});
