@@ -20,8 +20,8 @@ const ofPart = {
 /** Damage that applies to the whole file and so has no place. */
 const ofFile = {
   archive:
-    'this file is in an unsupported compression format: only gzip is supported. Unpack it first.',
-  tar: 'this file is a tar archive. Unpack it and read the files inside.',
+    'this file is in an unsupported compression format, or is a zip archive in a pipe. Unpack it first, or pass the zip file by name.',
+  tar: 'this is a tar archive, which cannot be read from a pipe. Pass the file by name.',
   parquet:
     'this file is a Parquet table, which is not supported. Save the result of a query on it as CSV.',
   azure:
