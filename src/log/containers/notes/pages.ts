@@ -25,7 +25,7 @@ const token = /"next_?token"\s*:\s*"[^"]/i;
 const unfinished =
   /"[sS]tatus"\s*:\s*"(?:Scheduled|Running|Failed|Cancelled|Timeout|Unknown)"|"(?:timed_out|terminated_early)"\s*:\s*true|"_shards"[^}]{0,200}"failed"\s*:\s*[1-9]/;
 const matches =
-  /"(?:recordsMatched|numFound|total_results|hits\.total)"\s*:\s*(?:\{[^}]{0,99}"value"\s*:\s*)?([\d.e+]+)/i;
+  /"(?:recordsMatched|numFound|total_results|hits\.total)"\s*:\s*(?:\{[^}]{0,99}"value"\s*:\s*)?"?([\d.e+]+)/i;
 
 /**
  * Sources: CloudWatch Logs API reference, GetQueryResults; Elasticsearch reference, "Search".
@@ -57,6 +57,16 @@ export function searchClaims({ members }: JsonValue): PageClaims | undefined {
 export const awsCliError =
   /^(?:aws: \[ERROR\]: |(?:aws(?:\.exe)? : |botocore\.[\w.]+: )?(?:An error occurred (?:\(|while reading)|An HTTP Client |(?:Read|Connect) timeout on endpoint|Could not connect to the endpoint|Connection was closed before|Failed to connect to proxy|SSL validation failed|Unable to locate credentials|Error when retrieving (?:token|credentials)|Error loading SSO Token|The SSO session associated|Your session has expired|Credentials were refreshed, but|\(?['"]Connection (?:broken|aborted)))/m;
 
+/** Whether a text has that error after its last event. */
+export function endsInError(text: LogText): boolean {
+  return awsCliError.test(tailOf(text));
+}
+
+function tailOf(text: LogText): string {
+  const end = text.slice(Math.max(0, text.length - 4096), text.length);
+  return end.slice(end.lastIndexOf('usecs:') + 1);
+}
+
 /** `get-query-results --output text` begins with the status, and ends with the matched and scanned rows. */
 const statusRow = /^(?:\w+\t)?(?:Running|Failed|Cancelled|Timeout)\r?\nRESULTS\t/;
 const statisticsRow = /^STATISTICS.*\t(\d+)\.0\t\d+\.0\b/m;
@@ -64,9 +74,7 @@ const statisticsRow = /^STATISTICS.*\t(\d+)\.0\t\d+\.0\b/m;
 /** What a plain text says before its first event and after its last. */
 export function textClaims(text: LogText): PageClaims | undefined {
   if (statusRow.test(text.slice(0, Math.min(text.length, 64)))) return { stop: 'query' };
-  const end = text.slice(Math.max(0, text.length - 4096), text.length);
-  const tail = end.slice(end.lastIndexOf('usecs:') + 1);
-  if (awsCliError.test(tail)) return { stop: 'error' };
-  const [, total] = statisticsRow.exec(tail) ?? [];
+  if (endsInError(text)) return { stop: 'error' };
+  const [, total] = statisticsRow.exec(tailOf(text)) ?? [];
   return total === undefined ? undefined : { total: Number(total) };
 }
