@@ -1,18 +1,33 @@
-// Every prompt stays open until it is answered or cancelled. When the palette or an earlier prompt
-// closes, VS Code returns the focus to an open explorer, sometimes only after the next prompt has
-// opened. By default, that would close the prompt without a word.
+// Every prompt gets the keyboard, and stays open until it is answered or cancelled.
 
 /* oxlint-disable no-restricted-properties -- this is the only place that opens prompts */
 import * as vscode from 'vscode';
+import { echo } from './pageEcho';
 
 type PickOptions = Omit<vscode.QuickPickOptions, 'ignoreFocusOut' | 'canPickMany'>;
+
+/** When the palette or a prompt closes, VS Code tells the active webview this much later to take the focus. */
+const refocusMs = 50;
+
+/** Opens a prompt or dialog once no such message is on its way: it would take the keyboard from it. */
+export async function withKeyboard<Answer>(open: () => Answer | Thenable<Answer>): Promise<Answer> {
+  const input = vscode.window.tabGroups.activeTabGroup.activeTab?.input;
+  if (input instanceof vscode.TabInputCustom || input instanceof vscode.TabInputWebview) {
+    await echo(); // the previous prompt has closed
+    await new Promise((resolve) => setTimeout(resolve, refocusMs));
+    await echo();
+  }
+  return open();
+}
 
 /** Undefined on Escape. */
 export function pickItem<Item extends vscode.QuickPickItem>(
   items: readonly Item[] | Thenable<readonly Item[]>,
   options: PickOptions,
 ): Thenable<Item | undefined> {
-  return vscode.window.showQuickPick(items, { ...options, ignoreFocusOut: true });
+  return withKeyboard(() =>
+    vscode.window.showQuickPick(items, { ...options, ignoreFocusOut: true }),
+  );
 }
 
 /** Undefined on Escape. */
@@ -20,14 +35,16 @@ export function pickItems<Item extends vscode.QuickPickItem>(
   items: readonly Item[],
   title: string,
 ): Thenable<Item[] | undefined> {
-  return vscode.window.showQuickPick(items, { title, canPickMany: true, ignoreFocusOut: true });
+  return withKeyboard(() =>
+    vscode.window.showQuickPick(items, { title, canPickMany: true, ignoreFocusOut: true }),
+  );
 }
 
 /** Undefined on Escape. */
 export function askText(
   options: Omit<vscode.InputBoxOptions, 'ignoreFocusOut'>,
 ): Thenable<string | undefined> {
-  return vscode.window.showInputBox({ ...options, ignoreFocusOut: true });
+  return withKeyboard(() => vscode.window.showInputBox({ ...options, ignoreFocusOut: true }));
 }
 
 /** Like `askText`, for a text that must not be blank. */
@@ -44,7 +61,7 @@ export function askForAnswer(
   });
 }
 
-/** For a list that changes while it is open. The caller shows and disposes it. */
+/** For a list that changes while it is open. The caller shows it `withKeyboard`, and disposes it. */
 export function createPick<Item extends vscode.QuickPickItem>(
   title: string,
 ): vscode.QuickPick<Item> {

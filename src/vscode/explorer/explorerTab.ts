@@ -22,6 +22,7 @@ import type { LogReading } from './logReading';
 import { ModelWork } from './modelWork';
 import { PageOutbox } from './pageOutbox';
 import { readingOverview } from './readingOverview';
+import { expectEchoes } from '../pageEcho';
 import { tableText } from './tableText';
 import { TabActions } from './tabActions';
 import { TabNotes } from './tabNotes';
@@ -129,6 +130,7 @@ export class ExplorerTab implements vscode.Disposable {
       this.work,
       this.outbox,
       live,
+      expectEchoes(panel),
       panel.webview.onDidReceiveMessage((message: FromPage) => {
         try {
           this.receive(message);
@@ -275,6 +277,7 @@ export class ExplorerTab implements vscode.Disposable {
 
   private receive(message: FromPage): void {
     const { model } = this;
+    if (message.type === 'echo') return;
     if ('version' in message && message.version !== model.overview.version) return;
     switch (message.type) {
       case 'ready':

@@ -42,6 +42,7 @@ export interface DetailsSize {
 }
 
 export type ToPage =
+  | { readonly type: 'echo' }
   /**
    * `isEarly` means sent before `ready`, so the messages that follow ignore the page's saved state.
    */
@@ -109,6 +110,7 @@ export interface PageState {
 }
 
 export type FromPage =
+  | { readonly type: 'echo' }
   | { readonly type: 'ready'; readonly state: PageState | undefined }
   | { readonly type: 'showView'; readonly view: ViewId }
   | { readonly type: 'view'; readonly view: ModuleViewId; readonly message: unknown }

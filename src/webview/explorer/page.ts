@@ -135,6 +135,7 @@ class Page {
   receive(message: ToPage): void {
     switch (message.type) {
       case 'words':
+      case 'echo':
         break;
       case 'overview':
         this.show(message.overview);
@@ -334,7 +335,8 @@ function receive(message: ToPage): void {
       (sent) => api.postMessage(sent),
       (state) => api.setState(state),
     );
-  } else page?.receive(message);
+  } else if (message.type === 'echo') api.postMessage(message);
+  else page?.receive(message);
 }
 window.addEventListener('message', ({ data }) => [data as PostedToPage].flat().forEach(receive));
 api.postMessage({ type: 'ready', state: api.getState() });

@@ -116,6 +116,36 @@ describe('the explorer in the window', () => {
     assert.equal(await findings.locator(':checked').count(), 0);
   });
 
+  it('gives each question the keyboard, however late the page and the extension are', async () => {
+    await exploreFolder();
+    const { page } = window();
+    await explorer.page.getByRole('tab', { name: /^Findings/ }).click();
+    await page.evaluate(`{
+      const delay = ({ prototype }, name, ms) => {
+        const own = prototype[name];
+        let waiting = 0;
+        prototype[name] = function (...given) {
+          waiting++;
+          setTimeout(() => {
+            own.apply(this, given);
+            if (--waiting === 0 && !window.isLate) prototype[name] = own;
+          }, ms);
+        };
+      };
+      window.isLate = true;
+      delay(WebSocket, 'send', 80);
+      delay(MessagePort, 'postMessage', 400);
+    }`);
+    await explorer.findings.getByRole('button', { name: 'Mark as reviewed…' }).first().click();
+    for (const question of ['What did the review find?', 'Who reviewed it?']) {
+      await page.locator('.quick-input-widget').getByText(question).waitFor();
+      await page.keyboard.type('Security\n', { delay: 80 });
+    }
+    await explorer.findings.getByRole('button', { name: /^Reviewed\s*1 incident/ }).waitFor();
+    assert.match(await readFile(rulesFile(), 'utf8'), /"reason": "Security",\s+"by": "Security"/);
+    await page.evaluate('window.isLate = false');
+  });
+
   it('excepts only the ticked findings, says what that silences, and opens no file', async () => {
     await exploreFolder();
     const { findings, page } = explorer;

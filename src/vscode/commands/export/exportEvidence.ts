@@ -13,6 +13,7 @@ import { withCancellableProgress } from '../progress';
 import { shownSafety } from '../record/shownSafety';
 import { rawSources } from './rawSource';
 import { openDocument } from '../../openTexts';
+import { withKeyboard } from '../../prompts';
 
 /** Writes the raw logs, their decoded events, a manifest and checksums to a new folder. */
 export const exportEvidence: CommandFactory = (context) => async () => {
@@ -61,13 +62,15 @@ export const exportEvidence: CommandFactory = (context) => async () => {
 };
 
 async function askForFolder(defaultUri: vscode.Uri): Promise<vscode.Uri | undefined> {
-  const folders = await vscode.window.showOpenDialog({
-    title: vscode.l10n.t('Export evidence into a new folder in'),
-    openLabel: vscode.l10n.t('Export Here'),
-    canSelectFiles: false,
-    canSelectFolders: true,
-    defaultUri,
-  });
+  const folders = await withKeyboard(() =>
+    vscode.window.showOpenDialog({
+      title: vscode.l10n.t('Export evidence into a new folder in'),
+      openLabel: vscode.l10n.t('Export Here'),
+      canSelectFiles: false,
+      canSelectFolders: true,
+      defaultUri,
+    }),
+  );
   return folders?.[0];
 }
 

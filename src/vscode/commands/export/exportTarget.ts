@@ -4,6 +4,7 @@ import { safeFileName } from '../../../log/text/printable';
 import { withoutLinks } from '../../../log/text/withoutLinks';
 import { isStoredFile, unusedFile } from '../../documents/files/atomicFiles';
 import { originsOf } from '../record/verifiedLogs';
+import { withKeyboard } from '../../prompts';
 
 /**
  * The folder to propose for what is written about a tab's logs: the one that holds their file or
@@ -26,7 +27,9 @@ export async function askForTarget(
   filters?: Record<string, string[]>,
 ): Promise<vscode.Uri | undefined> {
   const defaultUri = await unusedFile(vscode.Uri.joinPath(folder, safeFileName(name)));
-  return vscode.window.showSaveDialog({ title, defaultUri, ...(filters && { filters }) });
+  return withKeyboard(() =>
+    vscode.window.showSaveDialog({ title, defaultUri, ...(filters && { filters }) }),
+  );
 }
 
 /** Shows a message with a button that opens `target`. */

@@ -1,6 +1,6 @@
 import type * as vscode from 'vscode';
 import { plainLabel } from '../../editor/plainLabel';
-import { createPick } from '../../prompts';
+import { createPick, withKeyboard } from '../../prompts';
 
 export interface PickOrType {
   readonly title: string;
@@ -51,6 +51,6 @@ export function pickOrType(options: PickOrType): Promise<string | undefined> {
       resolve(undefined);
       pick.dispose();
     });
-    pick.show();
+    void withKeyboard(() => pick.show());
   });
 }

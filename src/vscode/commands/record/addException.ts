@@ -14,7 +14,7 @@ import { openDocument } from '../../openTexts';
 import type { CommandFactory, Context } from '../context';
 import { folderOf } from '../export/exportTarget';
 import { defaultRulesFile, unusableRules, unwrittenRules, type TeamRules } from './teamRules';
-import { askForAnswer, confirm } from '../../prompts';
+import { askForAnswer, confirm, withKeyboard } from '../../prompts';
 import { askForExceptions, type RulesEdit } from './exceptionQuestions';
 
 type RulesEditRequest = Incident[] | ExceptionOffer | { readonly finding: DescribedFinding };
@@ -94,11 +94,13 @@ async function askToReopen(incident: Incident): Promise<RulesEdit | undefined> {
 /** For a window without a folder. */
 async function askForFile(teamRules: TeamRules): Promise<vscode.Uri | undefined> {
   const folder = folderOf(vscode.window.activeTextEditor?.document.uri);
-  const uri = await vscode.window.showSaveDialog({
-    title: vscode.l10n.t('Choose the rules file'),
-    defaultUri: vscode.Uri.joinPath(folder, defaultRulesFile),
-    filters: { JSON: ['json'] },
-  });
+  const uri = await withKeyboard(() =>
+    vscode.window.showSaveDialog({
+      title: vscode.l10n.t('Choose the rules file'),
+      defaultUri: vscode.Uri.joinPath(folder, defaultRulesFile),
+      filters: { JSON: ['json'] },
+    }),
+  );
   if (uri !== undefined) await teamRules.use(uri);
   return uri;
 }

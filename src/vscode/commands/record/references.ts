@@ -8,7 +8,7 @@ import { plainLabel } from '../../editor/plainLabel';
 import type { Context } from '../context';
 import { folderOf } from '../export/exportTarget';
 import { memoryKey, type VerifiedLogs } from './verifiedLogs';
-import { pickItem } from '../../prompts';
+import { pickItem, withKeyboard } from '../../prompts';
 
 /** The last one that was `used`, and the checkpoint that was `written` with the last report. */
 type Role = 'used' | 'written';
@@ -95,13 +95,15 @@ export async function askForReference(
     const { reference, isFolder } = (await pickItem(items, { title, placeHolder })) ?? {};
     if (isFolder === undefined) return reference;
     const [chosen] =
-      (await vscode.window.showOpenDialog({
-        title,
-        openLabel: vscode.l10n.t('Verify'),
-        canSelectFiles: !isFolder,
-        canSelectFolders: isFolder,
-        defaultUri: folderOf(logs.files[0]),
-      })) ?? [];
+      (await withKeyboard(() =>
+        vscode.window.showOpenDialog({
+          title,
+          openLabel: vscode.l10n.t('Verify'),
+          canSelectFiles: !isFolder,
+          canSelectFolders: isFolder,
+          defaultUri: folderOf(logs.files[0]),
+        }),
+      )) ?? [];
     if (!isForReport) return chosen;
     if (chosen === undefined) continue;
     if (await isUsable(chosen)) return chosen;
