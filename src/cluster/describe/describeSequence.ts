@@ -7,7 +7,7 @@ import { fieldFacts, fieldSentences } from '../../log/reference/fields';
 
 /** Explains a sequence number and any gap before it. */
 export function describeSequence({ number = 0n }: NumberField, place?: LogRow): ValueWords {
-  const own = fieldSentences(fieldFacts.sequence, (number + 1n).toString());
+  const own = fieldSentences(fieldFacts.sequence, number.toString());
   if (place === undefined) return own;
   const { log, row } = place;
   const gap = sequenceGap(log, row);

@@ -45,7 +45,7 @@ export const fieldFacts: Readonly<Record<FieldId, FieldFact>> = tableById<FieldI
   sequence: {
     name: 'Sequence No',
     title: 'Sequence number',
-    meaning: 'This is event {0} since the HSM started.',
+    meaning: 'This is event {0} since the HSM started, counting from 0.',
     provenance: 'Azure documents the restart for the same firmware family.',
     ...interpreted,
   },

@@ -50,10 +50,10 @@ describe('the description of', () => {
     assert.match(text, /Warning: the text and usecs disagree by 812 µs/);
   });
 
-  it('a sequence number gives its ordinal, and the previous one if there is a gap', () => {
+  it('a sequence number gives its decimal value, and the previous one if there is a gap', () => {
     const log = `${time}\nSequence No : 0x3\nReboot counter : 0x1\n\n${time}\nSequence No : 0x9\nReboot counter : 0x1\n`;
     const text = words(describeFirst(log, 'sequence', 1));
-    assert.match(text, /This is event 10 since/);
+    assert.match(text, /This is event 9 since the HSM started, counting from 0/);
     assert.match(text, /5 events are missing between 0x3 \(line 1\) and this one/);
   });
 
