@@ -109,6 +109,7 @@ export function gapLine(
         );
   return {
     kind: 'gap',
+    fullTime: clock.full(isEnd ? missing.to : from),
     id: gapId(missing, isEnd),
     words: [{ text }],
     actions: isEnd && canFetch ? [fetchAgain(missing)] : [],

@@ -187,7 +187,7 @@ export interface EventLine {
   /** For the sticky day heading. */
   readonly day: string;
   readonly time: string;
-  /** For the tooltip. */
+  /** For the tooltip and the clipboard. */
   readonly fullTime: string;
   readonly who: Words;
   readonly what: Words;
@@ -213,6 +213,7 @@ export interface EventLine {
 
 export interface GapLine {
   readonly kind: 'gap';
+  readonly fullTime: string;
   readonly id: string;
   readonly words: Words;
   readonly actions: readonly Action[];
@@ -222,6 +223,7 @@ export interface GapLine {
 export interface NoteLine {
   readonly kind: 'note';
   readonly time: string;
+  readonly fullTime: string;
   readonly words: Words;
 }
 

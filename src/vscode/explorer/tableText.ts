@@ -15,12 +15,11 @@ export async function tableText(
   search: Search,
 ): Promise<string> {
   await inSlices(model.finishTable(), hostSlicing);
-  const { coverage, lines, zone } = model.overview;
+  const { coverage, lines } = model.overview;
   const warnings = [...coverage.notes, ...reading.source.notes(search, true)].flatMap(
     ({ isWarning, words }) => (isWarning ? textOf(words) : []),
   );
   if (reading.error !== undefined) warnings.push(printable(reading.error.message, 2048));
-  if (zone !== undefined) warnings.push(l10n.t('Times are local: {0}.', zone));
   if (lines > maxAsText)
     warnings.push(
       l10n.t('The last {0} rows do not fit. Narrow the search in the explorer.', lines - maxAsText),

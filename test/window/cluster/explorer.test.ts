@@ -72,7 +72,7 @@ describe('the explorer of a cluster', () => {
     await explorer.page.locator('.toast', { hasText: 'Copied' }).waitFor();
     assert.match(
       await page.evaluate<string>('navigator.clipboard.readText()'),
-      /\tsigning_app\tExported/,
+      /20\d\d, [\d:.]+ UTC\tsigning_app \(inferred\)\tExported/,
     );
     await explorer.page.locator('.grid:focus').press('Escape');
     await searched('key:262155 opcode:CN_WRAP_KEY');

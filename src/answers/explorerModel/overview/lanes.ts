@@ -166,9 +166,14 @@ export function keyNotes(
   const [life, ...others] = key === undefined ? [] : livesOfKey({ events }, key, only);
   if (record === undefined || life === undefined || others.length > 0 || spanSeveralClusters(logs))
     return [];
-  const note = (ms: number, text: string): InsertedLine => ({
-    time: ms * 1000,
-    line: () => ({ kind: 'note', time: clock.time(ms * 1000), words: [{ text }] }),
+  const note = (at: number, text: string): InsertedLine => ({
+    time: at,
+    line: () => ({
+      kind: 'note',
+      time: clock.time(at),
+      fullTime: clock.full(at),
+      words: [{ text }],
+    }),
   });
   const span = { from: search.time.from / 1000, to: search.time.to / 1000 };
   return record.hsms.flatMap((hsm) => {
@@ -176,8 +181,8 @@ export function keyNotes(
     const restored = l10n.t('{0} was restored from a backup, most likely with the key', name);
     const deleted = l10n.t('Its copy was deleted with HSM {0}', name);
     return spansOf(life, hsm, span).flatMap(([from, to]) => [
-      ...(hsm.restores.some(({ at }) => at / 1000 === from) ? [note(from, restored)] : []),
-      ...((hsm.ended ?? NaN) / 1000 === to ? [note(to, deleted)] : []),
+      ...(hsm.restores.some(({ at }) => at / 1000 === from) ? [note(from * 1000, restored)] : []),
+      ...((hsm.ended ?? NaN) / 1000 === to ? [note(to * 1000, deleted)] : []),
     ]);
   });
 }

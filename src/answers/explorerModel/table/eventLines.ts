@@ -168,12 +168,14 @@ function formatPause(seconds: number): string {
     : l10n.t('{0} min', Math.round(seconds / 60));
 }
 
-/** A table line as tab-separated text. */
+/** A table line as tab-separated text that is clear without its heading and its styles. */
 export function lineText(line: Line): string {
-  if (line.kind !== 'event') return line.words.map(({ text }) => text).join(' ');
-  const { time, who, what, repeated, hsms } = line;
+  if (line.kind === 'day') return textOf(line.words.slice(0, 1));
+  if (line.kind !== 'event') return `${line.fullTime}\t\t${textOf(line.words)}`;
+  const { fullTime, who, what, repeated, hsms } = line;
+  const by = who[0]?.look === 'inferred' ? l10n.t('{0} (inferred)', textOf(who)) : textOf(who);
   const times =
     repeated === undefined ? '' : ` (${`${repeated.times} ${repeated.words}`.trimEnd()})`;
-  const cells = [time, textOf(who), textOf(what) + times, hsms.map(({ title }) => title).join(' ')];
+  const cells = [fullTime, by, textOf(what) + times, hsms.map(({ title }) => title).join(' ')];
   return [...cells, ...(line.cells ?? [])].join('\t');
 }

@@ -32,12 +32,12 @@ describe('an event without a time in the explorer', () => {
     );
     assert.equal(eventLinesOf(model)[0]?.fullTime, 'no time');
     assert.equal(textOf(model.details(1)?.facts[0]?.value), 'no time');
-    assert.match(model.copy([1]), /^\tbob\t/);
+    assert.match(model.copy([1]), /^no time\tbob\t/);
   });
 
   it('does not lend another event’s time to its fold', () => {
     const model = logins('alice', 'bob?', 'bob', 'bob');
-    assert.equal(model.copy([1]), '09:03:00\tbob\tLogged in (3×)\thsm-a');
+    assert.equal(model.copy([1]), '2 March 2026, 09:03:00.000000 UTC\tbob\tLogged in (3×)\thsm-a');
   });
 });
 
