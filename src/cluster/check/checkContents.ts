@@ -184,7 +184,7 @@ function checkCuts(
     (row) =>
       atStart(row)
         ? l10n.t(
-            'The first event here lacks its beginning. That is normal for part of a file or page; in a complete export the text was cut or edited here.',
+            'The first event here lacks its beginning. The text was cut or edited here: copy or export it again, from the event’s Time line.',
           )
         : atEnd(row)
           ? l10n.t(

@@ -2,7 +2,7 @@ import { firstAtLeast } from '../../log/ordering/binarySearch';
 import type { AuditLog } from '../../log/table/auditLog';
 import { isWidespread, type Findings } from './findings';
 import * as sentences from './orderSentences';
-import { type BootRows, rowsPerStep } from './streamRows';
+import { type BootRows, rowsPerStep, type StreamRows } from './streamRows';
 
 /** Missing sequence numbers before the event at `row`. */
 interface Gap {
@@ -10,6 +10,7 @@ interface Gap {
   /** The previous event's row; undefined if the first numbers after a boot are missing. */
   readonly previous: number | undefined;
   readonly missing: bigint;
+  readonly isFirstBoot: boolean;
 }
 
 interface BootGaps {
@@ -36,7 +37,7 @@ export class Gaps {
       for (const gap of gaps) {
         const { row, previous, missing } = gap;
         const sequence = log.table.sequence(row) ?? 0n;
-        if (previous === undefined) reportLateStart(row, sequence, missing, findings);
+        if (previous === undefined) reportLateStart(gap, sequence, findings);
         else {
           const before = log.table.sequence(previous) ?? 0n;
           const sentence = sentences.gap(missing, before, sequence);
@@ -58,13 +59,15 @@ export class Gaps {
   }
 }
 
-function reportLateStart(row: number, sequence: bigint, missing: bigint, findings: Findings): void {
+function reportLateStart(gap: Gap, sequence: bigint, findings: Findings): void {
+  const { row, missing, isFirstBoot } = gap;
   const known = findings.options.partial === true;
+  const isNote = known || (isFirstBoot && findings.options.lenient === true);
   findings.add(
     'late-start',
     row,
-    known ? sentences.knownPart(sequence) : sentences.lateStart(sequence, missing),
-    { field: 'sequence', ...(known ? { severity: 'information' } : {}) },
+    known ? sentences.knownPart(sequence) : sentences.lateStart(sequence, missing, isFirstBoot),
+    { field: 'sequence', ...(isNote ? { severity: 'information' } : {}) },
   );
 }
 
@@ -72,17 +75,17 @@ function reportLateStart(row: number, sequence: bigint, missing: bigint, finding
  * Finds the missing sequence numbers of one boot. An unnumbered event between two others accounts
  * for one of them.
  * @param order indexes sorted by sequence number, without duplicates
- * @param unnumbered the stream's rows without a sequence number, ascending
  */
 export function* checkGaps(
   { table }: AuditLog,
   start: BootRows,
   order: Uint32Array,
-  unnumbered: readonly number[],
+  { unnumbered, starts }: StreamRows,
   newestFirst: boolean,
   found: Gaps,
 ): Generator<undefined, void, undefined> {
   const gaps: Gap[] = [];
+  const isFirstBoot = start === starts[0];
   // In an ordered log, gaps occur only at jumps.
   for (const at of start.isAscending ? start.jumps : order.keys()) {
     if (at % rowsPerStep === 0) yield;
@@ -99,7 +102,7 @@ export function* checkGaps(
     const between = countBetween(unnumbered, before ?? edge, row);
     const lowest = before === undefined ? -1n : start.sequence(previous);
     const missing = start.sequence(index) - lowest - 1n - BigInt(between);
-    if (missing > 0n) gaps.push({ row, previous: before, missing });
+    if (missing > 0n) gaps.push({ row, previous: before, missing, isFirstBoot });
   }
   found.add({ gaps, looksFiltered: isWidespread(gaps.length, start.length) });
 }

@@ -52,7 +52,7 @@ function* checkStream(
     reportConflicts(log, one, isOneHsm, findings);
     reportDecreases(one, newestFirst, findings);
     yield* reportTimes(log, one, isOneHsm, findings);
-    yield* checkGaps(log, one.start, one.order, stream.unnumbered, newestFirst, gaps);
+    yield* checkGaps(log, one.start, one.order, stream, newestFirst, gaps);
   }
   reportReboots(log, numberings, isOneHsm, findings);
 }
@@ -161,13 +161,14 @@ function reportDecreases(
     previous = index;
   }
   const related = before.map((index) => start.row(index));
+  const severity = findings.options.lenient === true ? 'information' : 'warning';
   findings.addEach(
     'sequence-decrease',
     indexes.map((index) => start.row(index)),
     (_, at) =>
       sentences.decrease(start.sequence(indexes[at] ?? 0), start.sequence(before[at] ?? 0)),
     sentences.unordered,
-    { field: 'sequence', related },
+    { field: 'sequence', related, severity },
   );
 }
 

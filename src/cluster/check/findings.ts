@@ -20,6 +20,8 @@ export interface CheckFinding {
 export interface CheckOptions {
   /** The log is part of a stream, so a missing beginning is expected. */
   readonly partial?: boolean;
+  /** Only notes what ordinary exports do: begin within a boot, and lose their order. */
+  readonly lenient?: boolean;
   /** The log was filtered or queried, so gaps are expected. */
   readonly filtered?: boolean;
   /**
@@ -79,13 +81,9 @@ export class Findings {
     rows: readonly number[],
     one: string | ((row: number, index: number) => string),
     all: string,
-    details: { readonly field?: FieldId; readonly related?: readonly number[] } = {},
+    details: Omit<FindingDetails, 'related'> & { readonly related?: readonly number[] } = {},
   ): void {
-    const { field, related } = details;
-    const about = (index: number): FindingDetails => ({
-      ...(field === undefined ? {} : { field }),
-      related: related?.[index],
-    });
+    const about = (at: number): FindingDetails => ({ ...details, related: details.related?.[at] });
     const [first] = rows;
     if (first === undefined) return;
     if (isWidespread(rows.length, this.events)) {

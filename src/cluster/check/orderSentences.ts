@@ -9,27 +9,24 @@ export function gap(missing: bigint, before: bigint, after: bigint): string {
   const numbers = [formatHex(before), formatHex(after)] as const;
   return missing === 1n
     ? l10n.t(
-        '1 event between {0} and {1} is not here. A filter, a query or a time range leaves such gaps by design; in a complete export it means that an event was lost or removed.',
+        '1 event between {0} and {1} is not here. Unless a filter, a query or a time range left it out, it was lost or removed.',
         ...numbers,
       )
     : l10n.t(
-        '{2} events between {0} and {1} are not here. A filter, a query or a time range leaves such gaps by design; in a complete export it means that events were lost or removed.',
+        '{2} events between {0} and {1} are not here. Unless a filter, a query or a time range left them out, they were lost or removed.',
         ...numbers,
         missing.toString(),
       );
 }
 
-export function lateStart(sequence: bigint, missing: bigint): string {
-  if (missing === 1n) {
-    return l10n.t(
-      'The first event here is {0}: the one before it is not here. That is normal for a part of a stream; in a complete export the beginning was lost or removed.',
-      formatHex(sequence),
-    );
-  }
+export function lateStart(sequence: bigint, missing: bigint, isFirstBoot: boolean): string {
+  const events = missing === 1n ? l10n.t('1 event') : l10n.t('{0} events', missing.toString());
   return l10n.t(
-    'The first event here is {0}: {1} earlier ones since the HSM started are not here. That is normal for a part of a stream; in a complete export the beginning was lost or removed.',
+    isFirstBoot
+      ? 'The first event here is {0}, so the {1} before it cannot be checked. If this should be the whole stream, its beginning expired, or was lost or removed.'
+      : 'The first event after this restart is {0}, so the log lacks {1}. Export the HSM’s log stream again, without a filter.',
     formatHex(sequence),
-    missing.toString(),
+    events,
   );
 }
 

@@ -144,7 +144,7 @@ describe('the problems of an audit log', () => {
         return !codes.includes('partly-loaded') && codes.includes('late-start');
       });
       const late = await found(document, 'late-start');
-      assert.equal(late.severity, vscode.DiagnosticSeverity.Warning);
+      assert.equal(late.severity, vscode.DiagnosticSeverity.Information);
       const lenses = await vscode.commands.executeCommand<vscode.CodeLens[]>(
         'vscode.executeCodeLensProvider',
         uri,

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import type { CheckOptions, CheckFinding } from '../../../cluster/check/findings';
+import type { CheckFinding } from '../../../cluster/check/findings';
 import type { AuditLog } from '../../../log/table/auditLog';
 import { firstOtherLine, otherTextSteps, type OtherText } from '../../../log/table/otherText';
 import { firstWord } from '../../../log/text/filler';
@@ -186,7 +186,9 @@ export class Problems implements vscode.Disposable {
     const excerpt = this.excerpts.of(uri);
     const names = new EventNames(log);
     const findings = yield* checkSteps(log, {
-      ...checkOptions(excerpt),
+      lenient: true,
+      partial: excerpt !== undefined,
+      filtered: excerpt === 'search',
       ...(this.excerpts.isOneStream(uri) && { oneStream: 'known' }),
     });
     const listed = findings
@@ -294,11 +296,6 @@ function otherTextMessage({ places }: OtherText): string {
         'Text in {0} places is not an audit event and is ignored; the first is here. It may be what remains of events that were changed or cut.',
         places.toLocaleString(vscode.env.language),
       );
-}
-
-function checkOptions(excerpt: Excerpt | undefined): CheckOptions {
-  if (excerpt === undefined) return {};
-  return excerpt === 'search' ? { partial: true, filtered: true } : { partial: true };
 }
 
 /** Whether a finding only notes that the log is partial. */

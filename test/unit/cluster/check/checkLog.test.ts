@@ -213,7 +213,10 @@ describe('the check of a log', () => {
       [gap?.code, gap?.row, gap?.related, gap?.field],
       ['sequence-gap', 20, 19, 'sequence'],
     );
-    assert.match(gap?.sentence ?? '', /^20 events between 0x13 and 0x28 are not here\..*by design/);
+    assert.match(
+      gap?.sentence ?? '',
+      /^20 events between 0x13 and 0x28 are not here\..*lost or removed/,
+    );
   });
 
   it('is exact where numbers pass 2^53', () => {
@@ -228,9 +231,17 @@ describe('the check of a log', () => {
   it('reports a start above 0x0, but does not warn of it in a partial log', () => {
     const log = joined(numbered(5, 6, 7));
     assert.deepEqual(alarms(log), ['late-start@0']);
-    assert.match(checkLog(log)[0]!.sentence, /5 earlier ones/);
+    assert.match(checkLog(log)[0]!.sentence, /the 5 events before it/);
     assert.deepEqual(alarms(log, { partial: true }), []);
     assert.deepEqual(codes(checkLog(log, { partial: true })), ['late-start']);
+  });
+
+  it('is lenient on request with order and the first boot, but not with a later boot', () => {
+    const restarted = event({ sequence: '0x9', reboot: '0x2' });
+    const log = joined([...numbered(4, 5, 7, 6, 8), restarted]);
+    assert.deepEqual(alarms(log), ['late-start@0', 'sequence-decrease@3', 'late-start@5']);
+    assert.deepEqual(alarms(log, { lenient: true }), ['late-start@5']);
+    for (const { sentence } of checkLog(log)) assert.doesNotMatch(sentence, /normal/);
   });
 
   it('says once that a log looks filtered, instead of every gap', () => {
