@@ -28,6 +28,10 @@ function findingOf(uri: vscode.Uri, rule: string): vscode.Diagnostic | undefined
     .find((one) => one.source === 'CloudHSM audit' && problemCode(one) === rule);
 }
 
+function dayAfter(days: number): string {
+  return new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10);
+}
+
 describe('the audit of open logs', () => {
   const attack = 'login-after-failures';
   let sources: vscode.Uri[];
@@ -95,8 +99,12 @@ describe('the audit of open logs', () => {
       findingOf(first, attack)?.range,
     );
     const fix = fixes.find(({ title }) => title.includes(`exception to “${attack}”`))?.command;
-    const typed = ['2026-03-31', 'A planned drill'];
-    answer('showInputBox', () => typed.shift());
+    const choices = ['Give a reason…', 'For a year'];
+    answer('showQuickPick', async (items: Promise<readonly vscode.QuickPickItem[]>) => {
+      const wanted = choices.shift();
+      return (await items).find(({ label }) => label === wanted);
+    });
+    answer('showInputBox', () => 'A planned drill');
     await executeCommand(fix?.command ?? '', fix?.arguments?.[0]);
     assert.deepEqual(JSON.parse(await readFile(rules.fsPath, 'utf8')), {
       levels: {},
@@ -106,7 +114,7 @@ describe('the audit of open logs', () => {
           where: { user: 'admin', role: 'crypto officer' },
           reason: 'A planned drill',
           since: '2026-03-02',
-          until: '2026-03-31',
+          until: dayAfter(365),
         },
       ],
     });
@@ -152,19 +160,51 @@ describe('the audit of open logs', () => {
       shown.push(
         ...items.map(({ label, description, detail }) => [label, description, detail].join('|')),
       );
-      return items[1];
+      return items[3];
     });
-    answer('showInputBox', ({ value, prompt }: vscode.InputBoxOptions) =>
-      value === '' ? prompt : value,
-    );
     await executeCommand('cloudhsm.addException', offer);
     assert.deepEqual(shown, [
-      'Only these accounts||"tenant_1"',
-      'All of tenant_*|including tenant_admin, and any that gets such a name later|"tenant_*"',
+      `For 90 days|through ${dayAfter(90)}|"tenant_1"`,
+      `For a year|through ${dayAfter(365)}|`,
+      `Until the end of today|through ${dayAfter(0)}|`,
+      'For 90 days, for all of tenant_*|including tenant_admin, and any that gets such a name later|"tenant_*"',
+      'Give a reason…||',
     ]);
     const [written] = readRules(await readFile(rules.fsPath, 'utf8')).exceptions;
     assert.deepEqual(written?.where, { by: 'tenant_*' });
-    assert.match(written.reason, /^"tenant_\*" Why is this expected/);
+    assert.equal(written.reason, `Marked as normal on ${dayAfter(0)}`);
+  });
+
+  /** Adds an exception with one Enter, edits the rules file without saving, and clicks Undo. */
+  async function undoAfter(name: string, change: (text: string) => string) {
+    const rules = await file(`findings/${name}.json`, '{}');
+    await set('cloudhsm.rulesFile', rules.fsPath);
+    const narrow = { rule: bundledRules.find(({ id }) => id === attack), where: {}, since: 0 };
+    let click!: (button: string) => void;
+    answer('showQuickPick', async (items: Promise<readonly unknown[]>) => (await items)[0]);
+    answer('showInformationMessage', () => new Promise((resolve) => (click = resolve)));
+    await executeCommand('cloudhsm.addException', { findings: [{ headline: '', narrow }] });
+    const editor = await vscode.window.showTextDocument(rules);
+    const text = editor.document.getText();
+    assert.ok(text.includes(`"until": "${dayAfter(90)}"`), text);
+    await editor.edit((edit) => edit.replace(new vscode.Range(0, 0, 99, 0), change(text)));
+    click('Undo');
+    return editor.document;
+  }
+
+  it('undoes an exception, and keeps what was typed since', async () => {
+    const document = await undoAfter('undone', (text) => `// ours\n${text}`);
+    await until('it is saved', () => !document.isDirty);
+    assert.equal(document.getText(), '// ours\n{\n  "exceptions": []\n}');
+  });
+
+  it('says so if the exception to undo was edited', async () => {
+    let error = '';
+    answer('showErrorMessage', (message: string) => void (error = message));
+    const document = await undoAfter('edited', (text) => text.replace('Marked', 'Agreed'));
+    await until('it refuses', () => error.includes('nothing was undone'));
+    assert.match(document.getText(), /Agreed/);
+    await document.save();
   });
 
   it('offers the open incidents of a report for review', async () => {

@@ -146,7 +146,7 @@ describe('the explorer in the window', () => {
     await page.evaluate('window.isLate = false');
   });
 
-  it('excepts only the ticked findings, says what that silences, and opens no file', async () => {
+  it('excepts only the ticked findings, says what that silences, opens no file, and undoes it', async () => {
     await exploreFolder();
     const { findings, page } = explorer;
     await page.getByRole('tab', { name: /^Findings/ }).click();
@@ -154,18 +154,16 @@ describe('the explorer in the window', () => {
     await stolen.getByRole('button', { name: 'This is normal here…' }).click();
     const silenced = '“A key was exported” for commands by signing_app on key 262155';
     const picker = window().page.locator('.quick-input-widget');
+    await window().pick('Choose findings and give a reason…');
     await picker.getByText('4 Selected').waitFor();
     for (const other of ['first time', 'reset the password', 'unusual hour'])
       await picker.locator('.monaco-list-row .label-name', { hasText: other }).click();
     await picture(window(), 'findings-normal');
     await picker.getByRole('button', { name: 'OK' }).click();
-    await picker
-      .getByText(`From 2026-04-16 through this day (UTC), this silences ${silenced}`)
-      .waitFor();
-    const proposed = await picker.locator('input[type=text]').inputValue();
-    assert.ok(Date.parse(proposed) > Date.now() - 2 * 86_400_000, proposed);
-    await window().enter('2026-06-30');
-    await answer('Closes 0 incidents, silences part of 1 more, and leaves', 'Escrow');
+    await answer('Why is this expected?', 'Escrow');
+    await picker.getByText('Closes 0 incidents, silences part of 1 more, and leaves').waitFor();
+    await picker.getByPlaceholder(`Silences ${silenced}`).press('Enter');
+    const until = /through ([\d-]+)/.exec(await window().notification(silenced))?.[1];
     await findings
       .getByRole('region', { name: 'Exceptions' })
       .getByText('Reason: Escrow')
@@ -183,11 +181,14 @@ describe('the explorer in the window', () => {
           },
           reason: 'Escrow',
           since: '2026-04-16',
-          until: '2026-06-30',
+          until,
         },
       ],
     });
     assert.equal(await window().page.locator('.tab', { hasText: '.json' }).count(), 0);
+    await window().page.getByRole('button', { name: 'Undo' }).click();
+    await stolen.waitFor();
+    assert.deepEqual(readRules(await readFile(rulesFile(), 'utf8')).exceptions, []);
   });
 
   it('marks an incident as reviewed, and says if the rules file is broken @journey', async () => {

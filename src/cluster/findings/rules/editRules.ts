@@ -1,10 +1,10 @@
-/** Adds exceptions and reviews to the text of a rules file, and removes reviews from it. */
-import { applyEdits, findNodeAtLocation, modify, parseTree, type Node } from 'jsonc-parser';
+/** Adds exceptions and reviews to the text of a rules file, and removes them. */
+import { applyEdits, findNodeAtLocation, modify, parse, parseTree, visit } from 'jsonc-parser';
 import { readRules } from './readRules';
 import { isOfCluster, type Exception } from './rule';
 
 /** An exception as written in a rules file, with dates such as `2026-03-12`. */
-interface WrittenException extends Pick<Exception, 'rule' | 'where' | 'reason'> {
+export interface WrittenException extends Pick<Exception, 'rule' | 'where' | 'reason'> {
   readonly since: string;
   readonly until: string;
 }
@@ -15,6 +15,17 @@ interface WrittenException extends Pick<Exception, 'rule' | 'where' | 'reason'> 
  */
 export function withException(text: string, exception: WrittenException): string {
   return withItem(text, 'exceptions', exception);
+}
+
+/**
+ * Undoes `withException`, whatever else has changed. An exception that was edited since stays.
+ * @throws RulesError if the file is invalid
+ */
+export function withoutException(text: string, exception: WrittenException): string {
+  readRules(text);
+  const { exceptions = [] } = parse(text) as { exceptions?: unknown[] };
+  const at = exceptions.findLastIndex((one) => JSON.stringify(one) === JSON.stringify(exception));
+  return withoutItem(text, 'exceptions', at);
 }
 
 /**
@@ -30,22 +41,28 @@ export function withoutReviews(
   return reviews.reduceRight(
     (rest, review, at) =>
       ids.includes(review.incident) && isOfCluster(review, cluster)
-        ? withoutReview(rest, at)
+        ? withoutItem(rest, 'reviews', at)
         : rest,
     text,
   );
 }
 
-/** Does not use `modify`, which corrupts a one-line list when it removes the last item. */
-function withoutReview(text: string, at: number): string {
+/** Does not use `modify`, which drops comments, and corrupts a one-line list when it removes the last item. */
+function withoutItem(text: string, list: string, at: number): string {
   const root = parseTree(text);
-  const list = root && findNodeAtLocation(root, ['reviews']);
-  const [before, own, after] = [at - 1, at, at + 1].map((place) => list?.children?.[place]);
-  if (list === undefined || own === undefined) return text;
-  const endOf = ({ offset, length }: Node): number => offset + length;
-  if (after !== undefined) return text.slice(0, own.offset) + text.slice(after.offset);
-  if (before !== undefined) return text.slice(0, endOf(before)) + text.slice(endOf(own));
-  return `${text.slice(0, list.offset)}[]${text.slice(endOf(list))}`;
+  const items = root && findNodeAtLocation(root, [list]);
+  const own = items?.children?.[at];
+  if (items === undefined || own === undefined) return text;
+  const end = own.offset + own.length;
+  const commas: number[] = [];
+  visit(text, { onSeparator: (sign, offset) => sign === ',' && commas.push(offset) });
+  const next = commas.find((one) => one >= end && one < items.offset + items.length);
+  if (next !== undefined)
+    return text.slice(0, own.offset) + (text.slice(end, next) + text.slice(next + 1)).trimStart();
+  const previous = Math.max(items.offset, commas.findLast((one) => one < own.offset) ?? 0);
+  const comments = text.slice(previous + 1, own.offset).replace(/^\s+$/, '');
+  const [head, tail] = [text.slice(0, previous), text.slice(end)];
+  return at === 0 ? `${head}[${comments}${tail.trimStart()}` : head + comments + tail;
 }
 
 /** Appends an item to a list of a rules file. */

@@ -1,6 +1,11 @@
 import * as vscode from 'vscode';
 import { withReview } from '../../../cluster/findings/incidents/reviews';
-import { withoutReviews } from '../../../cluster/findings/rules/editRules';
+import {
+  withException,
+  withoutException,
+  withoutReviews,
+  type WrittenException,
+} from '../../../cluster/findings/rules/editRules';
 import { RulesError } from '../../../cluster/findings/rules/ruleReader';
 import { isUrgent } from '../../../cluster/findings/rules/rule';
 import type { ExceptionOffer } from '../../../cluster/findings/widerExceptions';
@@ -12,11 +17,13 @@ import { HumanError } from '../../../sources/humanError';
 import { withoutLinks } from '../../../log/text/withoutLinks';
 import { openDocument } from '../../openTexts';
 import type { CommandFactory, Context } from '../context';
+import { withErrorReporting } from '../errorReporting';
 import { folderOf } from '../export/exportTarget';
 import { defaultRulesFile, unusableRules, unwrittenRules, type TeamRules } from './teamRules';
 import { askForAnswer, confirm, withKeyboard } from '../../prompts';
-import { askForExceptions, type RulesEdit } from './exceptionQuestions';
+import { askForExceptions } from './exceptionQuestions';
 
+type RulesEdit = (text: string) => string;
 type RulesEditRequest = Incident[] | ExceptionOffer | { readonly finding: DescribedFinding };
 
 const reviewerKey = 'reviewer';
@@ -38,22 +45,45 @@ export const addException: CommandFactory = (context) => async (request?: RulesE
     );
   }
   await teamRules.read(); // a broken file is reported before anything is typed
-  const edit = await (Array.isArray(request)
-    ? askForReviews(context, request)
-    : askForExceptions(context, 'finding' in request ? offerOf(request.finding) : request));
-  if (edit === undefined) return false;
+  if (Array.isArray(request)) {
+    const edit = await askForReviews(context, request);
+    return edit !== undefined && editRules(teamRules, edit);
+  }
+  const isProblem = 'finding' in request;
+  const chosen = await askForExceptions(context, isProblem ? offerOf(request.finding) : request);
+  if (chosen === undefined) return false;
+  const { exceptions, summary } = chosen;
+  if (!(await editRules(teamRules, (text) => exceptions.reduce(withException, text), isProblem)))
+    return false;
+  const offerUndo = async (): Promise<void> => {
+    const undo = vscode.l10n.t('Undo');
+    if ((await vscode.window.showInformationMessage(withoutLinks(summary), undo)) === undo)
+      await editRules(teamRules, (text) => exceptions.reduce(undone, text));
+  };
+  void withErrorReporting(offerUndo, (error) => context.log.warn(String(error)))();
+  return true;
+};
+
+function undone(text: string, exception: WrittenException): string {
+  const rest = withoutException(text, exception);
+  if (rest !== text) return rest;
+  throw new HumanError(
+    vscode.l10n.t('The exception has changed, so nothing was undone. Delete it in the rules file.'),
+  );
+}
+
+/** @param isShown opens the file: an exception from Problems may need narrowing */
+async function editRules(teamRules: TeamRules, edit: RulesEdit, isShown = false): Promise<boolean> {
   const uri = teamRules.uri ?? (await askForFile(teamRules));
   if (uri === undefined) return false;
   try {
-    // The editor keeps unsaved changes, and shows an exception from Problems, which may need narrowing.
-    if (!('finding' in request) && openDocument(uri)?.isDirty !== true)
-      await teamRules.edit(uri, edit);
-    else await editFile(uri, edit);
+    if (isShown || openDocument(uri)?.isDirty === true) await editFile(uri, edit);
+    else await teamRules.edit(uri, edit);
     return true;
   } catch (error) {
     throw error instanceof RulesError ? unusableRules(uri, error) : error;
   }
-};
+}
 
 function offerOf(finding: DescribedFinding): ExceptionOffer {
   return { findings: [{ headline: finding.headline, narrow: proposalFor(finding) }] };

@@ -1,108 +1,106 @@
-/** Asks which findings are normal, for whom, how long and why. */
+/** Asks how long findings are normal, and on request which of them, and why. */
 import * as vscode from 'vscode';
-import { formatNames, formatSome } from '../../../cluster/findings/phrases';
-import { withException } from '../../../cluster/findings/rules/editRules';
+import { formatNames } from '../../../cluster/findings/phrases';
+import { withException, type WrittenException } from '../../../cluster/findings/rules/editRules';
 import { readRules } from '../../../cluster/findings/rules/readRules';
 import { distinct, firstOfEach } from '../../../cluster/findings/series';
 import type { ExceptionOffer } from '../../../cluster/findings/widerExceptions';
 import { formatSilenced, type Proposal } from '../../../cluster/findings/words/proposedExceptions';
-import { withoutLinks } from '../../../log/text/withoutLinks';
 import { formatUtcDay } from '../../../log/time/moments';
 import { plainLabel } from '../../editor/plainLabel';
-import { askForAnswer, askText, pickItem, pickItems } from '../../prompts';
+import { askForAnswer, pickItem, pickItems } from '../../prompts';
 import type { Context } from '../context';
 import { rulesText } from './teamRules';
 
-export type RulesEdit = (text: string) => string;
-
-/** @returns undefined on Escape */
+/** @returns the exceptions, and a sentence on what they silence; undefined on Escape */
 export async function askForExceptions(
-  { teamRules, clock }: Context,
-  { findings, effectsOf }: ExceptionOffer,
-): Promise<RulesEdit | undefined> {
-  const ticked = findings.length === 1 ? findings : ((await askForFindings(findings)) ?? []);
-  if (ticked.length === 0) return undefined;
-  const text = (await rulesText(teamRules.uri)).trim() || '{}';
-  const effects = async (until: string, ...choices: readonly (readonly Proposal[])[]) =>
-    effectsOf?.(
-      readRules(text),
-      choices.map((one) => readRules(editOf(one, until, '-')(text))),
-    );
-  const narrow = ticked.map((one) => one.narrow);
-  // The future is silenced only if someone types a later day.
-  const today = formatUtcDay(Math.max(clock() * 1000, ...narrow.map(({ since }) => since)));
-  const wide = ticked.map((one) => one.wide ?? one.narrow);
-  const hasFamily = wide.some(({ family }) => family !== undefined);
-  const chosen = hasFamily ? await askForScope(narrow, wide, effects(today, narrow, wide)) : narrow;
-  const title = vscode.l10n.t('Add an Exception');
-  const until = chosen && (await askForLastDay(title, chosen, today));
-  if (chosen === undefined || until === undefined) return undefined;
-  const progress = { location: vscode.ProgressLocation.Window, title };
-  const [effect = ''] =
-    (await vscode.window.withProgress(progress, () => effects(until, chosen))) ?? [];
-  const question = vscode.l10n.t('Why is this expected? The reason appears in the audit report.');
-  const reason = await askForAnswer(title, withoutLinks(`${effect} ${question}`.trim()));
-  return reason === undefined ? undefined : editOf(chosen, until, reason);
+  context: Context,
+  offer: ExceptionOffer,
+  reason?: string,
+): Promise<{ exceptions: readonly WrittenException[]; summary: string } | undefined> {
+  const own = vscode.l10n.t('Choose findings and give a reason…');
+  const label = offer.findings.length > 1 ? own : vscode.l10n.t('Give a reason…');
+  const more = reason === undefined ? [{ label, until: undefined }] : [];
+  const items = choicesOf(context, offer).then((choices) => [...choices, ...more]);
+  const chosen = await pickItem(items, {
+    title: vscode.l10n.t('How long is this normal?'),
+    placeHolder: silences(offer.findings.map(({ narrow }) => narrow)),
+  });
+  if (chosen === undefined) return undefined;
+  if (chosen.until === undefined) return askInDetail(context, offer);
+  const { all, until } = chosen;
+  const unexplained = vscode.l10n.t(
+    'Marked as normal on {0}',
+    formatUtcDay(context.clock() * 1000),
+  );
+  const summary = vscode.l10n.t('Normal through {0}. {1}.', until, silences(all));
+  return { exceptions: exceptionsOf(all, until, reason ?? unexplained), summary };
 }
 
-function editOf(all: readonly Proposal[], until: string, reason: string): RulesEdit {
-  const add = (text: string, { rule, where, since }: Proposal): string =>
-    withException(text, { rule: rule.id, where, reason, since: formatUtcDay(since), until });
-  const earliest = all.toSorted((one, other) => one.since - other.since);
-  return (text) =>
-    firstOfEach(earliest, ({ rule, where }) => JSON.stringify([rule.id, where])).reduce(add, text);
-}
-
-function askForFindings(findings: ExceptionOffer['findings']) {
-  const items = findings.map((finding) => ({
-    ...finding,
-    label: plainLabel(finding.headline, 200),
-    detail: plainLabel(vscode.l10n.t('Silences {0}', formatSilenced(finding.narrow)), 500),
-    picked: true,
-  }));
-  return pickItems(items, vscode.l10n.t('Untick What Is Not Normal Here'));
-}
-
-async function askForScope(
-  narrow: readonly Proposal[],
-  wide: readonly Proposal[],
-  counting: Promise<readonly string[] | undefined>,
-): Promise<readonly Proposal[] | undefined> {
+/** The first is the default. */
+async function choicesOf({ teamRules, clock }: Context, { findings, effectsOf }: ExceptionOffer) {
+  const narrow = findings.map((one) => one.narrow);
+  const wide = findings.map((one) => one.wide ?? one.narrow);
   const families = distinct(wide.map(({ family }) => family));
-  const labels = distinct(families.map(({ label }) => label)).join(', ');
+  const today = Math.max(clock() * 1000, ...narrow.map(({ since }) => since));
+  const dayAfter = (days: number): string => formatUtcDay(today + days * 86_400e6);
+  const text = (await rulesText(teamRules.uri)).trim() || '{}';
+  const changed = (families.length > 0 ? [narrow, wide] : [narrow]).map((all) =>
+    readRules(exceptionsOf(all, dayAfter(90), '-').reduce(withException, text)),
+  );
+  const [ofNarrow = '', ofWide = ''] = (await effectsOf?.(readRules(text), changed)) ?? [];
+  const choice = (label: string, days: number, all = narrow, detail = '') => {
+    const until = dayAfter(days);
+    const description = vscode.l10n.t('through {0}', until);
+    return { label, description, detail: plainLabel(detail, 500), all, until };
+  };
+  const choices = [
+    choice(vscode.l10n.t('For 90 days'), 90, narrow, ofNarrow),
+    choice(vscode.l10n.t('For a year'), 365),
+    choice(vscode.l10n.t('Until the end of today'), 0),
+  ];
+  if (families.length === 0) return choices;
+  const labels = plainLabel(distinct(families.map(({ label }) => label)).join(', '));
   const strangers = formatNames(distinct(families.flatMap((one) => one.strangers)));
   const description =
     strangers === ''
       ? vscode.l10n.t('including any that gets such a name later')
       : vscode.l10n.t('including {0}, and any that gets such a name later', strangers);
-  const items = counting.then(([ofNarrow = '', ofWide = ''] = []) => [
-    { label: vscode.l10n.t('Only these accounts'), detail: plainLabel(ofNarrow, 500), all: narrow },
-    {
-      label: vscode.l10n.t('All of {0}', labels),
-      description: plainLabel(description, 500),
-      detail: plainLabel(ofWide, 500),
-      all: wide,
-    },
-  ]);
-  return (await pickItem(items, { title: vscode.l10n.t('For whom is this normal?') }))?.all;
+  const family = choice(vscode.l10n.t('For 90 days, for all of {0}', labels), 90, wide, ofWide);
+  return [...choices, { ...family, description: plainLabel(description, 500) }];
 }
 
-function askForLastDay(title: string, all: readonly Proposal[], value: string) {
-  const times = all.map(({ since }) => since);
-  const [since, first] = [formatUtcDay(Math.min(...times)), formatUtcDay(Math.max(...times))];
-  const what = withoutLinks(formatSome(distinct(all.map(formatSilenced)), String));
-  const effect = vscode.l10n.t('From {0} through this day (UTC), this silences {1}.', since, what);
-  const also = vscode.l10n.t('That includes related findings, such as a burst or refused logins.');
-  return askText({
-    title,
-    prompt: `${effect} ${also}`,
-    value,
-    validateInput: (text) => {
-      const ms = Date.parse(text);
-      const isValid = ms >= Date.parse(first) && formatUtcDay(ms * 1000) === text;
-      return isValid
-        ? undefined
-        : vscode.l10n.t('Type {0} or a later day in the same form.', first);
-    },
-  });
+async function askInDetail(context: Context, offer: ExceptionOffer) {
+  const items = offer.findings.map((finding) => ({
+    ...finding,
+    label: plainLabel(finding.headline, 200),
+    detail: plainLabel(silences([finding.narrow]), 500),
+    picked: true,
+  }));
+  const title = vscode.l10n.t('Untick What Is Not Normal Here');
+  const findings = items.length === 1 ? items : ((await pickItems(items, title)) ?? []);
+  if (findings.length === 0) return undefined;
+  const question = vscode.l10n.t('Why is this expected? The reason appears in the audit report.');
+  const reason = await askForAnswer(vscode.l10n.t('Add an Exception'), question);
+  if (reason === undefined) return undefined;
+  return askForExceptions(context, { ...offer, findings }, reason);
+}
+
+function silences(all: readonly Proposal[]): string {
+  return all.length > 1
+    ? vscode.l10n.t('Silences these {0} findings, also if they recur', all.length)
+    : vscode.l10n.t('Silences {0}', ...all.map(formatSilenced));
+}
+
+function exceptionsOf(all: readonly Proposal[], until: string, reason: string): WrittenException[] {
+  const earliest = all.toSorted((one, other) => one.since - other.since);
+  return firstOfEach(earliest, ({ rule, where }) => JSON.stringify([rule.id, where])).map(
+    ({ rule, where, since }) => ({
+      rule: rule.id,
+      where,
+      reason,
+      since: formatUtcDay(since),
+      until,
+    }),
+  );
 }

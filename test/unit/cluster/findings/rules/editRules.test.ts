@@ -1,0 +1,44 @@
+import * as assert from 'node:assert/strict';
+import {
+  withException,
+  withoutException,
+} from '../../../../../src/cluster/findings/rules/editRules';
+import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
+
+describe('undoing an exception', () => {
+  const own = {
+    rule: 'key-deleted',
+    where: { by: 'a' },
+    reason: 'own',
+    since: '2026-01-01',
+    until: '2026-04-01',
+  };
+  const other = { ...own, reason: 'https://tickets/1, /* 2 */' };
+
+  it('restores the text, also if it had the same exception before', () => {
+    for (const text of [withException('', other), withException('', own)])
+      assert.equal(withoutException(withException(text, own), own), text);
+  });
+
+  it('keeps the other exceptions and every comment, wherever they stand', () => {
+    for (const list of [[own], [own, other], [other, own], [other, own, other]]) {
+      for (const gap of [
+        '',
+        '\r\n\t',
+        ' /* note, */ ',
+        '/* note */',
+        ' // note,\n',
+        '\n// note\r\n',
+      ]) {
+        const items = list.map((one) => gap + JSON.stringify(one) + gap);
+        const text = `${gap}{"exceptions":[${items.join()}${gap === '' ? ',' : ''}],"levels":{}}`;
+        const rest = withoutException(text, own);
+        assert.deepEqual(
+          readRules(rest).exceptions.map(({ reason }) => reason),
+          list.filter((one) => one !== own).map(({ reason }) => reason),
+        );
+        assert.deepEqual(rest.match(/note/g), text.match(/note/g));
+      }
+    }
+  });
+});
