@@ -210,6 +210,19 @@ describe("the explorer's page in a browser of its own", () => {
     await sent('suggest', { text: '', caret: 0 });
   });
 
+  it('keeps what failed, and gives the headline its own lines, beside a side bar at 800 pixels', async () => {
+    await open({ size: { width: 440, height: 600 } });
+    const what = [{ text: 'Login failed' }, { text: ' · wrong password', isReason: true }] as const;
+    const repeated = { times: '67×', words: 'since 03:05:07' };
+    await show({}, [eventLine('03:14:13', 'payments_app', what, { repeated })]);
+    const cut = await page.evaluate(`{
+      const { scrollWidth, clientWidth } = document.querySelector('.event .what > span');
+      scrollWidth - clientWidth;
+    }`);
+    assert.equal(cut, 0);
+    assert.ok((await page.locator('.isIncident .sentence').boundingBox())!.width > 350);
+  });
+
   it('keeps the reason of a failure in a narrow row, and names each of many lanes', async () => {
     await open({ size: { width: 770, height: 710 } });
     const what: Words = [
