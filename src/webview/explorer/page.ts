@@ -135,7 +135,10 @@ class Page {
   receive(message: ToPage): void {
     switch (message.type) {
       case 'words':
+        break;
       case 'echo':
+        this.ignoreKeys();
+        this.send(message);
         break;
       case 'overview':
         this.show(message.overview);
@@ -309,6 +312,16 @@ class Page {
     this.send({ type: 'search', text: text.slice(0, text.lastIndexOf(last)).trimEnd() });
   }
 
+  /** A prompt is about to open. An early Enter would press the button again, and discard the answers so far. */
+  private ignoreKeys(): void {
+    const signal = AbortSignal.timeout(1000);
+    const ignore = (event: Event): void => event.preventDefault();
+    window.addEventListener('keydown', ignore, { signal });
+    window.addEventListener('blur', () => window.removeEventListener('keydown', ignore), {
+      signal,
+    });
+  }
+
   /** Clicking the tab focuses the page but no element in it. */
   private refocus(): void {
     if (document.activeElement !== document.body) return;
@@ -335,8 +348,7 @@ function receive(message: ToPage): void {
       (sent) => api.postMessage(sent),
       (state) => api.setState(state),
     );
-  } else if (message.type === 'echo') api.postMessage(message);
-  else page?.receive(message);
+  } else page?.receive(message);
 }
 window.addEventListener('message', ({ data }) => [data as PostedToPage].flat().forEach(receive));
 api.postMessage({ type: 'ready', state: api.getState() });

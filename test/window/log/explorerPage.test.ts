@@ -426,6 +426,22 @@ describe("the explorer's page in a browser of its own", () => {
     assert.ok((await page.locator('.table .grid').boundingBox())!.height > 300);
   });
 
+  it('presses no button with a key that is meant for the next prompt', async () => {
+    await open({ size: { width: 600, height: 700 } });
+    await show();
+    await page.evaluate('AbortSignal.timeout = () => undefined');
+    await page.getByRole('button', { name: 'Filters' }).focus();
+    await view.send({ type: 'echo' });
+    await sent('echo', {});
+    for (const key of ['Enter', 'Space']) {
+      await page.keyboard.press(key);
+      assert.equal(await page.locator('.facets').isVisible(), false, key);
+    }
+    await page.evaluate("dispatchEvent(new Event('blur'))");
+    await page.keyboard.press('Enter');
+    await page.locator('.facets').waitFor();
+  });
+
   it('puts the filters behind a button in a narrow tab', async () => {
     await open({ size: { width: 600, height: 700 } });
     await show();
