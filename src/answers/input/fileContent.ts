@@ -17,9 +17,11 @@ const packed = new RegExp(`^(?:${compressed}|${otherPacking}|${encrypted})`, 's'
 /** In a compound file: an attachment to a mail of Outlook, or a document with a password. */
 const packedPart = new RegExp(`\0{16}(?:${compressed})|E.n.c.r.y.p.t.e.d.P.a.c.k`, 's');
 
-/** Whether bytes look random from their start. Other formats begin with zeroes, a name or a length in ASN.1. */
+/** Whether bytes look random from their start. Other formats begin with zeroes, a name, or the length of a key. */
 function isNoise(bytes: string): boolean {
-  const hasHeader = /\0\0|^.?[A-Z]{3}|^0\x82/.test(bytes.slice(0, 32));
+  const hasHeader = /\0\0|^.?[A-Z]{3}|^[0\x98\x99\xc6][\0-\b3\x82\xc0\xc1]/.test(
+    bytes.slice(0, 32),
+  );
   return !hasHeader && bytes.length >= 1024 && new Set(bytes.slice(0, 1024)).size > 235;
 }
 
