@@ -55,8 +55,10 @@ export class SkippedFiles {
       }
       for (const name of harmless.keys()) this.names.push(name);
       const some = [formatInteger(harmless.size), formatSome([...harmless.keys()], shownName)];
-      if (harmless.size < 2) yield* harmless.values();
-      else yield about(l10n.t('skipped {0} files that are not audit logs: {1}.', ...some));
+      // Without any log, the user needs the reasons.
+      if (harmless.size < 2 || !read.has(folder)) yield* [...harmless.values()].slice(0, 5);
+      if (harmless.size > 1)
+        yield about(l10n.t('skipped {0} files that are not audit logs: {1}.', ...some));
       const isFile = files.has(folder);
       if (isFile ? read.size > 0 : read.has(folder)) continue;
       const sentence = isFile
