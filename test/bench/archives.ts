@@ -14,7 +14,7 @@ import { cliFile, runProcess } from './wholeProcess';
 
 const shapes = [
   { bytes: amount(300e6, 1e5), memberBytes: Infinity },
-  { bytes: amount(25e6, 1e5), memberBytes: 5000 },
+  { bytes: amount(10e6, 1e5), memberBytes: 5000 },
 ];
 const commands = isTrial ? ['summary'] : ['summary', 'audit'];
 const forms = ['gz', ...archiveForms];

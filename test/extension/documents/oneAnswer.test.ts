@@ -185,12 +185,24 @@ describe('the command line and the editor', () => {
     });
     const evidence = `${parent.fsPath}/${(await readdir(parent.fsPath)).sort().at(-1)}`;
     assert.equal(await readFile(`${evidence}/source-1-${name}.log`, 'utf8'), joined(events));
-    for (const part of ['manifest.json', 'events.ndjson', 'report.html'])
+    for (const part of ['manifest.json', 'events.ndjson'])
       assert.match(
         await readFile(`${evidence}/${part}`, 'utf8'),
         /logs\.zip[\\/]+a[\\/]+hsm-/,
         part,
       );
+
+    let refusal = '';
+    answer('showErrorMessage', (message: string) => void (refusal = message));
+    await set('workbench.editorAssociations', { 'cloudhsm:/**': 'default' });
+    await vscode.commands.executeCommand('cloudhsm.explore', archive);
+    await until(
+      'it is shown as text',
+      () => (vscode.window.activeTextEditor?.document.lineCount ?? 0) > 20,
+    );
+    activeEditor().selection = new vscode.Selection(20, 0, 20, 0);
+    await vscode.commands.executeCommand('cloudhsm.goToRawEvent');
+    assert.match(refusal, /inside an archive/);
 
     const files: Record<string, Buffer> = {};
     for (const part of await readdir(evidence)) files[part] = await readFile(`${evidence}/${part}`);

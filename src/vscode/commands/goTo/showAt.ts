@@ -1,4 +1,6 @@
 import * as vscode from 'vscode';
+import { archiveAround } from '../../../sources/files/archives/archives';
+import { HumanError } from '../../../sources/humanError';
 import { waitForLineCount } from '../../documents/readingPlaces';
 
 /**
@@ -11,6 +13,12 @@ export async function showAt(uri: vscode.Uri, place?: vscode.Position): Promise<
   try {
     document = await vscode.workspace.openTextDocument(uri);
   } catch {
+    if (uri.scheme === 'file' && archiveAround(uri.fsPath) !== undefined)
+      throw new HumanError(
+        vscode.l10n.t(
+          'This log is inside an archive. The explorer shows each event’s raw text. To open the whole file, unpack the archive.',
+        ),
+      );
     // VS Code shows its own error if it cannot open the file either.
     await vscode.commands.executeCommand('vscode.openWith', uri, 'default', { selection });
     return;

@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { archiveAround } from '../../../sources/files/archives/archives';
 import type { DecodedView } from '../../../answers/decoded/decodedView';
 import type { ShownEvent } from '../../../answers/namedLog';
 import { ShownEvents } from '../../../answers/decoded/shownEvents';
@@ -50,12 +51,13 @@ export class DecodedNavigation implements vscode.DefinitionProvider, vscode.Refe
     if (line !== undefined) return new vscode.Location(document.uri, new vscode.Position(line, 0));
     const named = view.logs[target.log];
     const source = this.sourceOf(document.uri, target.log);
-    // Positions in an unwrapped or partly read log do not match its source.
+    // Positions in an unwrapped or partly read log do not match its source, and no editor opens a member.
     if (
       named === undefined ||
       source === undefined ||
       named.placeOf !== undefined ||
-      named.isPatchy === true
+      named.isPatchy === true ||
+      (source.scheme === 'file' && archiveAround(source.fsPath) !== undefined)
     ) {
       notice([vscode.l10n.t('That event is not among those shown here. Widen the search.')]);
       return undefined;
