@@ -7,6 +7,7 @@ import { hostSlicing, inSlices } from '../../log/slices';
 import { rawPart } from '../../log/table/logPart';
 import { printable } from '../../log/text/printable';
 import { formatBytes } from '../../log/text/quantities';
+import { archiveAround } from '../../sources/files/archives/archives';
 import { readClientLog } from '../../sources/files/clientFile';
 import { TextSpill } from '../../sources/files/textSpill';
 import { HumanError } from '../../sources/humanError';
@@ -192,8 +193,11 @@ export class FileReading {
   private textOf({ file, sentence }: Note): string {
     const text = printable(sentence, 2048);
     if (file === undefined || this.isAlone) return text;
-    const name = path.isAbsolute(file) ? path.relative(this.folder, file) : file;
-    return `${printable(name.startsWith('..') || name === '' ? path.basename(file) : name, 64)}: ${text}`;
+    // A member is named with its archive, even if all files are in it.
+    const archive = archiveAround(file);
+    const folder = archive && this.folder.startsWith(archive) ? path.dirname(archive) : this.folder;
+    const name = path.isAbsolute(file) ? path.relative(folder, file) : file;
+    return `${printable(name.startsWith('..') || name === '' ? path.basename(file) : name, 128)}: ${text}`;
   }
 }
 

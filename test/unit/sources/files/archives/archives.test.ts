@@ -205,6 +205,12 @@ describe('An archive', () => {
     assert.equal((await contents(archive)).b, 'b');
   });
 
+  it('is named with its member in the explorer’s notes', async () => {
+    const cut = gzipSync(firstLog).subarray(0, -4);
+    const { shownNotes } = await explored(saved(zipOf({ ...logs, 'cut.gz': cut })));
+    assert.match(JSON.stringify(shownNotes), /"logs\.zip[\\/]+cut\.gz: /);
+  });
+
   it('is one file if it is a document', async () => {
     const file = saved(zipOf({ 'xl/workbook.xml': '', '[Content_Types].xml': '' }), 'a.xlsx');
     assert.deepEqual(await nodeDisk().filesOf(file), [file]);
