@@ -63,11 +63,11 @@ async function* filesOf(
     if (seen.size === 0 || !(await isRulesFile(given, archives))) yield given;
     return;
   }
+  if ((archives.at(given)?.faults.length ?? 0) > 0) yield given;
   const real = await realpath(given).catch(() => given);
   if (seen.has(real) || stores.some((store) => store.every((name) => names.includes(name)))) return;
   if (path.basename(given) === cacheFolder) return;
   seen.add(real);
-  if ((archives.at(given)?.faults.length ?? 0) > 0) yield given;
   const besides = (await isEvidence(given, names, archives)) ? besidesEvidence : [];
   for (const name of names.sort()) {
     if (!besides.includes(name)) yield* filesOf(path.join(given, name), seen, archives);

@@ -53,9 +53,10 @@ export class UnpackedArchive {
   faultsOf(archive: string): readonly string[] {
     return [...(this.faults.get(archive) ?? [])].map(([reason, [first, ...others]]) => {
       if (first === undefined) return reason;
+      const name = printable(path.relative(path.dirname(archive), first));
       return others.length === 0
-        ? l10n.t('cannot read {0}: {1}', printable(first), reason)
-        : l10n.t('cannot read {0} and {1} more: {2}', printable(first), others.length, reason);
+        ? l10n.t('cannot read {0}: {1}', name, reason)
+        : l10n.t('cannot read {0} and {1} more: {2}', name, others.length, reason);
     });
   }
 
