@@ -91,8 +91,8 @@ export const metrics: Readonly<Record<MetricName, Metric>> = tableById<MetricNam
   HsmUnhealthy: {
     ...documented,
     name: 'HsmUnhealthy',
-    title: 'Unhealthy',
-    meaning: 'The HSM is not performing as it should, and AWS replaces it automatically.',
+    title: 'HSM status',
+    meaning: 'Whether the HSM performs as it should. AWS replaces an unhealthy one automatically.',
     unit: 'yes or no',
     concern: guidance(1),
   },

@@ -21,11 +21,11 @@ export function formatInteger(count: number): string {
 
 const kilo = 1000;
 
-/** A metric value with its unit: `412 connections`, `48.3 °C`, `1.2 kB/s`, `no`. */
+/** A metric value with its unit: `412 connections`, `48.3 °C`, `1.2 kB/s`, `healthy`. */
 export function formatMetricValue(metric: Pick<Metric, 'unit'>, value: number): string {
   switch (metric.unit) {
     case 'yes or no':
-      return value > 0 ? l10n.t('yes') : l10n.t('no');
+      return value > 0 ? l10n.t('unhealthy') : l10n.t('healthy');
     case '°C':
       return `${formatDecimal(value, 1)} °C`;
     case 'bytes/s':

@@ -119,17 +119,17 @@ function formatHsm(hsm: string | undefined): string {
   return hsm === undefined ? vscode.l10n.t('whole cluster') : printable(hsm);
 }
 
-/** `412 connections of 2,048`, `49.4 °C, limit 110 °C`, `no, 1 of 3 HSMs is silent`, or why there is no value. */
+/** `412 connections of 2,048`, `49.4 °C, limit 110 °C`, `1 of 3 HSMs is silent`, or why there is no value. */
 function formatReading(reading: MetricReading): string {
   const { metric, state, worst, isUnread, silent } = reading;
   if (state === 'unpublished') return vscode.l10n.t('not published on {0}', newerHsmType);
   if (worst === undefined) {
     return isUnread ? vscode.l10n.t('could not be read') : vscode.l10n.t('no data points');
   }
-  const degraded = metric.name === 'HsmUnhealthy' ? formatDegraded(reading) : [];
-  return [valueOfLimit(reading, worst.value), ...degraded, ...formatSilent(reading, silent)].join(
-    ', ',
-  );
+  const isStatus = metric.name === 'HsmUnhealthy';
+  const doubts = [...(isStatus ? formatDegraded(reading) : []), ...formatSilent(reading, silent)];
+  const isHealthInDoubt = isStatus && worst.value === 0 && doubts.length > 0;
+  return (isHealthInDoubt ? doubts : [valueOfLimit(reading, worst.value), ...doubts]).join(', ');
 }
 
 function valueOfLimit({ metric, limit }: MetricReading, worst: number): string {

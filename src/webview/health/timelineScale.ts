@@ -2,7 +2,7 @@
 export const laneHeight = 22;
 export const axisHeight = 20;
 /** Margins shared by the timeline and charts, so that their time axes align. */
-export const left = 58;
+export const left = 72;
 export const right = 8;
 
 /** Unix ms. */

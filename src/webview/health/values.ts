@@ -1,14 +1,14 @@
 import { formatDecimal, formatMetricValue } from '../../log/text/quantities';
 import type { Chart, Words } from './messages';
 
-/** Formats a value: `412`, `48.3 °C`, `1.2 kB/s`, `no`, or `-` for none. */
+/** Formats a value: `412`, `48.3 °C`, `1.2 kB/s`, `healthy`, or `-` for none. */
 export function valueText(
   format: Chart['format'],
   value: number | undefined,
-  words: Pick<Words, 'yes' | 'no'>,
+  words: Pick<Words, 'healthy' | 'unhealthy'>,
 ): string {
   if (value === undefined) return '-';
-  if (format === 'yes or no') return value > 0 ? words.yes : words.no;
+  if (format === 'yes or no') return value > 0 ? words.unhealthy : words.healthy;
   return format === 'count' ? formatDecimal(value, 1) : formatMetricValue({ unit: format }, value);
 }
 

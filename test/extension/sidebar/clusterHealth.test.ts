@@ -67,7 +67,7 @@ describe('the health of a cluster in the tree', () => {
     const { health, rows, children, item } = treeOf(new SampleSource());
     const node = await health();
     assert.deepEqual((await rows(node)).slice(0, 10), [
-      'Unhealthy: no',
+      'HSM status: healthy',
       'Temperature: 49.4 °C, limit 110 °C',
       'Session keys: 0 keys of 3,300',
       'Persistent keys: 6 keys of 3,300',
@@ -83,10 +83,13 @@ describe('the health of a cluster in the tree', () => {
     assert.match(tooltip, /^Temperature \(HsmTemperature\)\nThe temperature of the processor/);
     assert.match(tooltip, /Limit: 110\nNeeds attention at 90 or more, according to AWS guidance\./);
     assert.match(tooltip, /Newest point: 2026-04-17 18:\d\d:00 UTC/);
-    assert.deepEqual(await rows(unhealthy!), ['hsm-a4tzqk7wnme: no', 'hsm-c2pmvg5lsoa: no']);
+    assert.deepEqual(await rows(unhealthy!), [
+      'hsm-a4tzqk7wnme: healthy',
+      'hsm-c2pmvg5lsoa: healthy',
+    ]);
     const [hsm] = await children(unhealthy);
     const spoken = item(hsm!).accessibilityInformation?.label;
-    assert.equal(spoken, 'hsm-a4tzqk7wnme, no, fine', 'the state is not in the icon alone');
+    assert.equal(spoken, 'hsm-a4tzqk7wnme, healthy, fine', 'the state is not in the icon alone');
   });
 
   it('shows the alarms with their state and when they last changed', async () => {
@@ -118,7 +121,7 @@ describe('the health of a cluster in the tree', () => {
     });
     const { health, rows } = treeOf(source);
     const shown = await rows(await health());
-    assert.equal(shown[0], 'Unhealthy: no');
+    assert.equal(shown[0], 'HSM status: healthy');
     const unpublished = shown.filter((row) => row.endsWith(': not published on hsm2m.medium'));
     assert.equal(unpublished.length, 5);
     assert.ok(shown.includes('Connections: no data points'));
@@ -149,11 +152,11 @@ describe('the health of a cluster in the tree', () => {
     const { health, rows, children, item } = treeOf(source);
     const node = await health();
     const shown = await rows(node);
-    assert.equal(shown[0], 'Unhealthy: no, 1 HSM is DEGRADED, 2 of 3 HSMs are silent');
+    assert.equal(shown[0], 'HSM status: 1 HSM is DEGRADED, 2 of 3 HSMs are silent');
     assert.ok(shown.includes('Connections: 0 connections of 2,048, 2 of 3 HSMs are silent'));
     const [unhealthy] = await children(node);
     assert.deepEqual(await rows(unhealthy!), [
-      'hsm-a: no',
+      'hsm-a: healthy',
       'hsm-b: no data points',
       'hsm-c: no data points, DEGRADED',
     ]);

@@ -49,7 +49,7 @@ describe('the health of a cluster in the window', () => {
     await window().treeRow('Temperature');
     const rows = await window().treeRows();
     const row = (label: string) => rows.find((one) => one.label === label)?.description;
-    assert.equal(row('Unhealthy'), 'no');
+    assert.equal(row('HSM status'), 'healthy');
     assert.match(row('Temperature') ?? '', /^\d+(\.\d)? °C, limit 110 °C$/);
     assert.match(row('Connections') ?? '', /^\d+ connections? of 2,048$/);
     assert.match(row('payments-hsm-no-clients') ?? '', /^in alarm since Apr 17/);

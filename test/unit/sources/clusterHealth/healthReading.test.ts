@@ -288,7 +288,7 @@ describe('the readings of a cluster', () => {
     assert.deepEqual(
       [...new Set(words)],
       [
-        'yes',
+        'unhealthy',
         '1,234.6 °C',
         '1,235 keys',
         '1,235 channels',
@@ -297,7 +297,7 @@ describe('the readings of a cluster', () => {
         '1.2 kB/s',
       ],
     );
-    assert.equal(formatMetricValue(metrics.HsmUnhealthy, 0), 'no');
+    assert.equal(formatMetricValue(metrics.HsmUnhealthy, 0), 'healthy');
   });
 });
 

@@ -97,9 +97,10 @@ describe('the shown part of a timeline', () => {
 });
 
 describe('the words of the page', () => {
-  const words = { yes: 'yes', no: 'no' };
+  const words = { healthy: 'healthy', unhealthy: 'unhealthy' };
   it('format a value according to its unit', () => {
-    assert.equal(valueText('yes or no', 1, words), 'yes');
+    assert.equal(valueText('yes or no', 1, words), 'unhealthy');
+    assert.equal(valueText('yes or no', 0, words), 'healthy');
     assert.equal(valueText('°C', 48.25, words), '48.3 °C');
     assert.equal(valueText('count', 2048, words), '2,048');
     assert.equal(valueText('bytes/s', 1234567, words), '1.2 MB/s');
