@@ -56,14 +56,14 @@ export interface HealthViewHost {
 
 /** A webview with the health of one cluster: its metrics as charts, under one timeline of events. */
 export class HealthView implements vscode.Disposable {
-  private readonly panel: vscode.WebviewPanel;
+  readonly panel: vscode.WebviewPanel;
   private abort = new AbortController();
   private page: HealthPage | undefined;
   private events: TimelineEvents | undefined;
   private span: Span = 'day';
 
   constructor(
-    private readonly of: ViewedCluster,
+    readonly of: ViewedCluster,
     extensionUri: vscode.Uri,
     private readonly source: () => LogSource,
     private readonly host: HealthViewHost,

@@ -29,6 +29,11 @@ export class HealthViews {
     this.views.set(key, view);
   }
 
+  activeCluster() {
+    const of = [...this.views.values()].find(({ panel }) => panel.active)?.of;
+    return of && { connection: of.connection, logGroup: of.cluster.logGroup };
+  }
+
   dispose(): void {
     for (const view of [...this.views.values()]) view.dispose();
   }

@@ -1,6 +1,7 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { pickCluster, type PickedCluster } from '../../../src/vscode/commands/pickers/clusterPick';
+import { pickCluster } from '../../../src/vscode/commands/pickers/clusterPick';
+import type { ViewedCluster } from '../../../src/vscode/health/healthView';
 import { HumanError } from '../../../src/sources/humanError';
 import type { ClusterFacts, HealthSource } from '../../../src/sources/clusterHealth/healthSource';
 import type { LogSource } from '../../../src/sources/logSource';
@@ -18,13 +19,14 @@ describe('the cluster picker', () => {
   async function picked(
     sources: Readonly<Record<string, LogSource>>,
     ...keys: readonly ('Next' | 'Enter' | 'Escape')[]
-  ): Promise<PickedCluster | undefined> {
+  ): Promise<ViewedCluster | undefined> {
     const all = () =>
       Object.keys(sources)
         .filter((name) => name !== 'sample')
         .map((name) => ({ name, region: 'us-east-1' }));
     const context = {
       connections: { all },
+      healthViews: () => assert.fail('No health view is open.'),
       sourceOf: (name: string) => sources[name] ?? assert.fail(name),
       log: { warn: (message: string) => warnings.push(message) },
     };

@@ -3,6 +3,7 @@ import { noLogsUri, type NoLogsAddress } from '../../documents/cluster/noLogsAdd
 import type { ClusterNode, ConnectionNode } from '../../sidebar/nodes';
 import { defaultLogGroupPrefix } from '../../../sources/connections/connection';
 import type { CommandFactory, Context } from '../context';
+import { activeRank } from '../pickers/activeCluster';
 import { pickOrType } from '../pickers/pickOrType';
 import { withCancellableProgress } from '../progress';
 import { pickConnectionRow } from '../pickers/rowPick';
@@ -35,32 +36,31 @@ async function askedAddress(
   const connection = node ?? (await pickConnectionRow(context, title, false));
   if (connection === undefined) return undefined;
   const { name, aws } = connection;
-  const id = await askForCluster(context, name);
   const prefix = aws?.logGroupPrefix ?? defaultLogGroupPrefix;
+  const id = await askForCluster(context, name, prefix);
   return id === undefined ? undefined : { connection: name, logGroup: `${prefix}${id}` };
 }
 
-async function askForCluster(context: Context, connection: string): Promise<string | undefined> {
-  const known = await withCancellableProgress(
+async function askForCluster(context: Context, connection: string, prefix: string) {
+  const rank = await activeRank(context);
+  const rankOf = ({ label }: vscode.QuickPickItem) => rank(connection, prefix + label);
+  const items: vscode.QuickPickItem[] = [];
+  const list = async (signal: AbortSignal): Promise<void> => {
+    const health = await healthOf(context.sourceOf(connection));
+    for await (const page of health.allFacts(signal)) {
+      for (const { id, state = '' } of page.items)
+        items.push({ label: plainLabel(id), description: plainLabel(state) });
+    }
+  };
+  await withCancellableProgress(
     vscode.l10n.t('Listing the clusters of {0}', connection),
-    async (signal) => {
-      const items: vscode.QuickPickItem[] = [];
-      // Without permission to list clusters, the user can type the id.
-      await orWarn(context, signal, async () => {
-        const health = await healthOf(context.sourceOf(connection));
-        for await (const page of health.allFacts(signal)) {
-          for (const { id, state = '' } of page.items) {
-            items.push({ label: plainLabel(id), description: plainLabel(state) });
-          }
-        }
-      });
-      return items;
-    },
+    // Without permission to list clusters, the user can type the id.
+    (signal) => orWarn(context, signal, () => list(signal)),
   );
   return pickOrType({
     title: vscode.l10n.t('Why are there no logs?'),
     placeholder: vscode.l10n.t('The cluster, or its id: cluster-…'),
-    items: known,
+    items: items.sort((one, other) => rankOf(one) - rankOf(other)),
     typed: (text) => (/^[\w-]{3,64}$/.test(text.trim()) ? text.trim() : undefined),
     refusal: () =>
       vscode.l10n.t(

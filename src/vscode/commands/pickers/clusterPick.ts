@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import { plainLabel } from '../../editor/plainLabel';
+import type { ViewedCluster } from '../../health/healthView';
 import { unloggedAmong, unloggedCluster } from '../../sidebar/resourceState';
 import { sampleConnectionName } from '../../../sources/connections/connection';
 import { asHumanError, HumanError } from '../../../sources/humanError';
@@ -7,19 +8,15 @@ import { allItems } from '../../../sources/listPage';
 import { type Cluster, clusterLabel } from '../../../sources/logGroup';
 import type { Context } from '../context';
 import { createPick } from '../../prompts';
-
-export interface PickedCluster {
-  /** The connection's name. */
-  readonly connection: string;
-  readonly cluster: Cluster;
-}
+import { activeRank } from './activeCluster';
 
 interface Item extends vscode.QuickPickItem {
+  readonly connection: string;
   /** A cluster, or the error that ended a connection's listing. */
-  readonly answer: PickedCluster | HumanError;
+  readonly answer: ViewedCluster | HumanError;
 }
 
-export type PickContext = Pick<Context, 'sourceOf'> & {
+export type PickContext = Pick<Context, 'healthViews' | 'sourceOf'> & {
   readonly connections: Pick<Context['connections'], 'all'>;
   readonly log: Pick<Context['log'], 'warn'>;
 };
@@ -39,18 +36,21 @@ interface ClusterPickOptions {
 export async function pickCluster(
   context: PickContext,
   { title, withSample, withUnlogged = false }: ClusterPickOptions,
-): Promise<PickedCluster | undefined> {
+): Promise<ViewedCluster | undefined> {
   const { connections, sourceOf } = context;
   const aws = connections.all().map(({ name }) => name);
   const names = withSample ? [...aws, sampleConnectionName] : aws;
   if (names.length === 0) throw noConnectionError();
+  const rank = await activeRank(context);
+  const rankOf = ({ connection, answer }: Item) =>
+    rank(connection, 'cluster' in answer ? answer.cluster.logGroup : undefined);
   const lists = names.map((connection) => ({ connection, items: [] as Item[] }));
   const abort = new AbortController();
   const pick = createPick<Item>(title);
   const show = (): void => {
     const [active] = pick.activeItems;
     const isFirst = active === pick.items[0];
-    pick.items = lists.flatMap(({ items }) => items);
+    pick.items = lists.flatMap(({ items }) => items).sort((a, b) => rankOf(a) - rankOf(b));
     if (active !== undefined && !isFirst) pick.activeItems = [active];
   };
   const list = async ({ connection, items }: (typeof lists)[number]): Promise<void> => {
@@ -58,15 +58,19 @@ export async function pickCluster(
     try {
       for await (const page of sourceOf(connection).clusters(abort.signal)) {
         listed.push(...page.items);
-        items.push(...page.items.map((cluster) => clusterItem({ connection, cluster })));
+        items.push(...page.items.map((cluster) => clusterItem(connection, cluster)));
         show();
       }
       if (!withUnlogged) return;
       const unlogged = await clustersWithoutLogs(context, connection, listed, abort.signal);
-      items.push(...unlogged.map((cluster) => unloggedItem({ connection, cluster })));
+      const note = vscode.l10n.t('{0}, no logs', plainLabel(connection));
+      items.push(...unlogged.map((cluster) => clusterItem(connection, cluster, note)));
       show();
     } catch (error) {
-      items.push(failureItem(connection, asHumanError(error)));
+      const answer = asHumanError(error);
+      const label = `$(error) ${plainLabel(connection)}`;
+      const detail = plainLabel(answer.message, 500);
+      items.push({ label, detail, alwaysShow: true, connection, answer });
       if (!abort.signal.aborted) show();
     }
   };
@@ -97,16 +101,9 @@ export async function pickCluster(
   }
 }
 
-function clusterItem(answer: PickedCluster): Item {
-  const { connection, cluster } = answer;
-  return { label: plainLabel(clusterLabel(cluster)), description: plainLabel(connection), answer };
-}
-
-function unloggedItem(answer: PickedCluster): Item {
-  return {
-    ...clusterItem(answer),
-    description: vscode.l10n.t('{0}, no logs', plainLabel(answer.connection)),
-  };
+function clusterItem(connection: string, cluster: Cluster, note = plainLabel(connection)): Item {
+  const label = plainLabel(clusterLabel(cluster));
+  return { label, description: note, connection, answer: { connection, cluster } };
 }
 
 /**
@@ -130,15 +127,6 @@ export async function clustersWithoutLogs(
     if (!signal.aborted) log.warn(asHumanError(error).message);
     return [];
   }
-}
-
-function failureItem(connection: string, answer: HumanError): Item {
-  return {
-    label: `$(error) ${plainLabel(connection)}`,
-    detail: plainLabel(answer.message, 500),
-    alwaysShow: true,
-    answer,
-  };
 }
 
 export function noConnectionError(): HumanError {

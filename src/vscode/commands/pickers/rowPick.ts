@@ -1,10 +1,11 @@
 import * as vscode from 'vscode';
 import { plainLabel } from '../../editor/plainLabel';
 import type { ClusterNode, ConnectionNode, StreamNode } from '../../sidebar/nodes';
-import { parentOf } from '../../sidebar/nodes';
+import { connectionOf, parentOf } from '../../sidebar/nodes';
 import { allItems } from '../../../sources/listPage';
 import type { Context } from '../context';
 import { withCancellableProgress } from '../progress';
+import { activeRank } from './activeCluster';
 import { clustersWithoutLogs, noConnectionError, pickCluster } from './clusterPick';
 import { pickItem } from '../../prompts';
 import { clusterLabel } from '../../../sources/logGroup';
@@ -14,7 +15,7 @@ import { clusterLabel } from '../../../sources/logGroup';
  * on Escape.
  */
 
-type RowPickContext = Pick<Context, 'connections' | 'log' | 'sourceOf' | 'tree'>;
+type RowPickContext = Pick<Context, 'connections' | 'healthViews' | 'log' | 'sourceOf' | 'tree'>;
 type Row = ConnectionNode | ClusterNode | StreamNode;
 
 /** @param withUnlogged includes clusters without logs */
@@ -51,7 +52,7 @@ export async function pickLogRow(
  * @throws HumanError if there is none
  */
 export async function pickConnectionRow(
-  context: Pick<RowPickContext, 'tree'>,
+  context: RowPickContext,
   title: string,
   withSample = true,
 ): Promise<ConnectionNode | undefined> {
@@ -93,7 +94,7 @@ export async function pickListRow(
 
 /** Asks for one of `rows`, each shown with its parent, unless there is only one. */
 export async function pickAmong<One extends Row>(
-  context: Pick<RowPickContext, 'tree'>,
+  context: RowPickContext,
   rows: readonly One[],
   title: string,
 ): Promise<One | undefined> {
@@ -124,16 +125,19 @@ async function streamsOf(
 
 /** Shows the rows as the tree does, unless `describe` gives another description. */
 async function pickOne<One extends Row>(
-  { tree }: Pick<RowPickContext, 'tree'>,
+  context: RowPickContext,
   title: string,
   rows: readonly One[],
   describe?: (row: One, at: number) => string | undefined,
 ): Promise<One | undefined> {
+  const rankOf = await activeRank(context);
   const items = rows.map((row, at) => {
-    const item = tree.getTreeItem(row);
+    const item = context.tree.getTreeItem(row);
     const description = describe?.(row, at) ?? plainText(item.description);
-    const label = row.kind === 'cluster' ? clusterLabel(row.cluster) : item.label;
-    return { label: plainText(label), description, row };
+    const cluster = row.kind === 'cluster' ? row.cluster : undefined;
+    const label = plainText(cluster ? clusterLabel(cluster) : item.label);
+    return { label, description, row, rank: rankOf(connectionOf(row).name, cluster?.logGroup) };
   });
+  items.sort((one, other) => one.rank - other.rank);
   return (await pickItem(items, { title, matchOnDescription: true }))?.row;
 }

@@ -1,0 +1,78 @@
+import * as assert from 'node:assert/strict';
+import { startEndpoint, type Endpoint } from '../../endpoint/server';
+import { auditText } from '../../extension/auditTexts';
+import { until } from '../../host/until';
+import { ExplorerPage } from '../explorerPage';
+import { useWindow } from '../useWindow';
+
+describe('the cluster of the active tab', () => {
+  let endpoint: Endpoint;
+
+  beforeEach(async () => {
+    endpoint = await startEndpoint();
+    for (const id of ['cluster-a', 'cluster-b']) {
+      const events = [{ timestamp: Date.now(), message: auditText() }];
+      endpoint.store.seed(`/aws/cloudhsm/${id}`, 'hsm-a', events);
+      const facts = { State: 'ACTIVE', HsmType: 'hsm2m.medium', CreateTimestamp: new Date() };
+      endpoint.surroundings.clusters.push({ ...facts, ClusterId: id, Hsms: [] });
+    }
+  });
+  afterEach(() => endpoint.stop());
+
+  // Its documents outlive their tabs, and log an error once their connection is gone.
+  const window = useWindow(
+    () => ({
+      settings: {
+        'cloudhsm.connections': [{ name: 'prod', region: 'us-east-1', endpoint: endpoint.url }],
+      },
+    }),
+    { isAlone: true },
+  );
+  const shown = (hasText: string) => window().page.locator('.tab.active', { hasText }).waitFor();
+
+  /** Waits for both clusters, and chooses the first row. */
+  async function pickFirst(wanted: string): Promise<void> {
+    await until('the clusters are listed', async () =>
+      (await window().pickRows()).includes('cluster-a'),
+    );
+    const first = window().page.locator('.quick-input-list [data-index="0"] .label-name');
+    assert.equal(await first.innerText(), wanted);
+    await window().enter('');
+  }
+
+  it('comes first from its health, its raw stream and its decoded text', async () => {
+    await window().runCommand('CloudHSM: Show Health');
+    await window().pick('cluster-b');
+    await shown('Health of cluster-b');
+    await window().runCommand('CloudHSM: Open Stream as Raw Text');
+    await pickFirst('cluster-b');
+    await window().pick('hsm-a');
+    await window().editorShown('hsm-a');
+    await window().runCommand('CloudHSM: Explore Logs…');
+    await window().pick('A Cluster…');
+    await pickFirst('cluster-b');
+    await new ExplorerPage(window).row('Logged in').waitFor();
+    await window().runCommand('CloudHSM: Open as Text');
+    await window().editorShown('.hsmdecoded');
+    await window().runCommand('CloudHSM: Show Health');
+    await pickFirst('cluster-b');
+    await shown('Health of cluster-b');
+    await window().runCommand('CloudHSM: Why Are There No Logs?');
+    await pickFirst('cluster-b');
+    await shown('cluster-b logs');
+  });
+
+  it('comes first from its CloudTrail events, and so does its connection', async () => {
+    await window().runCommand('CloudHSM: Open CloudTrail Events');
+    await window().pick('prod');
+    await until('the clusters are listed', async () => (await window().pickRows()).length > 2);
+    await window().pick('cluster-b');
+    await shown('cluster-b CloudTrail');
+    await window().runCommand('CloudHSM: Open CloudTrail Events');
+    await until('the connections are listed', async () =>
+      (await window().pickRows()).includes('prod'),
+    );
+    await window().enter('');
+    await pickFirst('cluster-b');
+  });
+});
