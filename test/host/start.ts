@@ -6,8 +6,8 @@ import { existsSync } from 'node:fs';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { SampleSource } from '../../src/sources/sample/sampleSource';
-import { fillWithSample } from '../endpoint/sampleData';
+import { LiveCluster } from '../endpoint/liveCluster/liveCluster';
+import { region } from '../endpoint/liveCluster/resources';
 import { startEndpoint } from '../endpoint/server';
 import { runProgram } from './runProgram';
 import { downloadedDesktop, hasDisplay, installedDesktop } from './desktop';
@@ -34,25 +34,28 @@ export interface StartOptions {
   readonly vscode: string;
 }
 
-/** An extension that shows the sample as the window starts. */
+/** An extension that shows the sample and offers the tutorial as the window starts. */
 const opener = path.join(projectRoot, 'test', 'host', 'opener');
 const sampleLog = path.join(projectRoot, 'sample/cluster-sampledemo2/hsm-a4tzqk7wnme.log.gz');
 
 async function main(): Promise<void> {
   const options = JSON.parse(process.argv[2] ?? '{}') as StartOptions;
   const endpoint = await startEndpoint();
-  await fillWithSample(endpoint, new SampleSource());
+  const cluster = new LiveCluster(endpoint, Date.now());
+  setInterval(() => cluster.advanceTo(Date.now()), 1000).unref();
+  const rawLog = await unpackedSampleLog();
   // Someone who names a folder wants to see its files. A screenshot is always of the sample.
   const showsSample = options.folder === undefined || options.screenshot !== undefined;
   const scene = {
-    folder: options.folder ?? (await workspaceFolder()),
-    extensions: [projectRoot, ...(showsSample ? [opener] : [])],
+    folder: options.folder ?? path.dirname(rawLog),
+    extensions: [projectRoot, opener],
     settings: {
       ...quietSettings,
+      ...(showsSample && { 'opener.sampleLog': rawLog }),
+      // What the tutorial has its reader open must not cover it.
+      'workbench.editor.autoLockGroups': { 'vscode.markdown.preview.editor': true },
       'workbench.colorTheme': themeSetting(options.theme),
-      'cloudhsm.connections': [
-        { name: 'local endpoint', region: 'us-east-1', endpoint: endpoint.url },
-      ],
+      'cloudhsm.connections': [{ name: 'local endpoint', region, endpoint: endpoint.url }],
     },
   };
   try {
@@ -72,13 +75,13 @@ async function desktopOf({ vscode }: StartOptions): Promise<string | undefined> 
   return downloadedDesktop(vscodeVersionNamed(vscode));
 }
 
-/** Creates a folder with a raw log of the sample. What the user puts there stays. */
-async function workspaceFolder(): Promise<string> {
+/** Writes a raw log of the sample to the default folder. What the user puts there stays. */
+async function unpackedSampleLog(): Promise<string> {
   const folder = path.join(vscodeTestRoot, 'workspace');
   const log = path.join(folder, path.basename(sampleLog, '.gz'));
   await mkdir(folder, { recursive: true });
   if (!existsSync(log)) await writeFile(log, gunzipSync(await readFile(sampleLog)));
-  return folder;
+  return log;
 }
 
 runProgram(main);

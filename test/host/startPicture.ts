@@ -34,6 +34,7 @@ export async function startPicture(scene: StartScene, options: PictureOptions): 
   try {
     const explorer = new ExplorerPage(() => window);
     await explorer.explained();
+    await window.page.locator('.tab', { hasText: '.log' }).waitFor();
     await explorer.page.locator('.banners .isIncident').waitFor();
     await explorer.row('Login failed').locator('.time').click();
     await explorer.page.getByRole('heading', { name: /^Login failed/ }).waitFor();
