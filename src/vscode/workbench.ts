@@ -87,6 +87,7 @@ export interface Workbench extends Context {
 /** Called on first use of the sidebar, a virtual file, a command or an audit log. */
 export function openWorkbench(host: WorkbenchHost): Workbench {
   const { log, report, showTreeMessage, state, globalState, storage, extensionUri, version } = host;
+  log.info(vscode.l10n.t('CloudHSM Log Explorer {0}. Warnings and errors appear here.', version));
   const audit = new AuditDocuments(openSavedText);
   const hiddenProblems = new HiddenProblems(state, storageKeyOf);
   const teamRules = new TeamRules(new ConfigValue<unknown>('rulesFile', defaultRulesFile));

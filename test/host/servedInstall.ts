@@ -1,3 +1,5 @@
+import { randomUUID } from 'node:crypto';
+import { readFile, rename, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import { installOnce } from './installOnce';
 import { npmInstall, npmInstallListed } from './npmInstall';
@@ -24,7 +26,7 @@ export interface ServedInstall {
 
 /**
  * Downloads a VS Code server (about 300 MB) into .vscode-test/ unless it is cached. Its native
- * modules (terminal, watchdog) are optional and are not compiled.
+ * modules (terminal, watchdog) are optional and are not compiled. The one that writes logs is replaced.
  * @throws Error on Windows
  */
 export async function servedInstall(version: VSCodeVersion): Promise<ServedInstall> {
@@ -40,11 +42,22 @@ export async function servedInstall(version: VSCodeVersion): Promise<ServedInsta
     await npmInstall(temporary, [`code-server@${version.codeServer}`]);
     await npmInstallListed(path.join(temporary, inPackage));
   });
+  await replaceSpdlog(path.join(folder, inPackage));
   return {
     version,
     node: await nodeFor(version.node),
     serverMain: path.join(folder, inPackage, 'out', 'server-main.js'),
   };
+}
+
+async function replaceSpdlog(server: string): Promise<void> {
+  const main = path.join(server, 'node_modules', '@vscode', 'spdlog', 'index.js');
+  const wanted = await readFile(path.join(__dirname, 'plainSpdlog.js'));
+  if (wanted.equals(await readFile(main))) return;
+  // Another run may be starting this server, and must not find half a file.
+  const temporary = `${main}.${randomUUID()}`;
+  await writeFile(temporary, wanted);
+  await rename(temporary, main);
 }
 
 async function nodeFor(major: number): Promise<string> {

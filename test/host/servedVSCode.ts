@@ -36,6 +36,8 @@ interface ServedVSCode {
   readonly port: number;
   /** Absolute path of the user settings file. */
   readonly settingsFile: string;
+  /** Absolute path of the folder with its logs and output channels. */
+  readonly logsFolder: string;
   /** Resolves when the server has ended, whatever the reason. */
   readonly ended: Promise<number | string>;
   /** Stops the server with its extension hosts and deletes its data. */
@@ -97,7 +99,8 @@ export async function serveVSCode(
     await stop();
     throw new Error(`VS Code ${install.version.release} did not start.\n${tail}`, { cause: error });
   }
-  return { origin, port, settingsFile, ended: server.ended, stop };
+  const logsFolder = path.join(dataDir, 'data', 'logs');
+  return { origin, port, settingsFile, logsFolder, ended: server.ended, stop };
 }
 
 async function answers(origin: string, ended: Promise<number | string>): Promise<void> {

@@ -7,6 +7,7 @@ import { serveVSCode } from '../host/servedVSCode';
 import { themeSetting } from '../host/themeSetting';
 import type { Theme } from '../host/themeSetting';
 import { loadWorkbench } from '../host/workbenchPage';
+import { ExtensionLog } from './extensionLog';
 import type { ExtensionUnderTest } from './extensionUnderTest';
 import { extensionUnderTest } from './extensionUnderTest';
 import { VSCodeWindow } from './vscodeWindow';
@@ -55,6 +56,7 @@ export async function openWindow(options: WindowOptions): Promise<VSCodeWindow> 
 interface Served {
   readonly address: string;
   readonly settingsFile: string;
+  readonly logsFolder: string;
   stop(): Promise<void>;
 }
 
@@ -85,6 +87,7 @@ export async function showServed(server: Served, options: WindowOptions): Promis
       options.folder,
       options.settings ?? {},
       server.settingsFile,
+      new ExtensionLog(server.logsFolder),
       close,
     );
     await window.extensionHostReady();

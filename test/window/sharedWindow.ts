@@ -41,6 +41,7 @@ export class SharedWindow {
     await window.page.evaluate("navigator.clipboard.writeText('')");
     if ('cloudhsm.connections' in window.settings) await emptyTree(window);
     await window.showSideBar('Explorer');
+    await window.log.reset();
     await resetFolder(folder.path, files);
     await changeSettings(window, settings);
     return window;

@@ -2,6 +2,7 @@ import * as assert from 'node:assert/strict';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { clusterId } from '../endpoint/liveCluster/resources';
 import { auditLog, auditText } from '../extension/auditTexts';
 import { startProcess } from '../host/childProcess';
 import { projectRoot } from '../host/projectPaths';
@@ -33,17 +34,19 @@ async function started(scratch: string, folder?: string) {
   program.child.stdout?.on('data', (chunk) => (output += String(chunk)));
   await until('npm start prints a URL', () => output.includes('Ctrl-C'));
   const [address = ''] = /http:\S+/.exec(output) ?? [];
-  const window = await showServed({ address, settingsFile: '', stop: () => program.stop() }, {});
+  const [data = ''] = await dataFolders(scratch);
+  const logsFolder = path.join(scratch, data, 'data', 'logs');
+  const stop = () => program.stop();
+  const window = await showServed({ address, settingsFile: '', logsFolder, stop }, {});
   return { window, program };
 }
 
-async function hoversInClickedLog(
-  window: VSCodeWindow,
-  name: string,
-  opcode: string,
-): Promise<void> {
-  await window.showSideBar('Explorer');
-  await (await window.treeRow(name)).click();
+async function opensTutorial({ page }: VSCodeWindow): Promise<void> {
+  await page.locator('.statusbar-item', { hasText: 'Open the CloudHSM Tutorial' }).click();
+  await page.locator('.editor-group-container.locked .tab', { hasText: 'tutorial.md' }).waitFor();
+}
+
+async function hoversInLog(window: VSCodeWindow, opcode: string): Promise<void> {
   await window.page.locator('.statusbar-item', { hasText: 'CloudHSM Audit Log' }).waitFor();
   assert.match(await window.hover(opcode), new RegExp(`Opcode ${opcode} `));
   assert.match(await window.hover('CN_MGMT_CMD'), /Command type CN_MGMT_CMD \(0x0\)/);
@@ -68,19 +71,27 @@ function answers(address: string): Promise<boolean> {
 }
 
 describe('npm start', () => {
-  it('leads from its URL to hovers in a raw log, and to a decoded stream @journey', async () => {
+  it('leads from its URL to hovers, a decoded stream, a live cluster and the tutorial @journey', async () => {
     const scratch = await temporaryFolder('start');
     const { window } = await started(scratch.path);
     try {
       const explorer = new ExplorerPage(() => window);
       await explorer.explained();
-      await hoversInClickedLog(window, 'hsm-a4tzqk7wnme.log', 'CN_INIT_TOKEN');
-      await window.showSideBar('CloudHSM');
+      await window.page.locator('.tab', { hasText: 'hsm-a4tzqk7wnme.log' }).click();
+      await hoversInLog(window, 'CN_INIT_TOKEN');
       await rowMenu(window, 'hsm-a4tzqk7wnme', 'Open Stream Decoded');
       await window.page
         .locator('.tab.active', { hasText: /^\s*hsm-a4tzqk7wnme(?!\.log)/ })
         .waitFor();
       await explorer.row('Login failed').waitFor();
+      await window.runCommand('CloudHSM: Explore Logs…');
+      await window.pick('A Cluster…');
+      // The active cluster is first.
+      await window.page.locator('.quick-input-list [data-index="1"]').getByText(clusterId).click();
+      await window.page.locator('.tab.active', { hasText: clusterId }).waitFor();
+      await explorer.row('orders_app').waitFor();
+      await opensTutorial(window);
+      await window.log.assertNoErrors();
     } finally {
       await window.close();
       await scratch.remove();
@@ -92,7 +103,11 @@ describe('npm start', () => {
     await writeFile(path.join(folder.path, 'events.log'), auditLog(auditText()));
     const { window, program } = await started(scratch.path, folder.path);
     try {
-      await hoversInClickedLog(window, 'events.log', 'CN_LOGIN');
+      await window.showSideBar('Explorer');
+      await (await window.treeRow('events.log')).click();
+      await hoversInLog(window, 'CN_LOGIN');
+      await opensTutorial(window);
+      assert.deepEqual(await window.tabs(), ['events.log', 'tutorial.md']);
       const server = await innerAddress(scratch.path);
       assert.ok(await answers(server));
       // The terminal, npm and the script each send the signal.

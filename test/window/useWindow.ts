@@ -1,5 +1,5 @@
 import * as path from 'node:path';
-import type { Context } from 'mocha';
+import type { AsyncFunc, Context, Test } from 'mocha';
 import { vscodeTestRoot } from '../host/projectPaths';
 import { SharedWindow, type WindowNeeds } from './sharedWindow';
 import type { VSCodeWindow } from './vscodeWindow';
@@ -22,7 +22,7 @@ export const windowHooks = {
 /**
  * Gives each test of a suite a window with everything closed, and with the files, settings and size
  * that it needs. If a test fails, a screenshot goes to .vscode-test/failures/, and the retry or the
- * next test gets a new window.
+ * next test gets a new window. A journey also fails if the extension logs an unexpected error.
  * @param needs evaluated before each test, so an earlier hook can prepare them
  * @param isAlone keeps other suites out of the window. VS Code reads some settings only when it opens
  *   a folder.
@@ -33,6 +33,10 @@ export function useWindow(
   { isAlone = false } = {},
 ): () => VSCodeWindow {
   let window: VSCodeWindow | undefined;
+  function opened(): VSCodeWindow {
+    if (!window) throw new Error('The window is not open: use it inside a test.');
+    return window;
+  }
   function close(this: Context): Promise<void> {
     return (this as WindowContext).sharedWindow.close();
   }
@@ -40,6 +44,11 @@ export function useWindow(
     before('close the window of other suites', close);
     after('close the window', close);
   }
+  before('check the log after each journey', function () {
+    this.test?.parent?.eachTest((test) => {
+      if (test.fullTitle().includes('@journey')) endWith(test, () => opened().log.assertNoErrors());
+    });
+  });
   beforeEach('make a window ready', async function () {
     const { sharedWindow } = this as WindowContext;
     const wanted = await needs();
@@ -64,8 +73,14 @@ export function useWindow(
     console.log(`      picture: ${outcome}`);
     await close.call(this);
   });
-  return () => {
-    if (!window) throw new Error('The window is not open: use it inside a test.');
-    return window;
+  return opened;
+}
+
+/** Makes a check part of a test. Failing in `afterEach` would skip the rest of the suite. */
+function endWith(test: Test, check: () => Promise<void>): void {
+  const body = test.fn as AsyncFunc;
+  test.fn = async function (this: Context) {
+    await body.call(this);
+    await check();
   };
 }

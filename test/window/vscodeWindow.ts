@@ -5,6 +5,7 @@ import { errors, type Locator, type Page } from 'playwright-core';
 import { noAnimations } from '../host/browser';
 import type { Settings } from '../host/quietSettings';
 import { askCompanion } from './companionRequest';
+import type { ExtensionLog } from './extensionLog';
 import {
   boxOfText,
   plainText,
@@ -41,6 +42,7 @@ export class VSCodeWindow {
     public settings: Settings,
     /** Absolute path. */
     readonly settingsFile: string,
+    readonly log: ExtensionLog,
     /** Closes the window and stops its server. */
     readonly close: () => Promise<void>,
   ) {}

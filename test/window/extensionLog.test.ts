@@ -1,0 +1,34 @@
+import * as assert from 'node:assert/strict';
+import { startEndpoint, type Endpoint } from '../endpoint/server';
+import { useWindow } from './useWindow';
+
+describe('the output of the extension', () => {
+  let endpoint: Endpoint;
+
+  beforeEach(async () => {
+    endpoint = await startEndpoint();
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeLogGroups' });
+  });
+  afterEach(() => endpoint.stop());
+
+  const window = useWindow(() => ({
+    settings: {
+      'cloudhsm.connections': [{ name: 'denied', region: 'us-east-1', endpoint: endpoint.url }],
+    },
+  }));
+
+  it('shows an error, which fails a journey that does not expect it @journey', async () => {
+    const error = /DescribeLogGroups/;
+    await window().runCommand('CloudHSM: Show Extension Output');
+    await window().page.locator('.part.panel .view-line', { hasText: /\S/ }).first().waitFor();
+    await window().runCommand('CloudHSM: Show Health');
+    await window().pick('denied');
+    await window()
+      .page.locator('.part.panel .view-line', { hasText: /request\sid/ })
+      .last()
+      .waitFor();
+    await window().notification(error);
+    await assert.rejects(window().log.assertNoErrors(), error);
+    await window().log.expectError(error);
+  });
+});
