@@ -12,6 +12,7 @@ import type { CommandFactory } from '../context';
 import { showAt } from '../goTo/showAt';
 import { withCancellableProgress } from '../progress';
 import { pickConnectionRow, pickListRow } from '../pickers/rowPick';
+import { withKeyboard } from '../../prompts';
 
 /** Opens the CloudTrail events of a cluster or a whole connection, one line per event. */
 export const openTrail: CommandFactory =
@@ -54,15 +55,15 @@ function trailInEditor(): vscode.Uri | undefined {
 }
 
 async function askForFile(): Promise<vscode.Uri | undefined> {
-  const files = await vscode.window.showOpenDialog({
+  const options = {
     title: vscode.l10n.t('Open CloudTrail records decoded'),
     openLabel: vscode.l10n.t('Open Decoded'),
     filters: {
       [vscode.l10n.t('CloudTrail records')]: ['json', 'gz', 'jsonl', 'ndjson', 'log', 'txt'],
       [vscode.l10n.t('All files')]: ['*'],
     },
-  });
-  return files?.[0];
+  };
+  return (await withKeyboard(() => vscode.window.showOpenDialog(options)))?.[0];
 }
 
 const dayMs = 24 * 60 * 60 * 1000;

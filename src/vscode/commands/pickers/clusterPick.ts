@@ -7,7 +7,7 @@ import { asHumanError, HumanError } from '../../../sources/humanError';
 import { allItems } from '../../../sources/listPage';
 import { type Cluster, clusterLabel } from '../../../sources/logGroup';
 import type { Context } from '../context';
-import { createPick } from '../../prompts';
+import { createPick, withKeyboard } from '../../prompts';
 import { activeRank } from './activeCluster';
 
 interface Item extends vscode.QuickPickItem {
@@ -91,7 +91,7 @@ export async function pickCluster(
         if (active !== undefined) resolve(active.answer);
       });
       pick.onDidHide(() => resolve(undefined));
-      pick.show();
+      void withKeyboard(() => pick.show());
     });
     if (answer instanceof HumanError) throw answer;
     return answer;
