@@ -2,7 +2,7 @@
 import type { Fault } from '../../cluster/findings/activity/faults';
 import { dayOf } from '../../cluster/findings/series';
 import { looksLikeClientLog } from '../../log/client/lines/looksLikeClientLog';
-import { endsInError } from '../../log/containers/notes/pages';
+import { awsCliError, endsInError } from '../../log/containers/notes/pages';
 import { hsmIdIn } from '../../log/event/hsmId';
 import { callCell } from '../../log/listings/otherOutput';
 import type { StrayText } from '../../log/table/logPart';
@@ -104,6 +104,8 @@ export function strayFaults(batch: EventBatch, isOfGroup: boolean): readonly Fau
   if (rest.places === 0) return [];
   const isSuspect = (text: LogText, stream = '', from = 0, to = text.length): boolean => {
     const head = text.slice(from, Math.min(to, from + 1024));
+    // The error after a page makes the download incomplete instead.
+    if (rest.pages && !stream && !head.includes('\n') && awsCliError.test(head)) return false;
     const isRecord = isOfGroup || hsmIdIn(stream) ? head !== '' : /^\{\s*"/.test(head);
     return (isRecord || mayHideEvents(text, from, to)) && !looksLikeClientLog(head);
   };

@@ -19,14 +19,14 @@ const reportStarts = [
   /^<!doctype html>\s*<html[^]{0,600}<title>[^<]*(?:audit report[^<]*CloudHSM|CloudHSM[^<]*audit report)/i,
   /^# .*(?:audit report.*CloudHSM|CloudHSM.*audit report)/i,
   /^\{\s*"v":\s*\d+,\s*"version":\s*"[^"]*",\s*"from":/,
-  /^table,standard,requirement,/,
+  /^[" ]?table\W+standard\W+requirement\W/i,
   /^\{\s*"\$schema":\s*"[^"]*sarif[^]{0,200}"name":\s*"cloudhsm-logs"/,
 ];
 
 /** How `life` begins its output, whose rows could be taken for events or for a client's errors. */
 const historyStarts = [
   /^\{\s*"v":\s*\d+,\s*"(?:user|key)":\s*".*",\s*"lives":/,
-  /^table,(?:role|kind,origin),made,madeBy,/,
+  /^[" ]?table\W+(?:role|kind\W+origin)\W+made\W+madeBy\W/i,
   /^(?:User|Key) .{1,300}: .*(?:this log|(?:created|imported) on \d).*\.\r?\n(?:\r?\n|Key )/,
 ];
 

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { logFiles, smallCluster } from '../../../fixtures/cluster/clusterStory';
+import { filterPage } from '../../../fixtures/downloads';
 import { scriptedTexts } from '../../../fixtures/cluster/scriptedLog';
 import { runCommand } from '../fakeIo';
 import { firstReview } from '../firstReview';
@@ -46,6 +47,22 @@ describe('an audit of a folder as people keep it', () => {
     const files = folder({ '<b>.md': 'Notes', 'old/.gitkeep': '' });
     const { output } = await runCommand(['audit', 'logs', '--format', 'html'], files);
     assert.match(output, /not audit logs: &(?:lt|#60);b&(?:gt|#62);\.md, old.\.gitkeep\./);
+  });
+
+  it('skips our CSV after a spreadsheet has saved it with semicolons', async () => {
+    const { output } = await runCommand(
+      ['life', 'logs', '--user=admin', '--format=csv'],
+      folder({}),
+    );
+    const files = folder({ 'admin.csv': output.replaceAll(',', ';') });
+    assert.match((await runCommand(['audit', 'logs'], files)).complaints, /admin\.csv: skipped/);
+  });
+
+  it('passes a page that ends in an error if a second try continues it', async () => {
+    const { events } = smallCluster(1, false).hsms[0]!;
+    const error = '\nAn error occurred (Throttling) when calling the FilterLogEvents operation\n';
+    const files = folder({ a: filterPage(events.slice(0, 3)) + error, b: filterPage(events) });
+    assert.equal((await runCommand(['audit', 'logs', '--fail-on', 'high'], files)).code, 0);
   });
 
   it('names two HSMs that have the same log', async () => {
