@@ -37,11 +37,9 @@ export function skipReport(head: Uint8Array): void {
     .replace(/^cloudhsm-logs: .*\r?\n/gm, '');
   // A date or the command may stand above it. Lines of events may not, since a user name can say anything.
   const beginnings = [text.slice(0, 2048)];
-  for (const above of text
-    .slice(0, 512)
-    .match(/(?!.*(?:Time|CN_|User)).*\r?\n/gy)
-    ?.slice(0, 3) ?? [])
-    beginnings.push(beginnings.at(-1)?.slice(above.length) ?? '');
+  const above = text.slice(0, 512).match(/(?!#|.*(?:Time|CN_|User)).*\r?\n/gy) ?? [];
+  for (const line of above.slice(0, 3))
+    beginnings.push(beginnings.at(-1)?.slice(line.length) ?? '');
   const begins = (start: RegExp): boolean => beginnings.some((one) => start.test(one));
   if (reportStarts.some(begins)) throw new SkippedFile(l10n.t('it is an audit report, not a log.'));
   if (text.startsWith('b0VIM')) throw new SkippedFile(l10n.t('it is a swap file of Vim.'));

@@ -66,10 +66,11 @@ export class LogPlaces {
     const spans = this.spans.filter((span) => hsm === undefined || span.hsm === hsm);
     const isBare = isOfDownload(pattern) || /^hsm-#\.\w+$/.test(pattern);
     if (hsm !== undefined && isBare && spans.length === 0) return true;
+    const isInSeries = this.series.has(pattern) || pattern === 'hsm-#.log';
     const isInPlace =
       content === 'stand-in' ||
       (content === 'failure' && isOfDownload(pattern)) ||
-      (content !== 'known' && (this.series.has(pattern) || pattern === 'hsm-#.log'));
+      (isInSeries && (content !== 'known' || hsm !== undefined));
     if (!isInPlace) return false;
     return ![this.daysIn(name), this.pauseAt(file)].some((one) => one && runsThrough(spans, one));
   }

@@ -17,6 +17,7 @@ describe('a file without events among daily logs', () => {
 
   for (const [what, name, text] of [
     ['follows the last', `prod-${hsm}-99.dat`, 'Killed'],
+    ['is titled like a report', `prod-${hsm}-99.dat`, '# CloudHSM logs for the audit report\n'],
     ['leaves a gap', `prod-${hsm}-10.dat`, ''],
     ['is a placeholder of iCloud', `.prod-${hsm}-99.dat.icloud`, 'bplist00'],
     ['has only zeroes', 'cloudhsm-2026-04-01.log', '\0'.repeat(4096)],
