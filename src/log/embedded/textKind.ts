@@ -7,7 +7,7 @@ import { eventClue, eventReach } from './eventClue';
 const rawHeadLength = 4096;
 
 /** The containers that are documents of another kind, rather than a log with changed lines. */
-const documents: readonly (string | undefined)[] = ['json', 'csv', 'escaped-lines'];
+const documents: readonly (string | undefined)[] = ['json', 'csv', 'copied-table', 'escaped-lines'];
 
 /** Whether a text starts as a log that the audit language suits. */
 export function isRawLog(text: string): boolean {

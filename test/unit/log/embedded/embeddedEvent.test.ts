@@ -127,6 +127,11 @@ describe('a text with events', () => {
     assert.ok(isRawLog(auditLog(auditText())));
   });
 
+  it('is no raw log in a copied table', () => {
+    const text = `| @timestamp | @message |\n| --- | --- |\n| 1 | ${auditText()} |\n`;
+    assert.deepEqual([holdsEvents(text), isRawLog(text)], [true, false]);
+  });
+
   it('does more than mention them', () => {
     assert.ok(!holdsEvents('Search for CN_MGMT_CMD, `CN_LOGIN` or HSM Error: in the log.'));
   });
