@@ -53,7 +53,7 @@ export function remedyButton(
     case 'showLog':
       return command(vscode.l10n.t('Show Extension Output'), 'showLog');
     case 'openLargeLog':
-      return command(vscode.l10n.t('Explore'), 'openLargeLog');
+      return command(vscode.l10n.t('Open Log Decoded'), 'openLargeLog');
     case 'query':
       return command(vscode.l10n.t('Query Logs'), 'queryInsights');
     case undefined:

@@ -20,7 +20,7 @@ import { countWords, printTable, runBench, timeWords } from './report';
 import { cliFile, runProcess } from './wholeProcess';
 
 const bytes = amount(100e6, 1e5);
-/** Open as Text and the exports decode every event. */
+/** Show as Text and the exports decode every event. */
 const editorBytes = amount(5e6, 1e5);
 const rounds = 3;
 const maxRatio = 1.3;
@@ -142,7 +142,7 @@ runBench(() => {
         verify,
       }),
       ...rowsOf(folder, editorBytes, {
-        'Open as Text': asText,
+        'Show as Text': asText,
         'Export as JSON lines': exported('ndjson'),
         'Export as CSV': exported('csv'),
       }),

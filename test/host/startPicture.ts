@@ -40,7 +40,7 @@ export async function startPicture(scene: StartScene, options: PictureOptions): 
     await explorer.page.getByRole('heading', { name: /^Login failed/ }).waitFor();
     await window.page.mouse.move(1, 1);
     if (options.decoded) {
-      await window.runCommand('CloudHSM: Open as Text');
+      await window.runCommand('CloudHSM: Show as Text');
       await window.editorShown('.hsmdecoded');
       await window.hover('FAILED 163');
     }

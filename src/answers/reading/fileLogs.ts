@@ -4,7 +4,7 @@ import type { Note as ShownNote } from '../explorerModel/shown';
 import { type ReadableLogs, ReadAction, warning, type ReadListener } from './readableLogs';
 import { type FileInput, FileReading } from './fileReading';
 
-/** Further notes appear only in Open as Text. */
+/** Further notes appear only in Show as Text. */
 const maxNotes = 3;
 
 /** Logs from files of any size and format, folders and editor documents. */
@@ -31,7 +31,7 @@ export class FileLogs implements ReadableLogs {
   notes(_search?: Search, isComplete = false): readonly ShownNote[] {
     const rest = this.shown.length - maxNotes;
     if (isComplete || rest <= 0) return this.shown;
-    const more = warning(l10n.t('{0} more notes: Open as Text lists them.', rest));
+    const more = warning(l10n.t('{0} more notes: Show as Text lists them.', rest));
     return [...this.shown.slice(0, maxNotes), more];
   }
 

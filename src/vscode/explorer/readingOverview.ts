@@ -33,7 +33,9 @@ export function readingOverview(
     return { ...overview, coverage, empty: { words: failure.words, actions: [remedy] } };
   const actions = [
     ...(source.canFetch ? [{ id: 'noLogs', label: l10n.t('Why Are There No Logs?') }] : []),
-    ...(uri.scheme === explorerScheme ? [] : [{ id: 'plainText', label: l10n.t('Open as Text') }]),
+    ...(uri.scheme === explorerScheme
+      ? []
+      : [{ id: 'plainText', label: l10n.t('Open as Raw Text') }]),
   ];
   const text = source.canFetch ? undefined : loneListText(soFar.listings ?? []);
   if (text !== undefined)

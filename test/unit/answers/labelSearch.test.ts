@@ -173,7 +173,7 @@ describe('labels beside handles', () => {
     );
   });
 
-  it('are in Open as Text, and follow a changed listing', () => {
+  it('are in Show as Text, and follow a changed listing', () => {
     const request = { columns: ['subject'], maxCharacters: 1e6 } as const;
     const view = atOnce(decodedSteps({ ...request, logs: [labelledLog(labelledCluster)] }));
     assert.match(view.text, /key 7\nkey 7\nkey 7 "tls-root"\n/);

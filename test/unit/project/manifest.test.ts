@@ -79,8 +79,8 @@ describe('the commands of the extension', () => {
     }
   });
 
-  it('offer the sample, exploring, the report and the manual in the palette when nothing is open', () => {
-    for (const name of ['showSample', 'explore', 'writeAuditReport', 'openManual']) {
+  it('offer the sample, the report and the manual in the palette when nothing is open', () => {
+    for (const name of ['showSample', 'writeAuditReport', 'openManual']) {
       const entry = menus.commandPalette?.find(({ command }) => command === `cloudhsm.${name}`);
       assert.match(entry?.when ?? '', /^(?:!\(editorLangId [^&]*\))?$/, name);
     }

@@ -48,7 +48,7 @@ describe('a hostile label is text', () =>
       return item;
     }),
     'a correction': explored((model, mark) => atOnce(model.search(`key:${mark}`))),
-    'Open as Text': {
+    'Show as Text': {
       holds: 'all',
       longest: 1000,
       also: (line) => assert.equal(line.split(/ {2,}/).length, 2, line),

@@ -48,11 +48,11 @@ describe('the cluster of the active tab', () => {
     await pickFirst('cluster-b');
     await window().pick('hsm-a');
     await window().editorShown('hsm-a');
-    await window().runCommand('CloudHSM: Explore Logs…');
+    await window().runCommand('CloudHSM: Open Logs Decoded…');
     await window().pick('A Cluster…');
     await pickFirst('cluster-b');
     await new ExplorerPage(window).row('Logged in').waitFor();
-    await window().runCommand('CloudHSM: Open as Text');
+    await window().runCommand('CloudHSM: Show as Text');
     await window().editorShown('.hsmdecoded');
     await window().runCommand('CloudHSM: Show Health');
     await pickFirst('cluster-b');

@@ -42,7 +42,7 @@ describe('a client log in the explorer', () => {
 
   async function explore(): Promise<void> {
     await window().openFile('cloudhsm-pkcs11.log');
-    await window().page.getByRole('button', { name: 'Explore Logs…' }).click();
+    await window().page.getByRole('button', { name: 'Open Log Decoded' }).click();
     await explorer.covered('124 client lines');
   }
 
@@ -126,7 +126,7 @@ describe('a client log in the explorer', () => {
   it('reports a deleted file, reads its replacement, and cannot open a line of a compressed one', async () => {
     const file = path.join(window().folder!, 'rotated.log');
     await window().openFile('rotated.log');
-    await window().page.getByRole('button', { name: 'Explore Logs…' }).click();
+    await window().page.getByRole('button', { name: 'Open Log Decoded' }).click();
     await explorer.covered('2,480 client lines');
     rmSync(file);
     await explorer.search.fill('returning 4711');

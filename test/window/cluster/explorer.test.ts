@@ -211,7 +211,7 @@ describe('the explorer of a cluster', () => {
     await explorer.openLink(link);
     await deleted.getByRole('button', { name: 'Show 2 events' }).click();
     await explorer.covered(/^2 of \d+ events/);
-    await editorAction(window(), 'Open as Text');
+    await editorAction(window(), 'Show as Text');
     await window().line('Only these events are shown: incident:');
     assert.equal((await window().lineTexts()).filter((line) => /^20\d\d-/.test(line)).length, 2);
     await window().runCommand('View: Close Editor');
@@ -342,14 +342,14 @@ describe('the explorer of a cluster', () => {
   it('gives exactly what it shows as text', async () => {
     await selectCreation();
     const count = parseInt(await explorer.page.locator('.coverage strong').innerText());
-    await editorAction(window(), 'Open as Text');
+    await editorAction(window(), 'Show as Text');
     await window().line('Only these events are shown: key:262152');
     await picture(window(), 'explorer-as-text');
     assert.equal(
       (await window().lineTexts()).filter((line) => /^20\d\d-/.test(line)).length,
       count,
     );
-    await editorAction(window(), 'Explore Logs…');
+    await editorAction(window(), 'Open Log Decoded');
     await explorer.selected('Created key');
   });
 

@@ -187,7 +187,7 @@ describe('the explorer of a cluster in CloudWatch', () => {
     await explore();
     await explorer.page.getByRole('button', { name: 'Live' }).click();
     await sessions(1);
-    await editorAction(window(), 'Open as Text');
+    await editorAction(window(), 'Show as Text');
     await window()
       .page.locator('.statusbar-item', { hasText: `Live: ${cluster}` })
       .waitFor();

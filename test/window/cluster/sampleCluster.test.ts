@@ -4,6 +4,7 @@ import { plainText } from '../pageText';
 import { picture } from '../pictures';
 import { colourOf } from '../colours';
 import { rowMenu } from '../treeActions';
+import { openDecodedText } from '../decodedText';
 import { useWindow } from '../useWindow';
 import { changeSettings } from '../userSettings';
 
@@ -193,7 +194,7 @@ describe('the sample cluster in the window', () => {
   async function openDecoded(): Promise<void> {
     await openRaw();
     await window().goToLine(2);
-    await window().runCommand('CloudHSM: Open as Text');
+    await openDecodedText(window());
     await window().editorShown(`${hsm}.hsmdecoded`);
   }
 

@@ -139,7 +139,7 @@ describe('the tab of a stream', () => {
     await menuItem(window(), /^Save As/);
     await assertExports(entries);
 
-    await editorAction(window(), 'Open as Text');
+    await editorAction(window(), 'Show as Text');
     await window().line('CN_LOGOUT');
     await window().page.keyboard.press('ControlOrMeta+Shift+S');
     assert.equal((await saved('.hsmdecoded')).match(/CN_LOG/g)?.length, 6);

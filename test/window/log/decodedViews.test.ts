@@ -6,6 +6,7 @@ import { ExplorerPage } from '../explorerPage';
 import { boxOfText, plainText } from '../pageText';
 import { picture } from '../pictures';
 import { editorAction, menuItem } from '../treeActions';
+import { openDecodedText } from '../decodedText';
 import { useWindow } from '../useWindow';
 import { changeSettings } from '../userSettings';
 
@@ -44,7 +45,7 @@ describe('decoded views in a window of usual width', () => {
 
   async function openDecoded(): Promise<void> {
     await window().openFile(files[0]!);
-    await window().runCommand('CloudHSM: Open as Text');
+    await openDecodedText(window());
     await window().editorShown('.hsmdecoded');
   }
 
@@ -75,7 +76,7 @@ describe('decoded views in a window of usual width', () => {
     await editorAction(window(), 'More Actions');
     await menuItem(window(), 'Explore All Open Logs');
     await new ExplorerPage(window).covered('Both HSMs');
-    await editorAction(window(), 'Open as Text');
+    await editorAction(window(), 'Show as Text');
     await window().editorShown('.hsmdecoded');
     await window().goToLine(1);
     await window().line('Same action (inferred)');

@@ -38,7 +38,7 @@ describe('the explorer in the window', () => {
   }
 
   async function exploreFolder(): Promise<void> {
-    await rowMenu(window(), 'exported', 'Explore Logs…');
+    await rowMenu(window(), 'exported', 'Open Logs Decoded…');
     await explorer.judged();
   }
 
@@ -294,7 +294,7 @@ describe('the explorer in the window', () => {
   });
 
   it('says what is wrong with a file that only begins like a log', async () => {
-    await rowMenu(window(), 'soon.txt', 'Explore Logs…');
+    await rowMenu(window(), 'soon.txt', 'Open Logs Decoded…');
     await explorer.row('Event without an opcode').waitFor();
     await explorer.covered('could not be understood');
     await picture(window(), 'explorer-soon');

@@ -66,15 +66,25 @@ describe('events in other people’s files', () => {
     }
   });
 
-  it('are offered in the palette, and JSON without events is not', async () => {
-    const button = window().page.getByRole('button', { name: decoded });
-    await window().openFile('page.json');
-    await button.waitFor();
+  it('get the palette entry of a raw log, beside the two for streams', async () => {
+    for (const [file, name, entry] of [
+      ['claimed.log', 'CloudHSM Audit Log', decoded],
+      ['other.json', 'JSON', 'Open Logs Decoded…'],
+      ['page.json', 'JSON', decoded],
+    ] as const) {
+      await window().openFile(file);
+      await language(name);
+      const state = entry === decoded ? 'visible' : 'hidden';
+      await window().page.getByRole('button', { name: decoded }).waitFor({ state });
+      const offered = (await window().offeredCommands('CloudHSM: Open')).join('\n');
+      assert.deepEqual(offered.match(/Open (?:Log|Stream).*?(?:Decoded…?|Text)/g)?.toSorted(), [
+        entry,
+        'Open Stream Decoded',
+        'Open Stream as Raw Text',
+      ]);
+    }
     await window().runCommand(`CloudHSM: ${decoded}`);
     await explorer.covered('2 events');
-    await window().openFile('other.json');
-    await language('JSON');
-    assert.equal(await button.count(), 0);
   });
 
   it('are offered from a .gz file, and another one is left alone', async () => {

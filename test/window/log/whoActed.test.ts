@@ -2,6 +2,7 @@ import * as assert from 'node:assert/strict';
 import { clusterStory } from '../../fixtures/cluster/clusterStory';
 import { themeSetting } from '../../host/themeSetting';
 import { picture } from '../pictures';
+import { openDecodedText } from '../decodedText';
 import { useWindow } from '../useWindow';
 import { changeSettings } from '../userSettings';
 
@@ -53,7 +54,7 @@ describe('who did it, in the editor', () => {
     for (const theme of ['Light Modern', 'Dark Modern'] as const) {
       await changeSettings(window(), { 'workbench.colorTheme': themeSetting(theme) });
       await window().openFile(file);
-      await window().runCommand('CloudHSM: Open as Text');
+      await openDecodedText(window());
       await window().editorShown('.hsmdecoded');
       const row = events.findIndex(({ opcode }) => opcode === 'CN_DELETE_USER');
       await window().goToLine(row + 2);

@@ -23,7 +23,7 @@ import { activeFile } from '../activeLog';
 import type { Context } from '../context';
 import { pickClusterRow } from '../pickers/rowPick';
 import { statOf } from '../../documents/files/atomicFiles';
-import { pickItem } from '../../prompts';
+import { pickItem, withKeyboard } from '../../prompts';
 
 /** The argument that a menu passes to a command. */
 export type Chosen = vscode.Uri | ClusterNode | StreamNode;
@@ -140,7 +140,7 @@ export const logExtensions = [
 /** Asks what to explore; empty on Escape. */
 export async function askForLogs(
   context: Context,
-  { offersActive = true, title = vscode.l10n.t('Explore') } = {},
+  { offersActive = true, title = vscode.l10n.t('Open which logs?') } = {},
 ): Promise<readonly Chosen[]> {
   const open = offersActive ? activeText() : undefined;
   const filters = {
@@ -154,12 +154,15 @@ export async function askForLogs(
     { label: vscode.l10n.t('A Cluster…'), ask: () => pickClusterRow(context, title) },
     {
       label: vscode.l10n.t('Files…'),
-      ask: () => vscode.window.showOpenDialog({ title, filters, canSelectMany: true }),
+      ask: () =>
+        withKeyboard(() => vscode.window.showOpenDialog({ title, filters, canSelectMany: true })),
     },
     {
       label: vscode.l10n.t('All Logs in a Folder…'),
       ask: () =>
-        vscode.window.showOpenDialog({ title, canSelectFolders: true, canSelectFiles: false }),
+        withKeyboard(() =>
+          vscode.window.showOpenDialog({ title, canSelectFolders: true, canSelectFiles: false }),
+        ),
     },
   ];
   const choice = await pickItem(choices, { title });

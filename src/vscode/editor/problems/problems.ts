@@ -179,7 +179,7 @@ export class Problems implements vscode.Disposable {
     if (isContainer(log)) {
       const place = firstOtherLine(log, 0, 0, Math.min(log.content.length, headLength));
       const words = vscode.l10n.t(
-        'This text holds events in a table or in JSON and is not checked in this form. Run “Explore Logs…” to read them, or check the file on the command line.',
+        'This text holds events in a table or in JSON and is not checked in this form. Run “Open Log Decoded” to read them, or check the file on the command line.',
       );
       return remark(otherText, 'information', place, words);
     }
