@@ -1,6 +1,6 @@
 /** Asks how long findings are normal, and on request which of them, and why. */
 import * as vscode from 'vscode';
-import { formatNames } from '../../../cluster/findings/phrases';
+import { formatNames, formatSome } from '../../../cluster/findings/phrases';
 import { withException, type WrittenException } from '../../../cluster/findings/rules/editRules';
 import { readRules } from '../../../cluster/findings/rules/readRules';
 import { distinct, firstOfEach } from '../../../cluster/findings/series';
@@ -33,7 +33,11 @@ export async function askForExceptions(
     'Marked as normal on {0}',
     formatUtcDay(context.clock() * 1000),
   );
-  const summary = vscode.l10n.t('Normal through {0}. {1}.', until, silences(all));
+  const summary = vscode.l10n.t(
+    'Normal through {0}. {1}. That includes related findings, such as a burst.',
+    until,
+    silences(all),
+  );
   return { exceptions: exceptionsOf(all, until, reason ?? unexplained), summary };
 }
 
@@ -87,9 +91,7 @@ async function askInDetail(context: Context, offer: ExceptionOffer) {
 }
 
 function silences(all: readonly Proposal[]): string {
-  return all.length > 1
-    ? vscode.l10n.t('Silences these {0} findings, also if they recur', all.length)
-    : vscode.l10n.t('Silences {0}', ...all.map(formatSilenced));
+  return vscode.l10n.t('Silences {0}', formatSome(distinct(all.map(formatSilenced)), String));
 }
 
 function exceptionsOf(all: readonly Proposal[], until: string, reason: string): WrittenException[] {
