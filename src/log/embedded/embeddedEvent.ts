@@ -1,5 +1,5 @@
 /** Finds one event in a piece of any document, without knowing that document's members or columns. */
-import type { LogEvent } from '../event/auditEvent';
+import { type AuditField, fieldOf, type LogEvent } from '../event/auditEvent';
 import { decodeEvent } from '../event/decodeEvent';
 import { commandTypeByName } from '../reference/commandTypes';
 import { opcodeByName } from '../reference/opcodes';
@@ -54,13 +54,22 @@ function eventFrom(piece: string, start: number): EmbeddedEvent | undefined {
   const text = rest.slice(0, segment.end);
   if (!eventClue.test(text)) return undefined;
   const event = decodeEvent(text, segment);
-  const isOtherObject = event.kind === 'certificate' && event.opCode === undefined;
-  return isOtherObject ? undefined : { text, outerOffset, event };
+  if (event.kind === 'certificate')
+    return event.opCode === undefined ? undefined : { text, outerOffset, event };
+  // Without a time, this may be prose or a filter pattern that borrows a label.
+  const isExcerpt = fieldOf(event, 'time') === undefined;
+  const fields = isExcerpt ? event.fields.filter(isAsPrinted) : event.fields;
+  return { text, outerOffset, event: { ...event, fields } };
+}
+
+function isAsPrinted({ id, form, value }: AuditField): boolean {
+  if (form === 'response') return /^(?:\d+ ?: ?)?HSM (?:Return|Error)/.test(value);
+  return form === 'named' ? /^\w+(?: ?\(\w+\))?$/.test(value) : id !== 'unknown';
 }
 
 /** A whole string or cell that only an HSM writes. */
 const loneValue =
-  /(?<=[",;])(?:(CN_\w+)(?: \(\w+\))?|(?:\d+:)?HSM (?:Return|Error):[^"\\\n]*(?="))(?=[",;])/g;
+  /(?<=[",;])(?:(CN_\w+)(?: \(\w+\))?|\d+:HSM (?:Return|Error):[^"\\\n]*(?="))(?=[",;])/g;
 
 /** Forwarders give each field a member or a column. Such a value is an event of one field. */
 function loneValueAt(piece: string, at: number): EmbeddedEvent | undefined {

@@ -15,9 +15,9 @@ interface Wrapping {
 
 const controls: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', b: '\b', f: '\f' };
 
-/** A string of JSON, or a line with the same escapes. */
+/** A string of JSON or Python, or a line with the same escapes. */
 const escaped: Wrapping = {
-  token: /(\\(?:u[\da-fA-F]{4}|.))|["\r\n]/g,
+  token: /(\\(?:u[\da-fA-F]{4}|.))|["\r\n]|'[,}](?!.{0,64}User Type)/g,
   plain: (escape) =>
     escape.length > 2
       ? String.fromCharCode(parseInt(escape.slice(2), 16))
@@ -31,10 +31,16 @@ const rsyslogLine: Wrapping = {
 
 const csvCell: Wrapping = { token: /("")|"/g, plain: () => '"' };
 
-/** Nobody escapes a bar or a backtick in a user's name, but the user's type always follows. */
+/** Nobody escapes a delimiter in a user's name, but the user's type always follows. */
 const tableCellOrCode: Wrapping = {
   token: /(<br ?\/?>|\\[|_])|[|`](?!.{0,64}User Type\s*:)/g,
   plain: (escape) => (escape.startsWith('<') ? '\n' : escape.charAt(1)),
+};
+
+/** A cell without quotes. The tabs around a label's colon do not end it, and the next row does. */
+const bareCell: Wrapping = {
+  token: /;(?!.{0,64}User Type\s*:)|(?<![\t :])\t(?![ \t]*:)|\n(?=.*[\t;]Time\s*:)/g,
+  plain: String,
 };
 
 /** Lines of Markdown, which may be quoted or listed, up to the end of a fence. */
@@ -72,6 +78,9 @@ function wrappingOfHead(text: string): Wrapping | undefined {
 
 /** The wrapping that was opened last on the line before `start`. */
 function wrappingAround(piece: string, start: number): Wrapping {
+  const before = piece.slice(Math.max(0, start - 8), start);
+  if (/[\w"][\t;]$/.test(before)) return bareCell;
+  if (/[,;\t]"\r?\n\s*$/.test(before)) return csvCell;
   const opener = Math.max(...Array.from('"|`\n', (mark) => piece.lastIndexOf(mark, start)));
   const mark = piece.charAt(opener);
   if (mark === '|' || mark === '`') return tableCellOrCode;

@@ -15,6 +15,9 @@ const searched: vscode.DocumentSelector = [
   { pattern: '**/*.{json,jsonl,ndjson,csv,CSV,tsv,md,log,LOG,txt}' },
 ];
 
+/** Characters to scan for events when a document opens. */
+export const headLength = 1 << 18;
+
 /** Whether a document may hold events, and has none of our languages. */
 export function mayHoldEvents(document: vscode.TextDocument): boolean {
   return !isOwnLanguage(document.languageId) && vscode.languages.match(searched, document) > 0;
@@ -79,7 +82,7 @@ export class EventDocuments implements vscode.HoverProvider {
     if (piece === undefined || !this.enabled.valueFor(document.uri)) return undefined;
     const hover = await this.explain(piece);
     // The first event may come later than detection looks.
-    if (hover !== undefined) this.add(document.uri);
+    if (hover !== undefined && document.offsetAt(position) > headLength) this.add(document.uri);
     return hover;
   }
 

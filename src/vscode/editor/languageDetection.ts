@@ -1,12 +1,9 @@
 import * as vscode from 'vscode';
 import { eventClue } from '../../log/embedded/eventClue';
-import { mayHoldEvents } from './eventDocuments';
+import { headLength, mayHoldEvents } from './eventDocuments';
 import { nextTurn } from '../lazy';
 import { auditLanguage, clientLanguage, isOwnLanguage } from './languages';
 import { onEachDocument } from '../openTexts';
-
-/** Characters to scan for events. */
-const headLength = 1 << 18;
 
 /** Characters to scan for client lines, which may follow a lot of application output. */
 const clientHeadLength = 1 << 20;
@@ -37,13 +34,15 @@ interface DetectionHost {
  * language chosen by the user, directly or in `files.associations`.
  */
 export class LanguageDetection implements vscode.Disposable {
-  /** The language of each open document, to notice a change. */
+  /** The language of each open document once it was looked at. An earlier change is another extension's. */
   private readonly languages = new Map<string, string>();
   private readonly subscription: vscode.Disposable;
 
   constructor(private readonly host: DetectionHost) {
     const look = (document: vscode.TextDocument): void => {
-      void this.detect(document).catch(host.report);
+      void this.detect(document).then(() => {
+        if (!document.isClosed) this.languages.set(document.uri.toString(), document.languageId);
+      }, host.report);
     };
     this.subscription = vscode.Disposable.from(
       onEachDocument((document) => {
@@ -81,7 +80,6 @@ export class LanguageDetection implements vscode.Disposable {
   private noteLanguage(document: vscode.TextDocument): void {
     const key = document.uri.toString();
     const before = this.languages.get(key) ?? document.languageId;
-    this.languages.set(key, document.languageId);
     const isChoice =
       before !== document.languageId && (isOwnLanguage(before) || logName.test(document.uri.path));
     if (isOwnLanguage(document.languageId)) this.setChosen(key, false);
@@ -120,7 +118,7 @@ function mayAddLog({ document, contentChanges }: vscode.TextDocumentChangeEvent)
   });
 }
 
-const textKind = () => import(/* webpackChunkName: "language" */ '../../log/embedded/textKind.js');
+const textKind = () => import(/* webpackChunkName: "language" */ '../../answers/input/textKind.js');
 
 async function languageOf(head: string): Promise<string | undefined> {
   const mayBeAudit = rawClue.test(head);

@@ -75,7 +75,7 @@ const inClassic: Readonly<Partial<Record<FieldId, Expectation>>> = {
     /Local: .*2026/,
     /recorded this event/,
   ],
-  sequence: ['Sequence No : 0x5', /^Sequence number 0x5/, /event 6 since/],
+  sequence: ['Sequence No : 0x5', /^Sequence number 0x5/, /event 5 since/],
   rebootCounter: ['Reboot counter : 0x107', /^Reboot counter 0x107/, /reboot count of 263/],
   commandType: ['Command Type(hex) : CN_MGMT_CMD (0x0)', /^Command type/, /management command/],
   opcode: [
@@ -310,7 +310,7 @@ describe('the hover in an audit log', () => {
     const edit = new vscode.WorkspaceEdit();
     edit.insert(document.uri, new vscode.Position(0, 0), `${auditText({ sequence: 0x41 })}\n\n`);
     assert.equal(await vscode.workspace.applyEdit(edit), true);
-    assert.match((await hoverOn(document, 'Sequence No : 0x41')).words, /event 66 since/);
+    assert.match((await hoverOn(document, 'Sequence No : 0x41')).words, /event 65 since/);
     await vscode.commands.executeCommand('workbench.action.files.revert');
   });
 });

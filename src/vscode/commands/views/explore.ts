@@ -5,7 +5,7 @@ import { withoutTime } from '../../../log/search/search';
 import { withTerm } from '../../../log/search/searchTerms';
 import { clockOfNow } from '../../../log/search/searchTimes';
 import { embeddedEventAt } from '../../../log/embedded/embeddedEvent';
-import { holdsEvents } from '../../../log/embedded/textKind';
+import { holdsEvents } from '../../../answers/input/textKind';
 import { AuditLog } from '../../../log/table/auditLog';
 import { withoutLinks } from '../../../log/text/withoutLinks';
 import type { DecodedAddress } from '../../documents/asText/decodedAddress';

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { wrappingContainer } from '../../../log/containers/containers';
-import { holdsEvents } from '../../../log/embedded/textKind';
+import { holdsEvents } from '../../../answers/input/textKind';
 import { anyOf, searchOfTime } from '../../../log/search/searchText';
 import { allOf } from '../../../log/search/search';
 import { termOf } from '../../../log/search/searchTerms';

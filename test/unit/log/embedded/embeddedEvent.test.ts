@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { embeddedEventAt } from '../../../../src/log/embedded/embeddedEvent';
 import { eventReach } from '../../../../src/log/embedded/eventClue';
-import { holdsEvents, isRawLog } from '../../../../src/log/embedded/textKind';
+import { holdsEvents, isRawLog } from '../../../../src/answers/input/textKind';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { auditLog, auditText, loginOf, newerText } from '../../../extension/auditTexts';
 import { flatObject, recordForms } from '../../../fixtures/containers/recordForms';
@@ -26,6 +26,11 @@ const forms: Readonly<Record<string, readonly [string, (text: string) => string,
   CSV: ['1,"', csv, '",hsm-a\n'],
   'CSV with CRLF': ['"1";"', (text) => csv(lineEnds('\r\n')(text)), '\r\n";"a"\r\n'],
   'CSV without line breaks': ['1,"', (text) => csv(lineEnds(' ')(text)), '",hsm-a\n'],
+  'CSV that starts with a line break': ['1,"\n', csv, '",hsm-a\n'],
+  'CSV without quotes': ['1;', lineEnds(' '), ';hsm-a\n'],
+  'the AWS CLI’s text': ['EVENTS\t1\t', String, '\t2\n'],
+  'the last of tab-separated cells': ['EVENTS\t1\t', String, '\n'],
+  'a Python dictionary': ["{'message': '", json, "', 'id': 2}\n"],
   rsyslog: ['Mar 12 03:12:07 host hsm: ', lineEnds('#012'), '\n'],
   'a fence': ['See "this":\n```cloudhsm\n', String, '\n```\nResponse: none\n'],
   'a quotation': ['> > ', lineEnds('\n> > '), '\n\n'],
@@ -42,6 +47,14 @@ const events = [
   ...['a"b', 'CORP\\nick', 'a | b`c', 'zoë😀', 'x Time: 01/01/26 00:00:00.0'].map((name) =>
     loginOf(name),
   ),
+];
+
+const mentions = [
+  JSON.stringify({ FilterPattern: '"Opcode : CN_LOGIN" "HSM Error"' }),
+  'Response: call us if you see HSM Error: anything.\nOwner: security\n',
+  JSON.stringify({ level: 'error', msg: 'HSM Error: connection timed out' }),
+  JSON.stringify({ types: ['CN_MGMT_CMD'] }),
+  'Alert on `Opcode : CN_LOGIN` in the log.',
 ];
 
 function fieldsAt(text: string, at: number) {
@@ -101,6 +114,11 @@ describe('an event inside another document', () => {
       assert.equal(valuesAt(text, word), undefined, word);
   });
 
+  it('is not prose or a filter pattern that borrows a label', () => {
+    for (const text of mentions.slice(0, 3))
+      assert.deepEqual(fieldsAt(text, text.indexOf('HSM Error')) ?? [], [], text);
+  });
+
   it('stays within a document that is cut or damaged anywhere', () => {
     const anyForm = fc.constantFrom(...Object.values(forms));
     const noise = fc.string({ unit: fc.constantFrom(...Array.from('\\"|`\n{u')), maxLength: 4 });
@@ -123,7 +141,7 @@ describe('a text with events', () => {
       .filter(({ text }) => text.includes('CN_'));
     assert.ok(shown.length > 15);
     for (const { title, text } of shown)
-      assert.deepEqual([holdsEvents(text), isRawLog(text)], [true, false], title);
+      assert.deepEqual([holdsEvents(text.slice(0, -200)), isRawLog(text)], [true, false], title);
     assert.ok(isRawLog(auditLog(auditText())));
   });
 
@@ -133,6 +151,6 @@ describe('a text with events', () => {
   });
 
   it('does more than mention them', () => {
-    assert.ok(!holdsEvents('Search for CN_MGMT_CMD, `CN_LOGIN` or HSM Error: in the log.'));
+    for (const text of mentions) assert.ok(!holdsEvents(text), text);
   });
 });

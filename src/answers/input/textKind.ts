@@ -1,0 +1,26 @@
+import { wrappingContainer } from '../../log/containers/containers';
+import { AuditLog } from '../../log/table/auditLog';
+import { looksLikeAuditLog } from '../../log/text/looksLikeAuditLog';
+import { unwrappedText } from './unwrappedText';
+
+/** A raw log has an event within so many characters. */
+const rawHeadLength = 4096;
+
+/** The containers that are documents of another kind, rather than a log with changed lines. */
+const documents: readonly (string | undefined)[] = ['json', 'csv', 'copied-table', 'escaped-lines'];
+
+/** Whether a text starts as a log that the audit language suits. */
+export function isRawLog(text: string): boolean {
+  return (
+    looksLikeAuditLog(text.slice(0, rawHeadLength)) &&
+    !documents.includes(wrappingContainer(text)?.name)
+  );
+}
+
+/** Whether the explorer would find an event in a text. A note that names an opcode has no event's time. */
+export function holdsEvents(text: string): boolean {
+  const { table } = unwrappedText(text)?.log ?? AuditLog.of(text);
+  for (let row = 0; row < table.length; row++)
+    if (table.opcode(row) !== undefined && Number.isFinite(table.time(row))) return true;
+  return false;
+}
