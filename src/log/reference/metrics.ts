@@ -92,7 +92,7 @@ export const metrics: Readonly<Record<MetricName, Metric>> = tableById<MetricNam
     ...documented,
     name: 'HsmUnhealthy',
     title: 'HSM status',
-    meaning: 'Whether the HSM performs as it should. AWS replaces an unhealthy one automatically.',
+    meaning: 'Whether the HSM performs as it should; AWS replaces an unhealthy one automatically.',
     unit: 'yes or no',
     concern: guidance(1),
   },
