@@ -22,8 +22,8 @@ interface Candidate {
   read(): AsyncIterable<Uint8Array>;
 }
 
-/** Enough to tell most files of one name apart. */
-const headBytes = 4096;
+/** Enough to reach a time or an id. Less, such as an error or an empty page, can be the same every day. */
+const headBytes = 512;
 
 /**
  * Finds the files that an archive and its unpacked copy have in common. Only audit events have
@@ -47,14 +47,15 @@ export async function archiveCopies(
     for (const one of named) alike.push(hasPlain && isPacked(one) ? await unpacked(one) : one);
     // Among equals, the file on the disk is read, because an editor can open it.
     alike.sort((one, other) => other.size - one.size || one.archive.length - other.archive.length);
-    const head = Math.min(headBytes, alike.findLast(({ size }) => size > 0)?.size ?? 0);
     const byHead = new Map<string, Candidate[]>();
     for (const one of alike) {
-      const kept = getOrAdd(byHead, await digest(one, head), () => []);
+      const kept = getOrAdd(byHead, await digest(one, headBytes), () => []);
+      let whole: string | undefined;
       for (const other of kept) {
         if (other.archive === one.archive || copies.has(one.file)) continue;
-        if ((await digest(one)) === (await digest(other, one.size)))
-          copies.set(one.file, other.file);
+        if (one.size < headBytes && !isOfSameArchive(one, other)) continue;
+        whole ??= await digest(one);
+        if (whole === (await digest(other, one.size))) copies.set(one.file, other.file);
       }
       if (!copies.has(one.file)) kept.push(one);
     }
@@ -77,6 +78,12 @@ function nameOf({ file }: Candidate): string {
     .normalize()
     .replace(/[^a-z\d]/gi, '');
   return `${namesInPath(file).stream ?? ''}/${name}`;
+}
+
+/** Whether the other file may have been unpacked from this one's archive, or that was saved twice. */
+function isOfSameArchive(one: Candidate, other: Candidate): boolean {
+  const stem = ({ archive }: Candidate) => archive.replace(/(?: ?\(\d\))?(?:\.[a-z]+)+$/i, '');
+  return one.archive.startsWith(other.archive) || stem(one) === stem(other);
 }
 
 function isPacked({ file }: Candidate): boolean {

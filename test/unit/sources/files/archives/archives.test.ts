@@ -2,7 +2,9 @@ import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { text } from 'node:stream/consumers';
+import { mock } from 'node:test';
 import { gzipSync } from 'node:zlib';
+import { archiveCopies } from '../../../../../src/answers/input/archiveCopies';
 import { nodeDisk } from '../../../../../src/answers/input/disk';
 import { FileReading } from '../../../../../src/answers/reading/fileReading';
 import { assertWithinLimits } from '../../../../../src/sources/files/archives/archiveLimits';
@@ -11,6 +13,7 @@ import { archiveForms, packed, zipOf } from '../../../../fixtures/archives';
 import { finderFile, noiseOf } from '../../../../fixtures/binaryFiles';
 import { clientLogLines } from '../../../../fixtures/clientLines';
 import { logFiles, smallCluster } from '../../../../fixtures/cluster/clusterStory';
+import { filterPage, insightsResult } from '../../../../fixtures/downloads';
 import { keyList, plainKey } from '../../../../fixtures/listings';
 import { temporaryFolder, type TemporaryFolder } from '../../../../host/temporaryFolder';
 import { runOnDisk } from '../../../cli/fakeIo';
@@ -167,6 +170,55 @@ describe('An archive', () => {
       assert.deepEqual(countsOf(await explored(folder)), countsOf(expected));
     });
   }
+
+  it('counts even an empty page once if it is saved twice, or unpacked', async () => {
+    const pages = {
+      p1: filterPage([], 'Bx'),
+      p2: filterPage(smallCluster(1, false).hsms[0]!.events),
+    };
+    for (const copy of [pages, { 'logs (1).zip': zipOf(pages) }]) {
+      const folder = folderOf({ ...copy, 'logs.zip': zipOf(pages) });
+      assert.match((await runOnDisk(['audit', folder])).complaints, /^.*2 files are dupl.*\n$/);
+    }
+  });
+
+  describe('among daily ones whose members have the same names', () => {
+    const { events } = smallCluster(1, false).hsms[0]!;
+    const [early, late] = [events.slice(0, 4), events.slice(4)];
+    async function notesOn(days: readonly Files[]): Promise<string> {
+      const archives = days.map((files, day) => [`day${day}.zip`, zipOf(files)] as const);
+      return (await runOnDisk(['audit', folderOf(Object.fromEntries(archives))])).complaints;
+    }
+
+    for (const [what, failed] of Object.entries({
+      'an empty file': '',
+      'the mere start of a page': filterPage(early).slice(0, 18),
+      'a running query': insightsResult([], { status: 'Running' }),
+    })) {
+      it(`does not take ${what} for a copy of another day’s file`, async () => {
+        const days = [filterPage(early), failed, filterPage(late), failed];
+        const notes = await notesOn(days.map((page) => ({ 'events.json': page })));
+        assert.match(notes, /day3\.zip.events\.json: (?!skipped)/);
+      });
+    }
+
+    it('keeps the empty last page of each day', async () => {
+      const days = [early, late].map((day) => ({ p1: filterPage(day, 'Bx'), p2: filterPage([]) }));
+      assert.equal(await notesOn(days), '');
+    });
+
+    it('compares no two members that begin differently', async () => {
+      const [disk, pages] = [nodeDisk(), events.map((_, at) => filterPage(events.slice(at)))];
+      const days = ['{', ...pages].map((page, day) => [`${day}.zip`, zipOf({ page })] as const);
+      const files = await disk.filesOf(folderOf(Object.fromEntries(days)));
+      const read = mock.method(disk, 'read');
+      await archiveCopies(
+        files.map((file) => ({ file, identity: disk.identify?.(file) })),
+        disk,
+      );
+      assert.equal(read.mock.callCount(), files.length);
+    });
+  });
 
   const nested = (levels: number): Buffer =>
     zipOf(levels === 1 ? { a: 'a' } : { 'in.zip': nested(levels - 1) });
