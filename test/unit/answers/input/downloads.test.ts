@@ -86,6 +86,7 @@ describe('a download', () => {
 
   const incomplete = {
     'a limited query as text': asText('Complete', 999),
+    'a total in quotes': { a: limited(saved).replace(/(?<="recordsMatched": ?)\d+/, '"$&"') },
     'a running query as text': asText('Running', ofA.length),
     'no messages of one HSM': { ...rawB, a: insightsResult(ofA.slice(-2), { fields: 2 }) },
     'a page missing before the empty one': { p1: filterPage(saved, 'Bx'), p3: filterPage([]) },

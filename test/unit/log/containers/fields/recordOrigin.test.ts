@@ -22,6 +22,11 @@ const records: Readonly<Record<string, object>> = {
     __logstream__grafana_internal__: stream,
     message,
   },
+  'Grafana, with spaces in its names': {
+    'Log Grafana Internal': `1:${logGroup}`,
+    'Logstream Grafana Internal': stream,
+    message,
+  },
   Filebeat: { aws: { cloudwatch: { log_group: logGroup, log_stream: stream } }, message },
   'Filebeat on files of S3': { log: { file: { path } }, message },
   Elasticsearch: {
