@@ -32,7 +32,6 @@ import { SkippedFiles } from './skippedFiles';
 import { formatInteger } from '../../log/text/quantities';
 import { DamagedFile, ListingPipe, SkippedFile, UnfetchedParts } from './inputErrors';
 import { strayFaults } from './eventTraces';
-import { LogPlaces } from './logPlaces';
 import { type Span, spansOf } from './readSpans';
 
 /** The start of a raw event, and of a JSON record that may hold one. */
@@ -389,8 +388,7 @@ export class InputNotes {
     const used = new Set([...this.files.keys(), ...this.listingFiles]);
     for (const [copy, file] of this.copies) if (used.has(file)) used.add(copy);
     const read = new Set(Array.from(used, (file) => this.folders.get(file)));
-    const places = new LogPlaces([...this.files.values()].filter(({ spans }) => spans.length > 0));
-    for (const note of this.skipped.notes(read, places)) this.addNote(note);
+    for (const note of this.skipped.notes(read, [...this.files.values()])) this.addNote(note);
     for (const [at, fault] of this.faults.entries())
       if (fault.time === undefined)
         this.faults[at] = { ...fault, sha256: this.digests.get(fault.file) };

@@ -3,9 +3,10 @@ import { basename } from 'node:path';
 import { hsmIdIn } from '../../log/event/hsmId';
 import { dayInName } from '../../log/listings/listing';
 import { groupedBy } from '../../log/maps';
+import { partitionPoint } from '../../log/ordering/binarySearch';
 import { namesInPath } from '../../sources/files/pathNames';
 import type { Content } from './inputErrors';
-import { runsThrough, type Span, type Times } from './readSpans';
+import { runsOf, runsThrough, type Span, type Times } from './readSpans';
 
 /** What differs between the names of a series: ids, numbers, months, weekdays and single letters. */
 const ids = /(?<=hsm-|cluster-)[a-z\d]{11,20}|[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/g;
@@ -42,19 +43,33 @@ export function hsmOf(file: string): string | undefined {
   return hsmIdIn(namesInPath(file).stream ?? '');
 }
 
-interface ReadFile {
+export interface ReadFile {
   readonly file: string;
   readonly spans: readonly Span[];
 }
 
+type FileTimes = Times & Pick<ReadFile, 'file'>;
+
 export class LogPlaces {
-  private readonly series: ReadonlyMap<string, readonly ReadFile[]>;
-  private readonly spans: readonly Span[];
+  private readonly order = new Intl.Collator('en', { numeric: true });
+  /** By pattern and HSM, in the order of their names. */
+  private readonly series = new Map<string, ReadonlyMap<string | undefined, FileTimes[]>>();
+  private readonly runs: readonly Span[];
+  private readonly lastYear: number;
 
   /** @param logs the audit logs that were read */
   constructor(logs: readonly ReadFile[]) {
-    this.series = groupedBy(logs, ({ file }) => patternOf(file));
-    this.spans = logs.flatMap(({ spans }) => spans);
+    const all = logs.flatMap(({ file, spans }) =>
+      spans.map(({ from, to }) => ({ file, from, to })),
+    );
+    this.lastYear = new Date((all.at(-1)?.to ?? NaN) / 1000).getUTCFullYear();
+    this.runs = runsOf(logs.flatMap(({ spans }) => spans));
+    all.sort((one, other) => this.order.compare(one.file, other.file));
+    for (const [pattern, spans] of groupedBy(all, ({ file }) => patternOf(file)))
+      this.series.set(
+        pattern,
+        groupedBy(spans, ({ file }) => hsmOf(file)),
+      );
   }
 
   /**
@@ -63,36 +78,32 @@ export class LogPlaces {
    */
   lacks(file: string, name: string, content: Content): boolean {
     const [hsm, pattern] = [hsmOf(file), patternOf(file)];
-    const spans = this.spans.filter((span) => hsm === undefined || span.hsm === hsm);
+    const runs = this.runs.filter((run) => hsm === undefined || run.hsm === hsm);
     const isBare = isOfDownload(pattern) || /^hsm-#\.\w+$/.test(pattern);
-    if (hsm !== undefined && isBare && spans.length === 0) return true;
+    if (hsm !== undefined && isBare && runs.length === 0) return true;
     const isInSeries = this.series.has(pattern) || pattern === 'hsm-#.log';
     const isInPlace =
       content === 'stand-in' ||
       (content === 'failure' && isOfDownload(pattern)) ||
       (isInSeries && (content !== 'known' || hsm !== undefined));
     if (!isInPlace) return false;
-    return ![this.daysIn(name), this.pauseAt(file)].some((one) => one && runsThrough(spans, one));
+    return ![this.daysIn(name), this.pauseAt(file)].some((one) => one && runsThrough(runs, one));
   }
 
   /** A date without a year is taken to be in that of the last log. */
   private daysIn(name: string): Times | undefined {
-    const usual = new Date((this.spans.at(-1)?.to ?? NaN) / 1000).getUTCFullYear();
     const dates = name.matchAll(/(?<!\d)(?:(20\d\d)\D?|(?=\d\d-))(\d\d)\D?(\d\d)/g);
     const days = [...dates].flatMap(
-      ([, year = usual, month, day]) => dayInName(`${year}-${month}-${day}`) ?? [],
+      ([, year = this.lastYear, month, day]) => dayInName(`${year}-${month}-${day}`) ?? [],
     );
     return timesOf(days.map(({ from, at }) => ({ from, to: at })));
   }
 
   /** The time between the logs before and after a file in its series. Rotated logs count backwards. */
   private pauseAt(file: string): Times | undefined {
-    const { compare } = new Intl.Collator('en', { numeric: true });
-    const series = this.series.get(patternOf(file)) ?? [];
-    const own = series.filter((log) => hsmOf(log.file) === hsmOf(file));
-    const [one, other] = [-1, 1].map((side) =>
-      timesOf(own.flatMap((log) => (compare(log.file, file) * side > 0 ? log.spans : []))),
-    );
+    const own = this.series.get(patternOf(file))?.get(hsmOf(file)) ?? [];
+    const at = partitionPoint(own.length, (n) => this.order.compare(own[n]?.file ?? '', file) < 0);
+    const [one, other] = [own.slice(0, at), own.slice(at)].map(timesOf);
     if (one === undefined || other === undefined) return undefined;
     const [from, to] = [Math.min(one.to, other.to), Math.max(one.from, other.from)];
     return from <= to ? { from, to } : undefined;

@@ -41,11 +41,8 @@ export function* spansOf({ table, context }: EventBatch): Iterable<Span> {
   }
 }
 
-/**
- * Whether the sequence numbers of every HSM run from before some time until after it. An HSM that
- * logged within a day of it counts, because its log may break off there.
- */
-export function runsThrough(spans: readonly Span[], { from, to }: Times): boolean {
+/** Joins the spans whose sequence numbers follow each other. */
+export function runsOf(spans: readonly Span[]): readonly Span[] {
   const runs: Span[] = [];
   for (const span of spans.toSorted((a, b) => a.boot.localeCompare(b.boot) || a.first - b.first)) {
     const run = runs.at(-1);
@@ -53,6 +50,14 @@ export function runsThrough(spans: readonly Span[], { from, to }: Times): boolea
     if (!goesOn || run.hasGap || span.hasGap) runs.push(span);
     else if (span.last > run.last) runs[runs.length - 1] = { ...run, last: span.last, to: span.to };
   }
+  return runs;
+}
+
+/**
+ * Whether the sequence numbers of every HSM run from before some time until after it. An HSM that
+ * logged within a day of it counts, because its log may break off there.
+ */
+export function runsThrough(runs: readonly Span[], { from, to }: Times): boolean {
   const near = runs.filter((run) => run.to > from - day && run.from < to + day);
   const through = near.filter((run) => !run.hasGap && run.from <= from && run.to >= to);
   const hsms = new Set(through.map(({ hsm, boot }) => hsm ?? boot));

@@ -6,7 +6,7 @@ import { skippedRecordsMessages } from '../../log/containers/notes/readingNotes'
 import { formatInteger } from '../../log/text/quantities';
 import { type Note, shownName } from '../note';
 import type { SkippedFile, SkippedRecords } from './inputErrors';
-import { hsmOf, type LogPlaces } from './logPlaces';
+import { hsmOf, LogPlaces, type ReadFile } from './logPlaces';
 
 interface Folder {
   /** Those of all its files, of which an archive may have thousands. */
@@ -35,7 +35,8 @@ export class SkippedFiles {
   }
 
   /** @param read the folders that hold a log. Any other was given in vain. */
-  *notes(read: ReadonlySet<string | undefined>, places: LogPlaces): Iterable<Note> {
+  *notes(read: ReadonlySet<string | undefined>, logs: readonly ReadFile[]): Iterable<Note> {
+    let places: LogPlaces | undefined;
     for (const [folder, { records, files }] of this.folders) {
       const about = (sentence: string, file = folder): Note => ({
         code: 'skipped',
@@ -45,6 +46,7 @@ export class SkippedFiles {
       yield* skippedRecordsMessages(records).map((sentence) => about(sentence));
       const harmless = new Map<string, Note>();
       for (const [file, { content, message }] of files) {
+        places ??= new LogPlaces(logs);
         const name = relative(folder, file) || basename(file);
         const code = hsmOf(file) ? 'unknown-log' : 'unknown-file';
         if (content === 'events')

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { LogPlaces } from '../../../../src/answers/input/logPlaces';
 import { smallCluster } from '../../../fixtures/cluster/clusterStory';
 import { runCommand } from '../../cli/fakeIo';
 import { daily, visit } from '../../cluster/findings/scenarios/scenario';
@@ -37,4 +38,20 @@ describe('a file without events among daily logs', () => {
   ] as const)
     it(`is skipped if it ${what}`, async () =>
       assert.match(await notesOn(name, text), /^.*: skipped: .*\n$/));
+
+  it('is judged without parsing the names of all logs again', () => {
+    let looks = 0;
+    const places = new LogPlaces(
+      Array.from({ length: 100 }, (_, at) => ({
+        get file() {
+          looks++;
+          return `${2 * at}.log`;
+        },
+        spans: [{ hsm, boot: hsm, first: at, last: at, from: at, to: at, hasGap: false }],
+      })),
+    );
+    looks = 0;
+    const lacking = ['9.log', '199.log'].filter((file) => places.lacks(file, file, 'failure'));
+    assert.deepEqual([lacking, looks], [['199.log'], 0]);
+  });
 });
