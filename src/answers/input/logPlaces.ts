@@ -34,7 +34,9 @@ const words =
 /** Whether a pattern has only such words and a log's ending, or is that of an HSM's log. A sidecar's says more. */
 function isOfDownload(pattern: string): boolean {
   if (/^\.|err|^#\.txt|^(?:log|result)s?\./.test(pattern)) return false;
-  const rest = pattern.replace(/\.(?:(?:nd)?jsonl?|txt|[ct]sv)$/, '').replace(words, '');
+  const rest = pattern
+    .replace(/\.(?:(?:nd)?jsonl?|txt|[ct]sv|zip|tar|tgz)$/, '')
+    .replace(words, '');
   return !/\p{L}/u.test(rest) || /hsm-#.*\.log$/.test(pattern);
 }
 
@@ -84,7 +86,8 @@ export class LogPlaces {
     const isInSeries = this.series.has(pattern) || pattern === 'hsm-#.log';
     const isInPlace =
       content === 'stand-in' ||
-      (content === 'failure' && isOfDownload(pattern)) ||
+      // Editors and databases leave empty files that are named by just a number or a word.
+      (content === 'failure' && isOfDownload(pattern) && !/^(?:#|[a-z]+)$/.test(pattern)) ||
       (isInSeries && (content !== 'known' || hsm !== undefined));
     if (!isInPlace) return false;
     return ![this.daysIn(name), this.pauseAt(file)].some((one) => one && runsThrough(runs, one));

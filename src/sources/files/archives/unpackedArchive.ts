@@ -88,6 +88,20 @@ export class UnpackedArchive {
       if (!isInside && !path.basename(link).startsWith('.#'))
         this.addFault(archive, reasons().link, link);
     }
+    if (this.folders.get(archive)?.size === 0 && !this.faults.has(archive))
+      this.asEmptyFile(archive);
+  }
+
+  /** An archive without files is judged like an empty file, since it may be a failed download. */
+  private asEmptyFile(archive: string): void {
+    this.folders.delete(archive);
+    this.members.set(archive, {
+      path: archive,
+      archive,
+      file: this.scratch.bytes,
+      start: 0,
+      size: 0,
+    });
   }
 
   /** Reads the whole list of members, so that an archive beyond the limits is refused at once. */

@@ -34,6 +34,7 @@ describe('a file without events among daily logs', () => {
     ['is for a day that the numbers run through', 'cloudhsm-2026-03-05.log', ''],
     ['is a sidecar', `${hsm}.log:Zone.Identifier`, '[ZoneTransfer]'],
     ['is our output in the making', 'audit-2026-04-01.json', ''],
+    ['is Vim’s test of the folder', '4913', ''],
     ['is a diary', '2026-04-01.txt', 'Two login errors, both expected.'],
   ] as const)
     it(`is skipped if it ${what}`, async () =>

@@ -202,6 +202,11 @@ describe('An archive', () => {
       });
     }
 
+    it('is a failed download if it has no files', async () => {
+      const notes = await notesOn([{ 'events.json': filterPage(early) }, {}]);
+      assert.match(notes, /day1\.zip: .*failed download/);
+    });
+
     it('keeps the empty last page of each day', async () => {
       const days = [early, late].map((day) => ({ p1: filterPage(day, 'Bx'), p2: filterPage([]) }));
       assert.equal(await notesOn(days), '');
