@@ -48,9 +48,9 @@ describe('the cluster of the active tab', () => {
     await pickFirst('cluster-b');
     await window().pick('hsm-a');
     await window().editorShown('hsm-a');
-    await window().runCommand('CloudHSM: Open Logs Decoded…');
-    await window().pick('A Cluster…');
+    await window().runCommand('CloudHSM: Open Stream Decoded');
     await pickFirst('cluster-b');
+    await window().pick('hsm-a');
     await new ExplorerPage(window).row('Logged in').waitFor();
     await window().runCommand('CloudHSM: Show as Text');
     await window().editorShown('.hsmdecoded');
