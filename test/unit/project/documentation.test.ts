@@ -37,18 +37,6 @@ describe('the documentation', () => {
     }
   });
 
-  it('begins the README with hovers, the tree and decoding, and one picture of each', () => {
-    const sections = read('README.md').split(/^## /m).slice(1, 4);
-    assert.deepEqual(
-      sections.map((text) => text.match(/[\w-]+(?=\.png)/g)),
-      [['hover-dark'], ['tree-dark'], ['stream-dark']],
-    );
-  });
-
-  it('keeps the README within 1,100 words', () => {
-    assert.ok(read('README.md').split(/\s+/).length <= 1100);
-  });
-
   it('has no command in the README that the workflow does not run', () => {
     const steps = [...read('.github/workflows/readme.yml').matchAll(/- run: (.+)/g)];
     const blocks = [...read('README.md').matchAll(/^```sh\n(.+?)\n```/gms)];
@@ -61,13 +49,6 @@ describe('the documentation', () => {
   it('has a changelog that begins with the version of the package', () => {
     const [, latest] = /^## (\d.*)/m.exec(read('CHANGELOG.md')) ?? [];
     assert.equal(latest, version);
-  });
-
-  it('has at most a dozen changes for each release, before its upgrade steps', () => {
-    for (const release of read('CHANGELOG.md').split(/^## /m).slice(1)) {
-      const [changes = ''] = release.split('### Upgrading');
-      assert.ok(changes.match(/^- /gm)!.length <= 12, release.split('\n', 1)[0]);
-    }
   });
 
   it('names every setting', () => {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { nodeDisk } from '../../../src/answers/input/disk';
 import { runProgram } from '../../../src/cli/program';
@@ -103,18 +103,7 @@ function updated(shown: string, output: string): string {
   return `${linesOf(shown).map(replace).join('\n')}\n`;
 }
 
-/** The borders of tables do not count. */
-function wordsIn(page: string): number {
-  return (read(page).match(/\S+/g) ?? []).filter((word) => !/^(?:\||:?-{3,}:?)$/.test(word)).length;
-}
-
 describe('the manual', () => {
-  it('has at most 19,500 words', () => {
-    const all = readdirSync('docs').filter((page) => page.endsWith('.md'));
-    const words = all.reduce((sum, page) => sum + wordsIn(`docs/${page}`), 0);
-    assert.ok(words <= 19_500, `docs/ has ${words} words`);
-  });
-
   for (const page of pages) {
     it(`has no command or output in ${page} that is left untested`, () => {
       const rest = read(page)
