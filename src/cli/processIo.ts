@@ -1,5 +1,6 @@
 import type { Interrupts } from './interrupts';
 import type { Io } from './io';
+import { suggestionStart } from './suggestion';
 import { wrapped } from './terminalText';
 import { nodeDisk } from '../answers/input/disk';
 
@@ -37,7 +38,9 @@ export function processIo(
     complain(text) {
       status('');
       const terminal = stderr.isTTY ? { width: columnsOf(stderr) } : {};
-      stderr.write(text.replace(/.+/g, (line) => wrapped(terminal, line, '', 2)));
+      const fitted = (line: string): string =>
+        line.startsWith(suggestionStart) ? line : wrapped(terminal, line, '', 2);
+      stderr.write(text.replace(/.+/g, fitted));
     },
     ask:
       stderr.isTTY && streams.stdin.isTTY
