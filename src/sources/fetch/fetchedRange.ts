@@ -36,7 +36,7 @@ export class FetchedRange {
     const { streams, range, onProgress } = this.asked;
     if (streams.length === 0) return;
     const folder = await scratchFolder();
-    const remove = (): void => rmSync(folder, { recursive: true, force: true });
+    const remove = (): void => rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
     // A closed pipe (`| head`) exits the process mid-fetch.
     process.once('exit', remove);
     const spool = diskSpool(folder, () => Infinity);

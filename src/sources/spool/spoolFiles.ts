@@ -6,7 +6,6 @@ import {
   mkdir,
   open,
   readdir,
-  rename,
   rm,
   stat,
   truncate,
@@ -14,6 +13,7 @@ import {
   writeFile,
 } from 'node:fs/promises';
 import * as path from 'node:path';
+import { renameFile } from '../files/renameFile';
 
 /** What `--cache` creates. The spool removes leftover files, so it holds nothing of the user's. */
 export const cacheFolder = 'cloudhsm-logs-cache';
@@ -51,7 +51,7 @@ export const nodeSpoolFiles: SpoolFiles = {
   write: async (file, bytes) => {
     const beside = path.join(path.dirname(file), `${randomUUID()}.part`);
     await writeFile(beside, bytes);
-    await rename(beside, file);
+    await renameFile(beside, file);
   },
   read: async (file, position, length) => {
     const handle = await open(file, constants.O_RDONLY);
@@ -74,7 +74,7 @@ export const nodeSpoolFiles: SpoolFiles = {
     await access(file).catch(() => writeFile(file, ''));
     await utimes(file, seconds, seconds);
   },
-  remove: (file) => rm(file, { recursive: true, force: true }),
+  remove: (file) => rm(file, { recursive: true, force: true, maxRetries: 3 }),
 };
 
 const maxOpenFiles = 32;

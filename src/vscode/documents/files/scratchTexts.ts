@@ -23,7 +23,7 @@ export async function scratchText(
   const closing = vscode.window.tabGroups.onDidChangeTabs(({ closed }) => {
     if (!closed.some(shows) || allTabs().some(shows)) return;
     closing.dispose();
-    rm(folder, { recursive: true, force: true }).catch(report);
+    rm(folder, { recursive: true, force: true, maxRetries: 3 }).catch(report);
   });
   return uri;
 }
