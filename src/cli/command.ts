@@ -1,3 +1,4 @@
+import { HumanError } from '../sources/humanError';
 import type { Io } from './io';
 
 /**
@@ -82,5 +83,5 @@ export const exitCodes = {
   failed: 2,
 } as const;
 
-/** An option has a label that no key is known to have, so an answer would mislead. */
-export class UnknownLabel extends Error {}
+/** An option does not fit the logs, like a label that no key has, so an answer would mislead. */
+export class UnusableOption extends HumanError {}

@@ -1,6 +1,6 @@
 import { withColours } from './colours';
 import { parseCommandLine } from './commandLine';
-import { type Command, exitCodes, UnknownLabel } from './command';
+import { type Command, exitCodes, UnusableOption } from './command';
 import type { Io } from './io';
 import { OutOfMemory } from '../answers/input/memory';
 import { withPatternsExpanded } from './patternArguments';
@@ -33,7 +33,7 @@ export async function runProgram(
       return asked.command
         .run(asked.words, withColours(io, asked.words))
         .catch((error: unknown) => {
-          if (!(error instanceof OutOfMemory || error instanceof UnknownLabel)) throw error;
+          if (!(error instanceof OutOfMemory || error instanceof UnusableOption)) throw error;
           io.complain(`cloudhsm-logs: ${error.message}\n`);
           return exitCodes.failed;
         })

@@ -4,6 +4,8 @@ import type { SearchedTime } from '../log/search/searchTimes';
 export interface TimeRange {
   readonly from: number;
   readonly to: number;
+  /** Never set. It lets the compiler tell this from a `SearchedTime` and a `TimeSpan`. */
+  readonly unit?: 'ms';
 }
 
 /** The end of an open-ended range. */

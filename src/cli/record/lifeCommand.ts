@@ -4,7 +4,7 @@ import { logSpanMessage } from '../../cluster/report/stateText';
 import { allItems } from '../../log/lazyList';
 import { atOnce } from '../../log/slices';
 import { quoted } from '../../log/text/printable';
-import { stringValue, type Command, type CommandArgs, exitCodes, UnknownLabel } from '../command';
+import { stringValue, type Command, type CommandArgs, exitCodes, UnusableOption } from '../command';
 import { InputProblems } from '../inputProblems';
 import { historyOf, type HistorySubject, keySubject } from '../../answers/questions/life';
 import { formatMoment, formatPlain, formatSecond, tableTexts } from './moments';
@@ -68,7 +68,7 @@ export const life: Command = {
     const { version, note, lives, gaps } = history;
     const tables = () => [lives, { ...history.events, rows: allItems(history.events.rows) }, gaps];
     const [member, name] = askedFor(subject);
-    if (history.isUnknownLabel) throw new UnknownLabel(note);
+    if (history.isUnknownLabel) throw new UnusableOption(note ?? '');
     if (note !== undefined) tell(io, note);
     if (history.events.rows.length === 0) {
       const none = period ? 'no event in this period involves {0}.' : 'no event involves {0}.';

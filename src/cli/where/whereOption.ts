@@ -4,7 +4,7 @@ import { isEmptySearch, needsLabels, type Search } from '../../log/search/search
 import { fieldsByName, searchFields } from '../../log/search/searchFields';
 import { clockOfNow, type SearchClock } from '../../log/search/searchTimes';
 import type { LogTimes } from '../../log/time/timeInput';
-import { type CommandArgs, type Option, stringValue, UnknownLabel } from '../command';
+import { type CommandArgs, type Option, stringValue, UnusableOption } from '../command';
 import { tell, type Io } from '../io';
 import { withLabels } from '../../answers/labelSearch';
 import type { LogSet } from '../../answers/logSet';
@@ -29,7 +29,7 @@ export function clockOfLogs(times: LogTimes | undefined, now = Date.now() * 1000
 
 /**
  * Looks up the labels of a search, and prints its faults and notes.
- * @throws UnknownLabel
+ * @throws UnusableOption
  */
 export function checkedSearch(
   parsed: Search,
@@ -38,7 +38,7 @@ export function checkedSearch(
 ): Search {
   const search = withLabels(parsed, names);
   const unknown = search.faults.find(({ isUnknownLabel }) => isUnknownLabel);
-  if (unknown !== undefined) throw new UnknownLabel(unknown.sentence);
+  if (unknown !== undefined) throw new UnusableOption(unknown.sentence);
   tell(io, ...search.faults.map(({ sentence }) => sentence), ...(search.notes ?? []));
   return search;
 }

@@ -7,6 +7,8 @@ export type SearchClock = TimeContext & { readonly now: number };
 export interface SearchedTime {
   readonly from: number;
   readonly to: number;
+  /** Never set: see `TimeRange`. */
+  readonly unit?: 'µs';
 }
 
 export const allTimes: SearchedTime = { from: -Infinity, to: Infinity };

@@ -13,6 +13,8 @@ import {
 export interface TimeSpan {
   readonly from: number;
   readonly to: number;
+  /** Never set: see `TimeRange`. */
+  readonly unit?: 'µs, inclusive';
 }
 
 /**

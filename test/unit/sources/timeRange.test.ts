@@ -1,6 +1,13 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { overlap, uncovered, type TimeRange } from '../../../src/sources/timeRange';
+import {
+  overlap,
+  uncovered,
+  type TimeRange,
+  inUsecs,
+  searchedRange,
+} from '../../../src/sources/timeRange';
+import type { TimeSpan } from '../../../src/log/time/timeRange';
 
 const ranges = fc
   .tuple(fc.integer({ min: 0, max: 30 }), fc.integer({ min: 0, max: 30 }))
@@ -10,6 +17,20 @@ const times = Array.from({ length: 31 }, (_, time) => time);
 const holds = ({ from, to }: TimeRange, time: number): boolean => time >= from && time < to;
 
 describe('time ranges', () => {
+  it('do not compile in another unit, or with another kind of end', () => {
+    const range: TimeRange = { from: 1, to: 2 };
+    const span: TimeSpan = { from: 1000, to: 1999 };
+    assert.deepEqual(searchedRange(inUsecs(range)), range);
+    // @ts-expect-error µs are not ms
+    inUsecs(inUsecs(range));
+    // @ts-expect-error ms are not µs
+    searchedRange(range);
+    // @ts-expect-error a span is in µs
+    inUsecs(span);
+    // @ts-expect-error a span includes its end
+    searchedRange(span);
+  });
+
   it('have as uncovered parts exactly what no other range covers, oldest first', () => {
     fc.assert(
       fc.property(ranges, fc.array(ranges, { maxLength: 6 }), (range, others) => {

@@ -71,7 +71,10 @@ function partOfWhole(
 ): ExplorerTarget & { readonly stream?: string | undefined } {
   const file = rangeAddress(source);
   if (file !== undefined)
-    return { uri: file.source, search: searchOfTime({ ...file.span, to: file.span.to + 1 }) };
+    return {
+      uri: file.source,
+      search: searchOfTime({ from: file.span.from, to: file.span.to + 1 }),
+    };
   const found = searchAddress(source);
   const stream = found ?? streamAddress(source);
   // Only CloudWatch evaluates filter patterns, so explore the results as they are.
