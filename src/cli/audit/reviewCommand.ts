@@ -56,7 +56,7 @@ export const review: Command = {
     const signed = { by, date: formatUtcDay((io.now?.() ?? Date.now()) * 1000) };
     try {
       if (open.length > 0)
-        editFile(file, (text) =>
+        await editFile(file, (text) =>
           open.reduce((all, one) => withReview(all, one, reason, signed), text),
         );
     } catch (error) {

@@ -139,6 +139,11 @@ export function textOf(whole: Uint8Array): string {
   const lastAscii = narrow.findLastIndex((byte) => byte < 0x80);
   const text = isUtf8(narrow.subarray(0, lastAscii + 1))
     ? narrow.toString()
-    : new TextDecoder('windows-1252').decode(narrow);
+    : fromWindows1252(narrow);
   return wide === undefined ? text : text + bytes.toString('utf16le', wide);
+}
+
+/** Without `stream`, some versions of Node.js decode Latin-1, which lacks the euro sign, dashes and curly quotes. */
+export function fromWindows1252(bytes: Uint8Array): string {
+  return new TextDecoder('windows-1252').decode(bytes, { stream: true });
 }

@@ -1,5 +1,5 @@
 /** Adds exceptions and reviews to the text of a rules file, and removes them. */
-import { applyEdits, findNodeAtLocation, modify, parse, parseTree, visit } from 'jsonc-parser';
+import { findNodeAtLocation, parse, parseTree, visit, type Node } from 'jsonc-parser';
 import { readRules } from './readRules';
 import { isOfCluster, type Exception } from './rule';
 
@@ -54,24 +54,58 @@ function withoutItem(text: string, list: string, at: number): string {
   const own = items?.children?.[at];
   if (items === undefined || own === undefined) return text;
   const end = own.offset + own.length;
-  const commas: number[] = [];
-  visit(text, { onSeparator: (sign, offset) => sign === ',' && commas.push(offset) });
-  const next = commas.find((one) => one >= end && one < items.offset + items.length);
-  if (next !== undefined)
-    return text.slice(0, own.offset) + (text.slice(end, next) + text.slice(next + 1)).trimStart();
-  const previous = Math.max(items.offset, commas.findLast((one) => one < own.offset) ?? 0);
-  const comments = text.slice(previous + 1, own.offset).replace(/^\s+$/, '');
-  const [head, tail] = [text.slice(0, previous), text.slice(end)];
-  return at === 0 ? `${head}[${comments}${tail.trimStart()}` : head + comments + tail;
+  const commas = commasIn(text, items);
+  const next = commas.find((one) => one >= end);
+  const comma = next ?? commas.findLast((one) => one < own.offset) ?? -1;
+  const part = (from: number, to: number): string =>
+    comma >= from && comma < to
+      ? text.slice(from, comma) + text.slice(comma + 1, to)
+      : text.slice(from, to);
+  const [head, tail] = [part(0, own.offset), part(end, text.length)];
+  const rest = tail.replace(/^[ \t]+/, '');
+  const isEmptied = head.trimEnd().length === items.offset + 1 && /^\s*\]/.test(tail);
+  if (isEmptied) return head.trimEnd() + tail.trimStart();
+  // A comment after the item keeps its line, or it would seem to be about the item before.
+  if (/^[\r\n]/.test(rest)) return head.replace(/(?:\r\n?|\n)?[ \t]*$/, '') + rest;
+  return rest.startsWith(']') ? head.replace(/ $/, '') + tail : head + rest;
 }
 
 /** Appends an item to a list of a rules file. */
 export function withItem(text: string, list: string, item: object): string {
   const before = text.trim() === '' ? '{}\n' : text;
   readRules(before);
-  const indent = /^[ \t]+(?=")/m.exec(before)?.[0] ?? '  ';
-  const formattingOptions = { insertSpaces: !indent.includes('\t'), tabSize: indent.length };
-  const after = applyEdits(before, modify(before, [list, -1], item, { formattingOptions }));
+  const root = parseTree(before);
+  if (root === undefined) throw new RangeError('a valid rules file has no object');
+  const items = findNodeAtLocation(root, [list]);
+  const after = items
+    ? appended(before, items, [item])
+    : appended(before, root, { [list]: [item] });
   readRules(after);
   return after;
+}
+
+/**
+ * Adds the members of `more` to a list or object. Unlike `modify`, it neither reformats the previous member nor
+ * separates it from its comment.
+ */
+function appended(text: string, parent: Node, more: object): string {
+  const step = /^[ \t]+(?=")/m.exec(text)?.[0] ?? '  ';
+  const newLine = (/\r\n?|\n/.exec(text)?.[0] ?? '\n') + (parent.parent ? step : '');
+  const lines = JSON.stringify(more, undefined, step).slice(1, -2).replaceAll('\n', newLine);
+  const closing = parent.offset + parent.length - 1;
+  const lastBreak = text.slice(0, closing).search(/[\r\n]\s*$/);
+  const at = lastBreak < 0 ? closing : lastBreak;
+  const added = text.slice(0, at) + lines + (lastBreak < 0 ? newLine : '') + text.slice(at);
+  const last = parent.children?.at(-1);
+  if (last === undefined) return added;
+  const end = last.offset + last.length;
+  // A list that ends with a comma does so afterwards too.
+  const comma = commasIn(text, parent).some((one) => one >= end) ? at + lines.length : end;
+  return `${added.slice(0, comma)},${added.slice(comma)}`;
+}
+
+function commasIn(text: string, { offset, length }: Node): readonly number[] {
+  const commas: number[] = [];
+  visit(text, { onSeparator: (sign, at) => sign === ',' && commas.push(at) });
+  return commas.filter((at) => at > offset && at < offset + length);
 }
