@@ -39,8 +39,12 @@ const common = (mode) => ({
   // What loads on first use is a chunk, named by the `webpackChunkName` comment of its import().
   output: { path: path.join(__dirname, 'dist'), filename: '[name].js' },
   resolve: {
-    // Its Node build loads a module at start-up to read translation files, which we never pass.
-    alias: { '@vscode/l10n$': require.resolve('@vscode/l10n/dist/browser.js') },
+    alias: {
+      // Its Node build loads a module at start-up to read translation files, which we never pass.
+      '@vscode/l10n$': require.resolve('@vscode/l10n/dist/browser.js'),
+      // `debug` uses it if it happens to be installed, but it is not among the dependencies.
+      'supports-color': false,
+    },
     extensions: ['.ts', '.js'],
     // The compiler wants the `.js` in an import().
     extensionAlias: { '.js': ['.ts', '.js'] },

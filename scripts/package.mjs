@@ -43,6 +43,8 @@ for (const pattern of [readme, ...shipped]) {
 }
 // The packages are built already, and npm warns of any script that it would run on installing one.
 delete manifest.scripts;
+// The bundles contain these, so there is nothing to install.
+delete manifest.dependencies;
 writeFileSync(path.join(stage, 'package.json'), `${JSON.stringify(manifest, undefined, 2)}\n`);
 run({ ...npmCommand(['pack', '--loglevel=error', '--pack-destination', '..']), cwd: stage });
 renameSync(path.join(stage, '..', `${name}-${version}.tgz`), tarball);

@@ -93,6 +93,34 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
     assert.deepEqual(await readdir(job), ['nightly.sh']);
   });
 
+  it('installs no other package with it', async () => {
+    const names = await readdir(path.join(scratch.path, 'packed/node_modules'));
+    assert.deepEqual(
+      names.filter((name) => !name.startsWith('.')),
+      ['cloudhsm-log-explorer'],
+    );
+  });
+
+  it('bundles no package that is locked only for development', () => {
+    const notices = readFileSync(path.join(projectRoot, 'dist/THIRD-PARTY-NOTICES.txt'), 'utf8');
+    const bundled = Array.from(
+      notices.matchAll(/^(\S+) (\d+\.\d+\.\d+) \(/gm),
+      ([, name, version]) => `${name}@${version}`,
+    );
+    const lock = readFileSync(path.join(projectRoot, 'package-lock.json'), 'utf8');
+    const { packages } = JSON.parse(lock) as {
+      packages: Record<string, { version: string; dev?: true }>;
+    };
+    const declared = Object.entries(packages)
+      .filter(([, { dev }]) => !dev)
+      .map(([place, { version }]) => `${place.replace(/.*node_modules\//, '')}@${version}`);
+    assert.notEqual(bundled.length, 0);
+    assert.deepEqual(
+      bundled.filter((one) => !declared.includes(one)),
+      [],
+    );
+  });
+
   it('has no script in that package for npm to warn about', async () => {
     const file = path.join(scratch.path, 'packed/node_modules/cloudhsm-log-explorer/package.json');
     assert.ok(!('scripts' in (JSON.parse(await readFile(file, 'utf8')) as object)));
@@ -165,6 +193,7 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
     await installVsix(vscodeVersionNamed('1.100'), extensions);
     const [folder = ''] = (await readdir(extensions)).filter((name) => name.startsWith('cloudhsm'));
     extension = path.join(extensions, folder);
+    assert.ok(!existsSync(path.join(extension, 'node_modules')));
     await assertWorks(process.execPath, path.join(extension, 'dist/cli.js'));
   });
 

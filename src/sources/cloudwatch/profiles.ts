@@ -131,8 +131,10 @@ export async function profileKey(name: string): Promise<string> {
 }
 
 async function configurationFiles() {
-  const loader = await import(/* webpackChunkName: "aws-logs" */ '@smithy/shared-ini-file-loader');
-  const { configFile, credentialsFile } = await loader.loadSharedConfigFiles({ ignoreCache: true });
+  const { loadSharedConfigFiles } = await import(
+    /* webpackChunkName: "aws-logs" */ '@smithy/core/config'
+  );
+  const { configFile, credentialsFile } = await loadSharedConfigFiles({ ignoreCache: true });
   const settingsOf = (one: string): Environment => ({
     ...configFile[one],
     ...credentialsFile[one],

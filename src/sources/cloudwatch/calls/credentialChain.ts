@@ -6,10 +6,10 @@ export async function credentialChain(
   requestHandler: object,
   mfaCodeProvider?: (device: string) => Promise<string>,
 ) {
-  const { defaultProvider } = await import(
-    /* webpackChunkName: "aws-logs" */ '@aws-sdk/credential-provider-node'
+  const { fromNodeProviderChain } = await import(
+    /* webpackChunkName: "aws-logs" */ '@aws-sdk/credential-providers'
   );
-  return defaultProvider({
+  return fromNodeProviderChain({
     ...(profile !== undefined && { profile }),
     ...(mfaCodeProvider && { mfaCodeProvider }),
     clientConfig: { requestHandler },

@@ -346,6 +346,19 @@ describe('cluster health from CloudWatch', () => {
     }
   });
 
+  it('signs for IAM’s own region at a custom endpoint too', async () => {
+    const { openRolesApi } = await import('../../../../src/sources/cloudwatch/health/rolesApi.js');
+    for (const [region, signedFor] of [
+      ['eu-central-1', 'us-east-1'],
+      ['cn-northwest-1', 'cn-north-1'],
+      ['us-gov-east-1', 'us-gov-west-1'],
+    ] as const) {
+      const { GetRole } = await openRolesApi({ name: 'a', region, endpoint: served.endpoint.url });
+      await assert.rejects(GetRole({ RoleName: 'role' }), { name: 'NoSuchEntityException' });
+      assert.equal(served.endpoint.requests.at(-1)?.region, signedFor);
+    }
+  });
+
   it('signs requests for CloudHSM and sends them to its endpoint in each partition', async () => {
     const { openClustersApi } =
       await import('../../../../src/sources/cloudwatch/health/clustersApi.js');
