@@ -8,15 +8,20 @@ const marks: Readonly<Record<string, string>> = {
   '<': '&lt;',
   '>': '&gt;',
   '"': '&quot;',
-  "'": '&#39;',
 };
 
 /** A word joiner keeps the line from breaking after it. */
-const unbrokenDash = '–&#8288;';
+const unbrokenDash = '&#8211;&#8288;';
 
-/** Escapes text for HTML content or attributes. */
+/**
+ * Escapes text for HTML content or attributes. The result is ASCII, which survives the `>` of Windows
+ * PowerShell.
+ */
 export function escapeHtml(text: string): string {
-  return text.replace(/[&<>"']/g, (mark) => marks[mark] ?? '');
+  return text.replace(
+    /[&<>"'\P{ASCII}]/gu,
+    (mark) => marks[mark] ?? `&#${mark.codePointAt(0) ?? 0};`,
+  );
 }
 
 /** Escapes untrusted text and makes control characters visible. */

@@ -139,5 +139,5 @@ export function pageMargins({ title, cluster, period, footer }: ReportDocument):
 function cssString(text: string): string {
   const escape = (character: string): string =>
     `\\${(character.codePointAt(0) ?? 0).toString(16).padStart(6, '0')} `;
-  return `"${text.replace(/[^\w .,·–-]/gu, escape)}"`;
+  return `"${text.replace(/[^\w .,-]/gu, escape)}"`;
 }
