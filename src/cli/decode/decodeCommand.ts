@@ -57,7 +57,7 @@ export const decode: Command = {
       isStreamed: true,
       needsHistory: needsHistory(words, io),
     });
-    const format = eventFormat(stringValue(words, 'format'), words, io, given.length > 1);
+    const format = eventFormat(stringValue(words, 'format'), words, io, given.length);
     const ahead = await namesAhead(given, words, io, complaints, format.showsLabels);
     const { files: named, names } = ahead;
     if (names !== undefined) format.useLabels?.(names.labelAt);

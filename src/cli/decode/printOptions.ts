@@ -53,12 +53,12 @@ export function eventLimit(words: CommandArgs): number {
   return Number(stringValue(words, 'limit') ?? Infinity);
 }
 
-/** @param isMerged whether the events come from several files */
+/** @param logs how many logs `decode` reads */
 export function eventFormat(
   name: string | undefined,
   words: CommandArgs,
   io: Io,
-  isMerged = false,
+  logs = 0,
 ): Format {
   switch (name) {
     case 'ndjson':
@@ -70,7 +70,8 @@ export function eventFormat(
       return new TableFormat(io, {
         ...(columns !== undefined && { columns: chosenColumns(columns) }),
         isLocal: words.values.local === true,
-        isMerged,
+        isMerged: logs > 1,
+        isStored: logs > 0,
       });
     }
   }

@@ -37,18 +37,24 @@ const usual: Partial<Record<EventColumn, number>> = {
   sequence: 8,
 };
 
+/** With these, 80 columns hold the key or user, and 100 the sender too. */
+const narrow: Partial<Record<EventColumn, number>> = { meaning: 22, subject: 23 };
+
 /** If not all columns fit, the last ones are left out. */
 const byUse: readonly EventColumn[] = [
   'time',
   'outcome',
   'meaning',
-  'by',
   'subject',
+  'by',
   'hsm',
   'opcode',
   'response',
   'sequence',
 ];
+
+/** These are the first to be left out if the first events have nothing in them. */
+const oftenEmpty: readonly EventColumn[] = ['by', 'hsm', 'sequence'];
 
 /** A local time is longer than one in UTC. */
 const localTimeWidth = 32;
@@ -72,6 +78,8 @@ export interface TableOptions {
   readonly isLocal?: boolean;
   /** Several files are merged, so the file name stands in for an unknown HSM. */
   readonly isMerged?: boolean;
+  /** The first batch is large enough to show which columns are empty, unlike that of `tail`. */
+  readonly isStored?: boolean;
 }
 
 /**
@@ -83,7 +91,7 @@ export class TableFormat implements Format {
   private widths: readonly number[] = [];
   /** The maximum line width. */
   private readonly room: number;
-  /** Not all columns fit: times lose their fraction, and a long cell shifts the following ones. */
+  /** Not all columns fit: times lose their fraction and users their role. */
   private isNarrow = false;
   isClientOnly = false;
   private labelAt: LabelAt | undefined;
@@ -121,7 +129,14 @@ export class TableFormat implements Format {
     if (this.widths.reduce((sum, width) => sum + width + gap.length, -gap.length) > this.room) {
       this.isNarrow = true;
       this.columns = byUse;
-      this.widths = this.measured(batch, from, to);
+      const rows = this.sampled(batch, from, batch.length);
+      const empty =
+        this.choice.isStored === true
+          ? oftenEmpty.filter((column) => rows.every((row) => row[byUse.indexOf(column)] === none))
+          : [];
+      const ordered = [...byUse.filter((column) => !empty.includes(column)), ...empty];
+      this.columns = ordered;
+      this.widths = this.measured(batch, from, batch.length);
       let left = this.room;
       const count = this.widths.findIndex((width) => {
         const fits = left >= Math.min(width, minColumnWidth);
@@ -129,8 +144,8 @@ export class TableFormat implements Format {
         return !fits;
       });
       if (count > 0) {
-        this.columns = byUse.slice(0, count);
-        const hidden = byUse.slice(count).map(columnTitle).join(', ');
+        this.columns = ordered.slice(0, count);
+        const hidden = ordered.slice(count).map(columnTitle).join(', ');
         tell(
           { complain: (text) => this.io.complain?.(text) },
           l10n.t('Not shown: {0}. Use --columns, or pipe to “less -S”.', hidden),
@@ -234,16 +249,18 @@ export class TableFormat implements Format {
     return `${cutToWidth(`! ${sentence}`, this.room)}\n`;
   };
 
+  /** The cells of the first rows. */
+  private sampled(batch: Batch, from: number, to: number): readonly (readonly string[])[] {
+    return Array.from({ length: Math.min(to - from, measuredEvents) }, (_, at) =>
+      batch.client === undefined
+        ? this.texts(batch.event(from + at), originWithWho(batch, from + at))
+        : this.clientTexts(batch.client(from + at).line),
+    );
+  }
+
   /** Estimates column widths from a sample of rows. */
   private measured(batch: Batch, from: number, to: number): readonly number[] {
-    const lines = [this.titles()];
-    for (let row = from; row < Math.min(to, from + measuredEvents); row++) {
-      lines.push(
-        batch.client === undefined
-          ? this.texts(batch.event(row), originWithWho(batch, row))
-          : this.clientTexts(batch.client(row).line),
-      );
-    }
+    const lines = [this.titles(), ...this.sampled(batch, from, to)];
     return this.columns.map((column, index) => {
       const most = column === 'time' ? localTimeWidth : maxColumnWidths[column];
       const found = lines.reduce(
@@ -252,7 +269,9 @@ export class TableFormat implements Format {
       );
       const { [column]: expected = found } = usual;
       if (!this.isNarrow) return Math.max(found, expected);
-      return column === 'time' || column === 'by' ? Math.min(found, expected) : expected;
+      return column === 'time' || column === 'by'
+        ? Math.min(found, expected)
+        : (narrow[column] ?? expected);
     });
   }
 
@@ -276,6 +295,8 @@ export class TableFormat implements Format {
       if (column === 'by' && this.isNarrow && who?.sure === 'inferred') {
         return `${byCell({ ...who, sure: 'recorded' })}?`;
       }
+      if (column === 'subject' && this.isNarrow)
+        return shown.replace(/^(user "[^"\\]*") \(.*/, '$1');
       if (column !== 'time' || shown === none) return shown;
       return this.clock(shown, Number(eventTime(event)));
     });
@@ -291,7 +312,14 @@ export class TableFormat implements Format {
     const padded = cells.map((text, index) =>
       index === last ? text : padToWidth(text, this.widths[index] ?? 0),
     );
-    return cutToWidth(padded.join(gap), this.room);
+    if (!this.isNarrow || this.columns[last] !== 'subject')
+      return cutToWidth(padded.join(gap), this.room);
+    // A long handle or name may take the padding before it.
+    const subject = gap + (padded.pop() ?? '');
+    const needed = textWidth(subject.replace(/^( *\S+ \S+) .*/, '$1…'));
+    const before = padded.join(gap);
+    const start = Math.min(textWidth(before), this.room - needed);
+    return cutToWidth(padToWidth(before.trimEnd(), start) + subject, this.room);
   }
 }
 

@@ -38,6 +38,25 @@ describe('the table on a terminal', () => {
     });
   }
 
+  const wrap = (handle: string): string =>
+    login(1, 'x')
+      .replace('CN_LOGIN (0xd)', 'CN_WRAP_KEY (0x1a)')
+      .replace(
+        /Log type[^]*/,
+        `Log type : MGMT_KEY_DETAILS_LOG (1)\nPriv/Secret Key Handle : ${handle}\nPublic Key Handle : 0\n\n`,
+      );
+
+  it('keeps the whole key or user at 80 columns', async () => {
+    const a = wrap('2305843009213696257') + login(2, 'security_officer_two', failure);
+    const { output } = await runCommand(['decode', 'a'], { a }, { width: 80 });
+    assert.match(output, / key 2305843009213696257\n.* user "security_officer_two"\n$/);
+  });
+
+  it('leaves out empty columns first', async () => {
+    const { complaints } = await runCommand(['decode', 'a'], { a: wrap('7') }, { width: 146 });
+    assert.match(complaints, /Not shown: By, HSM\. /);
+  });
+
   it('fits for state and life too, which name the columns that they leave out @slow', async () => {
     const files = { a: login(1, 'payments_app') + login(2, 'payments_app', failure) };
     const [state = '', life = ''] = await Promise.all(
