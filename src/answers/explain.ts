@@ -118,7 +118,9 @@ class ExplainedText {
     // “HSM Error: 0xb3” reads as a failure, but asks for a code.
     if (isCode(code)) return explainCodes([code], setIn(this.phrase));
     const failed = failures.map((failure) => describeClientFailure(failure, iso));
-    const rest = [...this.audit.values(), ...(failed.length > 0 ? [] : this.others.values())];
+    const told = new Set(failed.flatMap(({ sentences }) => sentences));
+    const audit = [...this.audit.values()].filter(({ title }) => !told.has(title));
+    const rest = [...audit, ...(failed.length > 0 ? [] : this.others.values())];
     const hasOpcode = /\bCN_\w+/;
     return {
       descriptions: [...failed, ...rest],

@@ -180,7 +180,7 @@ export class ClientFailures {
     }
   }
 
-  private countReport({ first, lead, lines, rows, call, isOurs }: ErrorReport): void {
+  private countReport({ first, lead, lines, listed, rows, call, isOurs }: ErrorReport): void {
     const start = [lead, first].find(
       (seen) => isOurs && followsFrom(this.before.get(seen), lead, seen),
     );
@@ -198,6 +198,11 @@ export class ClientFailures {
       : lead.role.key;
     const failure = above?.failure ?? this.failure(lead, key);
     for (const seen of lines) if (above !== undefined || seen !== lead) this.quote(seen, failure);
+    for (const { line, at } of listed) {
+      const { related } = failure;
+      if (related.length < maxQuoted && !related.some(({ key }) => key === line.message))
+        related.push({ line, at, key: line.message });
+    }
     if (above === undefined && index > (this.latest?.index ?? -1))
       this.latest = { sample, time, failure, row: -1, index, thread, lead: index };
   }

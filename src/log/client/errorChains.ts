@@ -61,7 +61,7 @@ export class ErrorChains {
     if (report === undefined) return;
     const shape =
       !report.isOutput && piece.isIndented(row) ? 'frame' : lineShape(piece.withWords(row));
-    report.follow(place, shape);
+    report.follow(place, shape, () => piece.line(row));
     if (shape === 'command' && report.isOutput) this.close(source, true);
   }
 

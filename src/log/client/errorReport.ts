@@ -57,6 +57,8 @@ export class ErrorReport {
   lead: SeenLine;
   /** The lines that are worth quoting, with the lead. */
   lines: SeenLine[];
+  /** The indented lines that a tool announces with a colon, such as the arguments that are missing. */
+  readonly listed: PlacedLine[] = [];
   /** The `index` of each of its lines, as far as they were followed. */
   readonly rows: number[];
   /** Whether it is about the HSM. */
@@ -113,7 +115,9 @@ export class ErrorReport {
   }
 
   /** Takes note of a line that is no error. */
-  follow(place: LinePlace, shape: LineShape): void {
+  follow(place: LinePlace, shape: LineShape, decoded: () => ClientLine): void {
+    if (shape === 'indented' && this.lists(place))
+      this.listed.push({ line: decoded(), at: place.at });
     if (shape === 'frame' && this.part === 'output') this.part = 'exception';
     const isTrace = shape === 'frame' || (shape === 'indented' && this.gap.length === 0);
     if (shape === 'command' || shape === 'logged' || !isNear(this.end, place)) this.isOver = true;
@@ -127,6 +131,11 @@ export class ErrorReport {
     if (this.part === 'output') this.printed = this.lead;
     if (!isNear(this.last, seen) || role.is === 'caution') return false;
     if (this.part === 'caution') return this.takesProse(seen);
+    if (role.is === 'trace' && lineShape(seen.line) === 'indented' && this.lists(seen)) {
+      this.follow(seen, 'indented', () => placed(seen).line);
+      this.isOurs = true;
+      return true;
+    }
     if (role.is === 'trace' || role.is === 'traceback') return this.takesTrace(seen);
     if (this.part === 'traceback' && lineShape(seen.line) === 'indented' && !role.isException) {
       // The source code below a frame may have any words.
@@ -155,6 +164,13 @@ export class ErrorReport {
     this.rows.push(place.index);
     this.end = place;
     this.isOver = false;
+  }
+
+  /** Whether an indented line at this place is one of `listed`. */
+  private lists(place: LinePlace): boolean {
+    const isBelow = this.gap.length === 0 && !this.isOver && !this.isAfterBlank(place);
+    if (this.part !== 'output' || !isBelow || this.listed.length === maxIndentedLines) return false;
+    return placed(this.last).line.message.trimEnd().endsWith(':');
   }
 
   /** A caution ends with a blank line or a prompt. */
@@ -226,7 +242,9 @@ export class ErrorReport {
   }
 
   private isInOutput(seen: SeenLine): boolean {
-    return seen.role.isOutput && !this.isOver && !this.isAfterBlank(seen);
+    // A server logs OpenSSL's errors right below what the engine has printed.
+    const isPassedOn = isQueued(seen) && this.gap.length === 0 && !isQueued(this.last);
+    return (seen.role.isOutput || isPassedOn) && !this.isOver && !this.isAfterBlank(seen);
   }
 
   /** Whether it has this line already. Lines that differ may tell the same vague thing. */

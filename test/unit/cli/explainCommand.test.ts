@@ -207,7 +207,7 @@ describe('the explain command', () => {
     });
     const { output } = await explain([auditLog(event)]);
     assert.match(output, /^Opcode CN_LOGIN/m);
-    assert.match(output, /^HSM code 163/m);
+    assert.match(output, /^Response : 163.*\n {2}HSM code 163/m);
   });
 
   it('reports text that contains nothing known, or cannot be read', async () => {

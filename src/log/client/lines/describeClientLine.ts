@@ -22,7 +22,8 @@ export const explanationOf = perSample((line): Explanation | undefined => {
   const own = name === undefined ? text : `${name}: ${text}`;
   const message = messageIn(hint === undefined ? own : `${hint} ${own}`);
   const found = message && ({ kind: 'message', fact: message } as const);
-  if (message !== undefined && (message.tells !== 'common' || message.evidence)) return found;
+  const isOutweighed = message?.evidence === 'vague' && line.codes.some(namesCause);
+  if (message && !isOutweighed && (message.tells !== 'common' || message.evidence)) return found;
   for (const code of line.codes.filter(isFailed).concat(line.codes)) {
     const fact = factOf(code, callOf(line));
     if (fact !== undefined) return { kind: 'code', fact, code };
@@ -33,6 +34,11 @@ export const explanationOf = perSample((line): Explanation | undefined => {
       : undefined;
   return byWords === undefined ? found : { kind: 'message', fact: byWords };
 });
+
+function namesCause(code: ClientCode): boolean {
+  const fact = isFailed(code) ? factOf(code) : undefined;
+  return fact?.whatToDo !== undefined && fact.guessesAt === undefined;
+}
 
 /** Applications rarely name the PKCS #11 function, but do say what they were doing. */
 const callWords = [

@@ -186,6 +186,47 @@ const wrappers: Readonly<Record<string, (line: string) => string>> = {
 };
 
 describe('what people paste', () => {
+  const explained = async (...lines: readonly string[]): Promise<readonly string[]> =>
+    (await explainWords([lines.join('\n')])).descriptions.map((one) => JSON.stringify(one));
+
+  for (const header of [
+    '2026/05/04 14:30:00 [emerg] 7#7:',
+    '[Mon May 04 14:30:00.000123 2026] [ssl:emerg]',
+  ]) {
+    it(`joins what an engine prints to the cause that its server logs: ${header}`, async () => {
+      const [only = '', ...others] = await explained(
+        'Login to token failed, returning NULL...',
+        'The private key was not found at: pkcs11:token=hsm1;object=tls',
+        'PKCS11_get_private_key returned NULL',
+        `${header} ENGINE_load_private_key() failed (SSL: error:418000A0:PKCS#11 module::PIN incorrect)`,
+      );
+      assert.deepEqual(others, []);
+      assert.match(only, /"The login failed because the PIN is wrong.*key was not found/);
+    });
+  }
+
+  it('keeps the arguments that a usage error lists, without a password', async () => {
+    const [only = '', ...others] = await explained(
+      'error: the following required arguments were not provided:',
+      '  --role <ROLE>',
+      '  --hsm-ca-cert <FILE>',
+      '  --password Maple7Quartz',
+      '',
+      '  unrelated',
+    );
+    assert.deepEqual(others, []);
+    assert.match(only, /--role <ROLE>.*--hsm-ca-cert <FILE>.*--password/);
+    assert.doesNotMatch(only, /unrelated|Maple/);
+  });
+
+  it('explains the response of a failed audit event once', async () => {
+    const all = await explained(
+      'Opcode : CN_LOGIN (0xd)',
+      'Response : 163:HSM Error: RET_USER_LOGIN_FAILURE',
+    );
+    assert.equal(all.filter((one) => one.includes('Usual cause')).length, 1);
+  });
+
   for (const [name, { lines, failed, failures, findings }] of Object.entries(pasted)) {
     for (const [form, wrap] of Object.entries(wrappers)) {
       it(`has the same failures everywhere: ${name}, ${form}`, async () => {
