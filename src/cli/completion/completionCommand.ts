@@ -15,7 +15,7 @@ export function completion(commands: () => readonly Command[]): Command {
     summary: () => l10n.t('print a shell completion script'),
     about: () =>
       l10n.t(
-        'Prints a script that completes commands, options and their values. To load it, add a line to your shell’s startup file.\n\n~/.bashrc:\n  source <(cloudhsm-logs completion bash)\n~/.zshrc, after compinit:\n  source <(cloudhsm-logs completion zsh)\n~/.config/fish/config.fish:\n  cloudhsm-logs completion fish | source\nPowerShell’s $PROFILE:\n  cloudhsm-logs completion powershell | Out-String | Invoke-Expression',
+        'Prints a script that completes commands, options and their values. To load it, add a line to your shell’s startup file.\n\n~/.bashrc:\n  eval "$(cloudhsm-logs completion bash)"\n~/.zshrc, after compinit:\n  source <(cloudhsm-logs completion zsh)\n~/.config/fish/config.fish:\n  cloudhsm-logs completion fish | source\nPowerShell’s $PROFILE:\n  cloudhsm-logs completion powershell | Out-String | Invoke-Expression',
       ),
     exits: () => [
       l10n.t('the script was printed'),

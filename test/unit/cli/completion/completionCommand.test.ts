@@ -41,6 +41,15 @@ words=("$@") CURRENT=$# PREFIX=\${@[-1]}; _cloudhsm_logs`,
 };
 
 describe('the completion of shells', () => {
+  it('loads as its help says in the bash of macOS, which sources nothing from a pipe', async function () {
+    skipOnWindows(this, 'shell');
+    const help = commands.find(({ name }) => name === 'completion')?.about() ?? '';
+    const [, line] = /\.bashrc:\n(.*)/.exec(help) ?? [];
+    const { output: script } = await runCommand(['completion', 'bash'], {});
+    const shell = `source() { :; }; cloudhsm-logs() { echo "$0"; }; ${line}; complete -p`;
+    assert.match((await output('bash', '-c', shell, script)).join(), / cloudhsm-logs$/);
+  });
+
   for (const [shell, offers] of Object.entries(shells)) {
     it(`offers commands, options and their values in ${shell}`, async function () {
       skipOnWindows(this, 'shell');
