@@ -1,19 +1,6 @@
 import { styleText } from 'node:util';
-import * as l10n from '@vscode/l10n';
-import type { CommandArgs, Option } from './command';
+import type { CommandArgs } from './command';
 import type { Io } from './io';
-
-/** The options that every command has. */
-export const commonOptions: Readonly<Record<string, Option>> = {
-  color: {
-    about: () => l10n.t('default: on a terminal, unless NO_COLOR is set'),
-    choices: () => ({
-      auto: l10n.t('colours on a terminal, unless NO_COLOR is set (the default)'),
-      always: l10n.t('colours in a pipe too'),
-      never: l10n.t('no colours'),
-    }),
-  },
-};
 
 /** Applies `--color`. */
 export function withColours(io: Io, { values: { color } }: CommandArgs): Io {

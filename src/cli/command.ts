@@ -42,6 +42,8 @@ export interface Command {
   /** The operands in the usage line: `FILE…`, `GROUP`, `bash|zsh`. */
   readonly operands?: string;
   readonly options: Readonly<Record<string, Option>>;
+  /** Whether its output never ends or is only a message, so that it has no `--output`. */
+  readonly hasNoDocument?: true;
   /** The arguments of a typical call, for its help. A test runs it. */
   readonly example: string;
   /** One line for the list of commands. */

@@ -2,15 +2,22 @@ import { parseArgs } from 'node:util';
 import * as l10n from '@vscode/l10n';
 import { editDistance } from '../log/text/editDistance';
 import { quoted } from '../log/text/printable';
-import { commonOptions } from './colours';
+import { commonOptions, optionsOf } from './commonOptions';
 import type { Command, CommandArgs, Option } from './command';
 import { commandHelp, usage } from './help';
+import { suggestionStart } from './suggestion';
 
 export type CommandLine =
   | { readonly kind: 'run'; readonly command: Command; readonly words: CommandArgs }
   | { readonly kind: 'help'; readonly text: string }
   | { readonly kind: 'version' }
-  | { readonly kind: 'mistake'; readonly message: string; readonly usage: string };
+  | {
+      readonly kind: 'mistake';
+      readonly message: string;
+      readonly usage: string;
+      /** What the words ask for if a pipe brings the input that they do not name. */
+      readonly piped?: CommandLine;
+    };
 
 /** @param words the arguments after the program name */
 export function parseCommandLine(
@@ -62,7 +69,7 @@ function suggestion(typed: string, known: readonly string[]): string {
 }
 
 function parseCommandArgs(command: Command, args: readonly string[], width?: number): CommandLine {
-  const known = { ...command.options, ...commonOptions };
+  const known = { ...optionsOf(command), ...commonOptions };
   const spellings = Object.entries(known).flatMap(([name, { choices }]) => [
     `--${name}`,
     ...Object.keys(choices?.() ?? {}).map((choice) => `--${name} ${choice}`),
@@ -135,9 +142,18 @@ function parseCommandArgs(command: Command, args: readonly string[], width?: num
       }
     }
   }
-  const asked: CommandArgs = { values, words };
-  wrong ??= command.validate(asked);
-  return wrong === undefined ? { kind: 'run', command, words: asked } : mistakeIn(command, wrong);
+  if (wrong !== undefined) return mistakeIn(command, wrong);
+  const asked = validated(command, { values, words });
+  // The standard input of a server is its connection.
+  const readsPipe = /FILE…|TEXT…/.test(command.operands ?? '') && command.name !== 'mcp';
+  return asked.kind === 'mistake' && words.length === 0 && readsPipe
+    ? { ...asked, piped: validated(command, { values, words: ['-'] }) }
+    : asked;
+}
+
+function validated(command: Command, words: CommandArgs): CommandLine {
+  const wrong = command.validate(words);
+  return wrong === undefined ? { kind: 'run', command, words } : mistakeIn(command, wrong);
 }
 
 export function mistakeIn({ name }: Command, message: string): CommandLine {
@@ -145,7 +161,9 @@ export function mistakeIn({ name }: Command, message: string): CommandLine {
     kind: 'mistake',
     message: `${name}: ${message}`,
     // The full help would push the error off the screen.
-    usage: l10n.t('Run “cloudhsm-logs {0} --help” for its options.\n', name),
+    usage: message.includes(`\n${suggestionStart}`)
+      ? ''
+      : l10n.t('Run “cloudhsm-logs {0} --help” for its options.\n', name),
   };
 }
 

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { commonOptions } from './colours';
+import { commonOptions, optionsOf } from './commonOptions';
 import type { Command, Option } from './command';
 import { wrapped } from './terminalText';
 
@@ -41,7 +41,7 @@ export function usage(commands: readonly Command[], room = maxWidth): string {
     wrapped(
       { width },
       l10n.t(
-        'Reads AWS CloudHSM logs. FILE is a file, a folder, or - for standard input. GROUP is a CloudWatch log group or a cluster id. --sample reads a bundled cluster instead.',
+        'Reads AWS CloudHSM logs. FILE is a file, a folder, or - for standard input; without one, a pipe is read. GROUP is a CloudWatch log group or a cluster id. --sample reads a bundled cluster instead.',
       ),
     ),
     ...tasks.map(([title, names]) => section(width, title, rowsOf(names))),
@@ -56,7 +56,8 @@ export function usage(commands: readonly Command[], room = maxWidth): string {
 
 export function commandHelp(command: Command, room = maxWidth): string {
   const width = Math.min(room, maxWidth);
-  const { name, operands = '', options, example } = command;
+  const { name, operands = '', example } = command;
+  const options = optionsOf(command);
   const hasOptions = Object.keys(options).length > 0;
   const called = [name, ...(hasOptions ? [l10n.t('[OPTION…]')] : []), operands];
   const about = command.about().split('\n');
@@ -75,12 +76,13 @@ export function commandHelp(command: Command, room = maxWidth): string {
 }
 
 function optionRows(options: Readonly<Record<string, Option>>): readonly Row[] {
-  return Object.entries(options).map(([name, { about, value, choices }]) => {
+  return Object.entries(options).map(([name, { about, value, choices, short }]) => {
+    const term = short === undefined ? `--${name}` : `-${short}, --${name}`;
     const words = Object.keys(choices?.() ?? {});
     const meaning = about?.() ?? l10n.t('default: {0}', words[0] ?? '');
     return value === undefined
-      ? [`--${name} ${words.join('|')}`.trimEnd(), meaning]
-      : [`--${name} ${value}`, [...words, meaning].join(', ')];
+      ? [`${term} ${words.join('|')}`.trimEnd(), meaning]
+      : [`${term} ${value}`, [...words, meaning].join(', ')];
   });
 }
 

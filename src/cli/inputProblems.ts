@@ -10,7 +10,10 @@ export class InputProblems extends InputNotes {
   private highest: number = exitCodes.done;
 
   constructor(private readonly io: Io) {
-    super(io, (note) => print(note, io));
+    super(io, (note) => {
+      if (noteKinds[note.code].effect === 'failure') io.markIncomplete?.();
+      print(note, io);
+    });
   }
 
   /** Prints a remark on a file, which has no effect on the exit code. */

@@ -7,7 +7,7 @@ export interface Io extends Disk {
   /** Whether output goes to a terminal, which control characters from logs must not reach. */
   readonly isTerminal: boolean;
   /** The terminal's width in columns, if there is one. */
-  readonly width?: number;
+  readonly width?: number | undefined;
   readonly hasColours?: boolean;
   /** On Windows, patterns in file arguments are expanded. */
   readonly platform?: NodeJS.Platform;
@@ -22,6 +22,10 @@ export interface Io extends Disk {
   readonly status?: ((line: string) => void) | undefined;
   /** Writes text or UTF-8. The caller may reuse the buffer once this resolves. */
   write(text: string | Uint8Array): Promise<void>;
+  /** Notes that the output lacks something that could not be read, so that no file is made of it. */
+  readonly markIncomplete?: () => void;
+  /** Whether standard input is a pipe or a file with anything in it. Waits for its first byte. */
+  readonly hasPipedInput?: () => Promise<boolean>;
   complain(text: string): void;
   /**
    * Prompts the user. Undefined without a terminal.

@@ -11,7 +11,7 @@ import type { Io } from './io';
  * A cluster id, an ARN, `/aws/…`, `/ecs/…` or a centralised `…/aws/cloudhsm/cluster-…`. Any other path is
  * more likely a mistyped file.
  */
-const groupName =
+export const groupName =
   /^(?:cluster-[\w-]+|\/(?:aws|ecs)\/.+|arn:.+|[\w/][\w/-]*\/aws\/cloudhsm\/cluster-\w+)$/;
 const clusterId = /^cluster-[a-z\d]{11,16}$/;
 

@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import type { Interrupts } from './interrupts';
 import type { Io } from './io';
 import { suggestionStart } from './suggestion';
@@ -34,6 +35,12 @@ export function processIo(
       await new Promise<void>((resolve) => {
         if (stdout.write(text, () => resolve()) && typeof text === 'string') resolve();
       });
+    },
+    async hasPipedInput() {
+      const { stdin } = streams;
+      if (stdin.isTTY) return false;
+      await Promise.race([once(stdin, 'readable'), once(stdin, 'end')]).catch(() => undefined);
+      return stdin.readableLength > 0;
     },
     complain(text) {
       status('');

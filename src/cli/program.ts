@@ -1,6 +1,6 @@
 import { withColours } from './colours';
 import { parseCommandLine } from './commandLine';
-import { type Command, exitCodes, UnusableOption } from './command';
+import { type Command, type CommandArgs, exitCodes, stringValue, UnusableOption } from './command';
 import type { Io } from './io';
 import { OutOfMemory } from '../answers/input/memory';
 import { withPatternsExpanded } from './patternArguments';
@@ -17,8 +17,11 @@ export async function runProgram(
   onLoaded?: (isGate: boolean) => void,
 ): Promise<number> {
   const typed = parseCommandLine(words, await commandsFor(words[0]), io.width);
-  const asked = await withPatternsExpanded(typed, io.platform);
-  onLoaded?.(asked.kind === 'run' && asked.command.isGate?.(asked.words) === true);
+  const piped = typed.kind === 'mistake' ? typed.piped : undefined;
+  const meant = await withPatternsExpanded(piped ?? typed, io.platform);
+  onLoaded?.(meant.kind === 'run' && meant.command.isGate?.(meant.words) === true);
+  // A script that has lost its operand has an empty input, and must still fail.
+  const asked = piped === undefined || (await io.hasPipedInput?.()) === true ? meant : typed;
   switch (asked.kind) {
     case 'help':
       await io.write(asked.text);
@@ -29,15 +32,26 @@ export async function runProgram(
     case 'mistake':
       io.complain(`cloudhsm-logs: ${asked.message}\n${asked.usage}`);
       return exitCodes.failed;
-    case 'run':
-      return asked.command
-        .run(asked.words, withColours(io, asked.words))
-        .catch((error: unknown) => {
-          if (!(error instanceof OutOfMemory || error instanceof UnusableOption)) throw error;
-          io.complain(`cloudhsm-logs: ${error.message}\n`);
-          return exitCodes.failed;
-        })
-        .finally(() => io.status?.(''));
+    case 'run': {
+      const run = (to: Io): Promise<number> => runCommand(asked.command, asked.words, to);
+      const file = stringValue(asked.words, 'output') ?? '-';
+      if (file === '-' || file === '/dev/stdout') return run(io);
+      const { writingTo } = await import(/* webpackMode: "eager" */ './outputFile.js');
+      return writingTo(file, asked, io, run);
+    }
+  }
+}
+
+async function runCommand(command: Command, words: CommandArgs, io: Io): Promise<number> {
+  try {
+    return await command.run(words, withColours(io, words));
+  } catch (error) {
+    if (!(error instanceof OutOfMemory || error instanceof UnusableOption)) throw error;
+    io.markIncomplete?.();
+    io.complain(`cloudhsm-logs: ${error.message}\n`);
+    return exitCodes.failed;
+  } finally {
+    io.status?.('');
   }
 }
 

@@ -25,6 +25,7 @@ export const review: Command = {
     rules: { value: 'FILE', selects: true, about: () => l10n.t('the rules file to add it to') },
     ...auditInputs,
   },
+  hasNoDocument: true,
   example: '--sample --incident 00d8 --reason CHG-7 --rules my.json',
   summary: () => l10n.t('close incidents that you have looked into'),
   about: () =>

@@ -7,6 +7,7 @@ import { type CommandArgs, type Option, exitCodes } from '../command';
 import { matchExitCode } from '../inputOptions';
 import { type Io, tell } from '../io';
 import { complain, sourceOf, namedStreams } from './connectionOptions';
+import { localAdvice } from './operandAdvice';
 import { clusterOf } from './groupOperands';
 import { EventPrinter } from './eventPrinter';
 import { timeRangeOf } from './timeOption';
@@ -52,7 +53,11 @@ export interface CommandResult {
   readonly hasMatch: boolean;
 }
 
-function exitCodeOf(words: CommandArgs, { isWhole, hasMatch }: CommandResult): number {
+/** @returns the exit code */
+function finish(words: CommandArgs, io: Io, { isWhole, hasMatch }: CommandResult): number {
+  if (!isWhole) io.markIncomplete?.();
+  const advice = isWhole || hasMatch || 'query' in words.values ? undefined : localAdvice(words);
+  if (advice !== undefined) io.complain(`cloudhsm-logs: ${advice}\n`);
   if (words.values['exit-code'] !== true) return isWhole ? exitCodes.done : exitCodes.found;
   return matchExitCode(hasMatch, isWhole);
 }
@@ -70,12 +75,12 @@ export async function untilInterrupted(
   const stop = (): void => stopping.abort();
   const ends = io.onInterrupt(stop);
   try {
-    return exitCodeOf(words, await run(stopping));
+    return finish(words, io, await run(stopping));
   } catch (error) {
     const isInterrupted = stopping.signal.aborted && !(error instanceof HumanError);
     if (isInterrupted) tell(io, l10n.t('Interrupted before anything was read.'));
     else complain(io, error);
-    return exitCodeOf(words, { isWhole: false, hasMatch: false });
+    return finish(words, io, { isWhole: false, hasMatch: false });
   } finally {
     ends();
     stop();

@@ -15,7 +15,7 @@ import {
 } from './eventRequest';
 import { connectionOptions, requestedStreams, retryReporter } from './connectionOptions';
 import { withRecognisedStart } from './fetchedClients';
-import { validateGroups } from './groupOperands';
+import { validateOperand } from './operandAdvice';
 import { fetchedOptions } from './eventPrinter';
 import { printFound } from './searchCommand';
 import { searchWarnings, searchQuery } from './searchOptions';
@@ -35,7 +35,7 @@ export const fetch: Command = {
     'exit-code': exitCodeOption,
     ...connectionOptions,
   },
-  example: 'cluster-production2 --since 2026-04-01 > april.log',
+  example: 'cluster-production2 --since 2026-04-01 -o april.log',
   summary: () => l10n.t('print a cluster’s events, raw or decoded'),
   about: () =>
     l10n.t(
@@ -47,7 +47,7 @@ export const fetch: Command = {
     l10n.t('the arguments are invalid'),
   ],
   validate: (words) =>
-    validateGroups(words) ??
+    validateOperand('fetch', words) ??
     validateNoLabels(words) ??
     validateTimeRange(words) ??
     validatePrintOptions(words),

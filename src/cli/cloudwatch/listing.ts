@@ -18,28 +18,33 @@ export interface Listing<Item> {
   readonly pages: (source: LogSource) => AsyncIterable<{ readonly items: readonly Item[] }>;
   /** An item as text, without a newline. */
   readonly line: (item: Item) => string;
+  /** The text for a terminal, if it is not just the lines. */
+  readonly table?: (items: readonly Item[]) => string;
   readonly json: (item: Item) => string;
   /** The message for an empty list. */
   readonly none: () => string | Promise<string>;
 }
 
-/** Prints a list page by page and returns the exit code. JSON is printed whole or not at all. */
+/** Prints a list page by page and returns the exit code. JSON and tables are printed whole or not at all. */
 export async function printListing<Item>(
   words: CommandArgs,
   io: Io,
-  { key, pages, line, json, none }: Listing<Item>,
+  { key, pages, line, table, json, none }: Listing<Item>,
 ): Promise<number> {
   try {
     const all: Item[] = [];
     const isJson = stringValue(words, 'format') === 'json';
+    const isTable = !isJson && io.isTerminal && table !== undefined;
     for await (const { items } of pages(await sourceOf(words, io))) {
       all.push(...items);
-      if (!isJson) await io.write(items.map((item) => `${line(item)}\n`).join(''));
+      if (!isJson && !isTable) await io.write(items.map((item) => `${line(item)}\n`).join(''));
     }
     if (isJson) await io.write(`{"v":1,"${key}":[${all.map(json).join()}]}\n`);
     if (all.length === 0) tell(io, await none());
+    else if (isTable) await io.write(table(all));
     return exitCodes.done;
   } catch (error) {
+    io.markIncomplete?.();
     complain(io, error);
     return exitCodes.found;
   }

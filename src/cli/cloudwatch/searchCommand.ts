@@ -20,7 +20,7 @@ import {
   untilInterrupted,
 } from './eventRequest';
 import { connectionOptions, retryReporter } from './connectionOptions';
-import { validateGroups } from './groupOperands';
+import { localAdvice, validateOperand } from './operandAdvice';
 import { fetchedOptions } from './eventPrinter';
 import { searchWarnings, validateSearch, searchOptions, searchQuery } from './searchOptions';
 import { clockNotes, printRange, sinceOption, validateTimeRange, untilOption } from './timeOption';
@@ -52,16 +52,15 @@ export const search: Command = {
     l10n.t('part of the time range could not be searched'),
     l10n.t('the arguments are invalid'),
   ],
-  validate: (words) =>
-    (words.values.sample === true
-      ? l10n.t(
-          'the sample is not in CloudWatch. Search it with “cloudhsm-logs decode --sample --where is:failed”.',
-        )
-      : undefined) ??
-    validateGroups(words) ??
-    validateSearch(words) ??
-    validateTimeRange(words) ??
-    validatePrintOptions(words),
+  validate(words) {
+    const wrong = validateSearch(words);
+    return (
+      validateOperand('search', words) ??
+      (wrong && (localAdvice(words) ?? wrong)) ??
+      validateTimeRange(words) ??
+      validatePrintOptions(words)
+    );
+  },
   run: (words, io) =>
     untilInterrupted(words, io, ({ signal }) => printFound(words, io, signal, defaultBack)),
 };

@@ -1,7 +1,11 @@
 import * as l10n from '@vscode/l10n';
 import { jsonString } from '../../log/export/jsonText';
 import { printable } from '../../log/text/printable';
+import { padToWidth, textWidth } from '../../log/text/textWidth';
+import type { LogStream } from '../../sources/logGroup';
+import { styled } from '../colours';
 import type { Command } from '../command';
+import type { Io } from '../io';
 import { localClock, validateLocal, localOption } from '../localClock';
 import { connectionOptions } from './connectionOptions';
 import { clusterOf, validateGroups } from './groupOperands';
@@ -20,22 +24,35 @@ export const streams: Command = {
   summary: () => l10n.t('list a cluster’s log streams, one per HSM'),
   about: () =>
     l10n.t(
-      'Lists the streams of a log group, most recent first. Each line has the name, a tab and the time of the last event, or “-”. That time can lag by an hour or more: use fetch to see whether there are newer events. GROUP is a log group or a cluster id.',
+      'Lists the streams of a log group, most recent first. In a pipe, each line has the name, a tab and the time of the last event, or “-”. That time can lag by an hour or more: use fetch to see whether there are newer events. GROUP is a log group or a cluster id.',
     ),
   exits: listExits,
   validate: (words) => validateGroups(words) ?? validateLocal(words),
   run(words, io) {
     const iso = (ms: number): string => new Date(ms).toISOString();
-    const time = (ms: number): string =>
-      words.values.local === true ? (localClock(ms * 1000, 3) ?? '-') : iso(ms);
+    const isLocal = words.values.local === true;
+    const time = (ms: number): string => (isLocal ? (localClock(ms * 1000, 3) ?? '-') : iso(ms));
+    const cells = ({ name, lastEventTime: last }: LogStream): Row => [
+      printable(name),
+      last === undefined ? '-' : time(last),
+    ];
     return printListing(words, io, {
       key: 'streams',
       pages: (source) => source.streams(clusterOf(words.words[0] ?? '')),
-      line: ({ name, lastEventTime: last }) =>
-        `${printable(name)}\t${last === undefined ? '-' : time(last)}`,
+      line: (stream) => cells(stream).join('\t'),
+      table: (all) => withHeader(all.map(cells), io),
       json: ({ name, lastEventTime: last }) =>
         jsonString({ name, lastEventTime: last === undefined ? undefined : iso(last) }),
       none: () => l10n.t('The log group has no streams yet: each HSM creates one when it starts.'),
     });
   },
 };
+
+type Row = readonly [name: string, time: string];
+
+function withHeader(rows: readonly Row[], io: Io): string {
+  const titles: Row = [l10n.t('Log stream'), l10n.t('Last event (can lag)')];
+  const width = [titles, ...rows].reduce((most, [name]) => Math.max(most, textWidth(name)), 0);
+  const line = ([name, time]: Row): string => `${padToWidth(name, width)}  ${time}`;
+  return `${[styled(io, 'bold', line(titles)), ...rows.map(line)].join('\n')}\n`;
+}

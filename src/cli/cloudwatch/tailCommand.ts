@@ -9,7 +9,7 @@ import { tell, type Io } from '../io';
 import { parseWhere } from '../where/whereOption';
 import { resolveEventRequest, streamsOption, untilInterrupted } from './eventRequest';
 import { connectionOptions } from './connectionOptions';
-import { validateGroups } from './groupOperands';
+import { validateOperand } from './operandAdvice';
 import { fetchedOptions } from './eventPrinter';
 import { searchWarnings, searchQuery, validateFilters, filterOptions } from './searchOptions';
 import { printRange, sinceOption, validateTimeRange, timeRangeOf, untilOption } from './timeOption';
@@ -29,6 +29,7 @@ export const tail: Command = {
     ...fetchedOptions,
     ...connectionOptions,
   },
+  hasNoDocument: true,
   example: 'cluster-production2 --failed --since 2026-04-17 --limit 20',
   summary: () => l10n.t('print a cluster’s events as they arrive'),
   about: () =>
@@ -41,7 +42,7 @@ export const tail: Command = {
     l10n.t('the arguments are invalid'),
   ],
   validate: (words) =>
-    validateGroups(words) ??
+    validateOperand('tail', words) ??
     validateFilters(words) ??
     validateTimeRange(words) ??
     validatePrintOptions(words),

@@ -1,4 +1,4 @@
-import { commonOptions } from '../colours';
+import { commonOptions, optionsOf } from '../commonOptions';
 import type { Command, Option } from '../command';
 
 export type Word = readonly [word: string, meaning: string];
@@ -25,10 +25,10 @@ export function wordLists(commands: readonly Command[]): readonly WordList[] {
   return [
     { words: commands.map((command) => [command.name, command.summary()]), takesFiles: false },
     ...commands.flatMap((command) => {
-      const { name, operands = '', options } = command;
+      const { name, operands = '' } = command;
       // `bash|zsh` are literals; `CODE|TEXT…` are placeholders.
       const choices = /^[a-z|]+$/.test(operands) ? operands.split('|') : [];
-      const all = Object.entries({ ...options, ...commonOptions });
+      const all = Object.entries({ ...optionsOf(command), ...commonOptions });
       const values = all.flatMap(
         ([option, { choices, items, prefixes, value }]): readonly WordList[] =>
           choices === undefined && value === undefined

@@ -10,6 +10,7 @@ export const mcp: Command = {
   name: 'mcp',
   operands: 'FILE…|GROUP…',
   options: { rules: rulesOption, ...periodOptions, ...clusterOptions },
+  hasNoDocument: true,
   example: '--sample',
   summary: () => l10n.t('answer an AI assistant’s questions about the logs'),
   about: () =>

@@ -28,7 +28,7 @@ export const checkpoint: Command = {
     until: untilOption,
     ...comparedOptions,
   },
-  example: '--sample > checkpoint.json',
+  example: '--sample -o checkpoint.json',
   summary: () => l10n.t('print hashes of the logs, so that you can verify them later'),
   about: () =>
     l10n.t(

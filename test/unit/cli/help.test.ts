@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { Readable } from 'node:stream';
 import { nodeDisk } from '../../../src/answers/input/disk';
 import { commands } from '../../../src/cli/commands';
@@ -121,7 +121,8 @@ describe('the examples of the help @slow', () => {
   const own = commands.map((command) => /^Example:\n {2}(.*)/m.exec(commandHelp(command))?.[1]);
   for (const example of [...firstExamples, ...own]) {
     it(`runs ${example}`, async () => {
-      const [line = '', file] = (example ?? '').split(' > ');
+      const line = example ?? '';
+      const [, file] = line.split(' -o ');
       const [program, ...words] = Array.from(line.matchAll(/"([^"]*)"|\S+/g), (m) => m[1] ?? m[0]);
       assert.equal(program, 'cloudhsm-logs');
       const pieces: Buffer[] = [];
@@ -137,8 +138,7 @@ describe('the examples of the help @slow', () => {
         onInterrupt: () => () => undefined,
       });
       assert.equal(code, 0, complaints);
-      assert.notEqual(pieces.join(''), '');
-      if (file !== undefined) writeFileSync(file, Buffer.concat(pieces));
+      assert.notEqual(file === undefined ? pieces.join('') : readFileSync(file, 'utf8'), '');
     });
   }
 });

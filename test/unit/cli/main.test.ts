@@ -32,6 +32,14 @@ describe('the command as a process', () => {
   before(async () => (folder = await temporaryFolder('cloudhsm-cli')));
   after(() => folder.remove());
 
+  it('reads a pipe if no file is named, but fails if that is empty @slow', async () => {
+    const log = Array.from({ length: 2000 }, (_, index) => event(index, 'CN_LOGIN')).join('');
+    const [piped, empty] = await Promise.all([run(log, 'summary'), run('', 'summary')]);
+    assert.match(piped.output, /\b2,?000\b/);
+    assert.deepEqual([piped.code, empty.code, empty.output], [0, 2, '']);
+    assert.match(empty.complaints, /specify a file/);
+  });
+
   for (const format of ['table', 'ndjson', 'csv']) {
     it(`ends quietly when its reader goes away from ${format} @slow`, async () => {
       const file = path.join(folder.path, 'long.log');

@@ -41,19 +41,16 @@ function drill(): readonly string[] {
   return linesOf(commands);
 }
 
-/** Reads only the syntax that the shells of all systems share: double quotes and `>`. */
-function parse(command: string) {
-  const [, line = '', to] = /^cloudhsm-logs (.*?)(?: > (\S+))?$/.exec(command) ?? [];
+/** Reads only the syntax that the shells of all systems share: double quotes. */
+function parse(command: string): readonly string[] {
+  const [, line = ''] = /^cloudhsm-logs (.*)$/.exec(command) ?? [];
   assert.match(line, /^(?:[\w .,:=/-]|"[\w .,:=*-]*")+$/, `cannot run: ${command}`);
-  return {
-    words: Array.from(line.matchAll(/"[^"]*"|\S+/g), ([word]) => word.replaceAll('"', '')),
-    to,
-  };
+  return Array.from(line.matchAll(/"[^"]*"|\S+/g), ([word]) => word.replaceAll('"', ''));
 }
 
 /** Runs a command in the folder, and returns what it prints on the terminal. */
 async function run(command: string, folder: string): Promise<string> {
-  const { words, to } = parse(command);
+  const words = parse(command);
   const pieces: Buffer[] = [];
   let complaints = '';
   const home = process.cwd();
@@ -61,8 +58,8 @@ async function run(command: string, folder: string): Promise<string> {
   try {
     const code = await runProgram(words, {
       ...nodeDisk(),
-      isTerminal: to === undefined,
-      ...(to === undefined && { width: 120 }),
+      isTerminal: true,
+      width: 120,
       now: () => readingTime,
       write: (text) => Promise.resolve(void pieces.push(Buffer.from(text))),
       complain: (text) => (complaints += text),
@@ -73,10 +70,10 @@ async function run(command: string, folder: string): Promise<string> {
     process.chdir(home);
   }
   const output = Buffer.concat(pieces).toString();
-  assert.notEqual(output, '', `${command} prints nothing`);
-  if (to === undefined) return output;
-  writeFileSync(path.join(folder, to), output);
-  return '';
+  const [, file] = / -o (\S+)/.exec(command) ?? [];
+  const written = file === undefined ? output : read(path.join(folder, file));
+  assert.notEqual(written, '', `${command} writes nothing`);
+  return output;
 }
 
 function fits(shown: string, output: string): boolean {
@@ -138,10 +135,9 @@ describe('the commands of the manual @slow', () => {
     fillWithRecipes(endpoint, drill());
     folder = await temporaryFolder('manual');
     writeFileSync(path.join(folder.path, 'cloudhsm-pkcs11.log'), refusedClientLog());
-    writeFileSync(path.join(folder.path, 'cloudhsm-rules.json'), '{}');
     for (const [, name = '', text = ''] of pages.map(read).join('').matchAll(filePattern))
       writeFileSync(path.join(folder.path, name), text);
-    await run('cloudhsm-logs checkpoint cluster-production2 > last.json', folder.path);
+    await run('cloudhsm-logs checkpoint cluster-production2 -o last.json', folder.path);
   });
   after(() => Promise.all([endpoint.stop(), folder.remove(), awsFiles.remove()]));
 

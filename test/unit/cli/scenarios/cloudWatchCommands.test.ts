@@ -171,6 +171,11 @@ describe('the CloudWatch commands', () => {
     assert.match(lines[0]!, /^hsm-new\S+\t2020-09-13T12:26:40\.001Z$/);
     assert.ok(!output.includes('\u001b'));
     assert.deepEqual(lines.slice(1), ['hsm-old\t2020-09-13T12:26:40.000Z', 'hsm-empty\t-', '']);
+
+    const shown = await runCommand(['streams', group, ...connection()], {}, { isTerminal: true });
+    const [header = '', , old = ''] = shown.output.split('\n');
+    assert.match(header, /^Log stream +Last event/);
+    assert.equal(old.indexOf('2020'), header.indexOf('Last'));
   });
 
   it('explain an empty list, and give the time range if it has no events', async () => {

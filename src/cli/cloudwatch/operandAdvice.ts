@@ -1,0 +1,69 @@
+/** Finds the command that was meant if `fetch`, `search` or `tail` gets anything but one log group. */
+import { existsSync } from 'node:fs';
+import * as l10n from '@vscode/l10n';
+import { allOf } from '../../log/search/search';
+import { quotedValueOf } from '../../log/search/searchTokens';
+import { quoted } from '../../log/text/printable';
+import { type CommandArgs, stringValue, stringValues } from '../command';
+import { printOptions } from '../decode/printOptions';
+import { groupName } from '../operands';
+import { withSuggestion } from '../suggestion';
+import { validateGroups } from './groupOperands';
+import { searchQuery } from './searchOptions';
+
+/** The options that mean the same to `decode`. */
+const kept = ['sample', 'since', 'until', 'format', 'exit-code', 'output'];
+
+/** The `decode` command that does the same with the operands, if they exist on this machine. */
+export function localAdvice(args: CommandArgs): string | undefined {
+  const words = args.words.filter((word) => existsSync(word) && !groupName.test(word));
+  const isSample = args.values.sample === true;
+  if (!isSample && (words.length === 0 || words[0] !== args.words[0])) return undefined;
+  const { filter, text } = searchQuery(args);
+  const where = allOf(
+    filter?.text ?? '',
+    text === undefined ? '' : quotedValueOf(text),
+    stringValue(args, 'where') ?? '',
+    ...args.words.filter((word) => !words.includes(word)),
+  );
+  const options = Object.entries(args.values).filter(
+    ([name, value]) => (kept.includes(name) || name in printOptions) && value !== 'raw',
+  );
+  const sentence = isSample
+    ? l10n.t('the sample is not in CloudWatch. To read it, run:')
+    : l10n.t(
+        'this command reads only CloudWatch. To read {0} on this machine, run:',
+        quoted(words[0] ?? ''),
+      );
+  const values = { ...(where !== '' && { where }), ...Object.fromEntries(options) };
+  return withSuggestion(sentence, 'decode', { words, values });
+}
+
+/**
+ * Validates the operand of `fetch`, `search` and `tail`. Any name that could be a log group's passes,
+ * because log groups are often named after the files that they collect.
+ */
+export function validateOperand(command: string, args: CommandArgs): string | undefined {
+  const [group = '', ...rest] = args.words;
+  const mistake = validateGroups(args);
+  const isPath = mistake !== undefined || args.values.sample === true || /^\.|\/$/.test(group);
+  return (isPath ? localAdvice(args) : undefined) ?? optionAdvice(command, args, rest) ?? mistake;
+}
+
+/** What follows the log group is a stream, or for `search` what to look for. */
+function optionAdvice(
+  command: string,
+  args: CommandArgs,
+  rest: readonly string[],
+): string | undefined {
+  if (rest.length === 0 || rest.some((word) => groupName.test(word))) return undefined;
+  const streams = rest.filter((word) => command !== 'search' || word.startsWith('hsm-'));
+  const terms = rest.filter((word) => !streams.includes(word));
+  const values = {
+    ...args.values,
+    stream: [...stringValues(args, 'stream'), ...streams],
+    ...(terms.length > 0 && { where: allOf(stringValue(args, 'where') ?? '', ...terms) }),
+  };
+  const sentence = l10n.t('it takes one log group, and everything else as an option. Run:');
+  return withSuggestion(sentence, command, { words: args.words.slice(0, 1), values });
+}

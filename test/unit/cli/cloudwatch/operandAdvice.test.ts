@@ -1,0 +1,42 @@
+import assert from 'node:assert/strict';
+import { parseCommandLine } from '../../../../src/cli/commandLine';
+import { commands } from '../../../../src/cli/commands';
+import { useGroupEndpoint } from './groupEndpoint';
+import type { Endpoint } from '../../../endpoint/server';
+
+const wordsOf = (line: string): readonly string[] =>
+  Array.from(line.matchAll(/'([^']*)'|\S+/g), ([word, quoted]) => quoted ?? word);
+
+describe('a command for CloudWatch with other operands than one log group', () => {
+  for (const [typed, meant] of Object.entries({
+    'fetch cluster-a hsm-b --since 2h': 'fetch cluster-a --since 2h --stream hsm-b',
+    'tail cluster-a hsm-b hsm-c': 'tail cluster-a --stream hsm-b --stream hsm-c',
+    'search cluster-a failed admin': "search cluster-a --where 'failed admin'",
+    'search sample/ --failed --user admin': "decode sample/ --where 'is:failed user:admin'",
+    'search sample admin --region us-east-1': 'decode sample --where admin',
+    'search sample': 'decode sample',
+    'search --sample --key 7': 'decode --where key:7 --sample',
+    'fetch ./sample --format csv': 'decode ./sample --format csv',
+  })) {
+    it(`answers “${typed}” with a line that works`, () => {
+      const asked = parseCommandLine(wordsOf(typed), commands);
+      assert.ok(asked.kind === 'mistake');
+      assert.equal(asked.message.split('\n').at(-1), `  cloudhsm-logs ${meant}`);
+      assert.equal(parseCommandLine(wordsOf(meant), commands).kind, 'run');
+    });
+  }
+
+  describe('if a folder has a name that a log group could have', () => {
+    let endpoint: Endpoint;
+    const { run } = useGroupEndpoint('sample', (one) => (endpoint = one));
+
+    it('suggests the folder only if the log group cannot be read', async () => {
+      const advice = /\n {2}cloudhsm-logs decode sample --where is:failed\n$/;
+      assert.match((await run(['search', '--failed'])).complaints, advice);
+      endpoint.store.seed('sample', 'hsm-a', [{ timestamp: 1, message: 'text' }]);
+      const { code, complaints } = await run(['search', '--failed']);
+      assert.equal(code, 0);
+      assert.doesNotMatch(complaints, advice);
+    });
+  });
+});
