@@ -19,10 +19,11 @@ import type { CheckCode } from '../../cluster/check/checks';
 export interface CheckRequest extends CheckOptions {
   /** The stream that the user has given for files that name none. */
   readonly stream?: string | undefined;
-  /** Limits the findings to matching events. Its times may be relative to those of the logs. */
-  readonly where?: (times: LogTimes) => Search | undefined;
-  /** Limits the findings to those that reach into this time. */
-  readonly period?: SearchedTime | undefined;
+  /** Limits the findings to matching events, and to those that reach into a period. Both may depend on the logs' times. */
+  readonly select?: (times: LogTimes) => {
+    search: Search | undefined;
+    period: SearchedTime | undefined;
+  };
   readonly onBatch?: (batch: Batch) => void;
   readonly onChecked?: (events: number, all: number) => void;
   readonly run?: RunAtOnce;
@@ -40,7 +41,7 @@ export interface Checked {
 export async function checkOf(
   files: readonly LogFile[],
   notes: InputNotes,
-  { stream: given, where, period, onBatch, onChecked, run = atOnce, ...options }: CheckRequest = {},
+  { stream: given, select, onBatch, onChecked, run = atOnce, ...options }: CheckRequest = {},
 ): Promise<Checked> {
   const streams = new Map<string, CheckedStream>();
   const streamOf = (stream: string | undefined, file: string): CheckedStream => {
@@ -55,7 +56,7 @@ export async function checkOf(
     await notes.readAll(file, (batch) => {
       onBatch?.(batch);
       if (batch.client !== undefined) return;
-      if (where !== undefined) times.add(batch);
+      if (select !== undefined) times.add(batch);
       distinct.add(batch.log, writerOf(batch.context.stream ?? file.name));
       spill.add(batch.log.content);
       for (const stream of addToStreams(batch, (name) => streamOf(name, file.name))) {
@@ -63,7 +64,7 @@ export async function checkOf(
       }
     });
   }
-  const search = where?.(times);
+  const { search, period } = select?.(times) ?? {};
   let matches = 0;
   const isReported =
     (search ?? period) && reportedFindings(search, period, (count) => (matches += count));

@@ -16,15 +16,14 @@ import { assertOneCluster, type ExpiringLog, filedLogs, groupExpiry, newHash } f
 import { type FiledLogs, fileLog, firstAuditText, minIdLength } from './filing';
 import type { SavedCheckpoint } from './references';
 import { startOfDay } from './verify';
+import { allTimes, type SearchedTime } from '../../log/search/searchTimes';
 
 export interface CheckpointRequest {
   /** Unix ms. */
   readonly now: number;
   readonly previous?: SavedCheckpoint | undefined;
-  /** Days before the UTC day of this time are carried forward without a look at them. Unix ms. */
-  readonly since?: number | undefined;
-  /** Events from this time on are not added. Unix ms. */
-  readonly until?: number | undefined;
+  /** UTC days before it are carried forward without a look at them. Later events are not added. */
+  readonly period?: SearchedTime;
   readonly onBatch?: (batch: Batch) => void;
   readonly run?: StepRunner;
 }
@@ -61,7 +60,7 @@ export async function checkpointOf(
 export async function checkpointOfFiled(
   logs: FiledLogs,
   files: readonly ExpiringLog[],
-  { now, previous, since, until = Infinity, run = atOnce }: CheckpointRequest,
+  { now, previous, period: { from, to } = allTimes, run = atOnce }: CheckpointRequest,
 ): Promise<NewCheckpoint> {
   const before = previous?.checkpoint;
   if (logs.hasUnread) {
@@ -75,14 +74,14 @@ export async function checkpointOfFiled(
   const isSequel = group === undefined && before !== undefined && follows(first, before);
   const steps = record(before?.boots ?? [], logs.boots, {
     newHash,
-    since: since === undefined ? undefined : startOfDay(since) * 1000,
-    until: until * 1000,
+    since: from === -Infinity ? undefined : startOfDay(Math.floor(from / 1000)) * 1000,
+    until: to,
     expiry: isSequel ? first + 1 : group?.expiry && group.expiry.before * 1000,
   });
   const { boots, ...recorded } = await run(steps, l10n.t('Hashing the events'));
   if (boots.length === 0 && before === undefined) {
     throw new HumanError(
-      since === undefined && until === Infinity
+      from === -Infinity && to === Infinity
         ? l10n.t('No checkpoint was written, because there are no events.')
         : l10n.t('No checkpoint was written, because there are no events in this period.'),
     );

@@ -2,7 +2,7 @@ import { keysOf } from '../../cluster/record/commands';
 import { logOf, placeOf, rowOf, type Place } from '../../cluster/record/recordLog';
 import { OutcomeCode } from '../../log/event/outcome';
 import type { LazyList } from '../../log/lazyList';
-import { NothingFound } from '../../log/search/nothingFound';
+import { NothingFound, withLogEnd } from '../../log/search/nothingFound';
 import { allOf, type Search } from '../../log/search/search';
 import { termOf } from '../../log/search/searchTerms';
 import type { Steps } from '../../log/slices';
@@ -86,5 +86,5 @@ export function* whyNoEvents(set: LogSet, search: Search): Steps<string | undefi
     });
     yield;
   }
-  return nothing.message;
+  return withLogEnd(nothing.message, search.time, set.times.last);
 }

@@ -24,13 +24,12 @@ import {
 } from './filedLogs';
 import type { FiledLogs } from './filing';
 import type { Copy, SavedCheckpoint } from './references';
+import { allTimes, type SearchedTime } from '../../log/search/searchTimes';
 
 export interface VerifyRequest {
   readonly against: SavedCheckpoint | Copy;
-  /** Compares from the start of the UTC day of this time. Unix ms. */
-  readonly since?: number | undefined;
-  /** Compares up to this time, and the rest of a UTC day that has begun by then. Unix ms. */
-  readonly until?: number | undefined;
+  /** Compares the whole UTC days that this period touches. */
+  readonly period?: SearchedTime;
   readonly onBatch?: (batch: Batch) => void;
   readonly run?: StepRunner;
 }
@@ -93,7 +92,7 @@ interface Sides {
 /** Like `verificationOf`, for sides that have been read. */
 export async function verificationOfFiled(
   { reference, logs, files }: Sides,
-  { against, since: asked, until: end, run = atOnce }: VerifyRequest,
+  { against, period: { from, to } = allTimes, run = atOnce }: VerifyRequest,
 ): Promise<Verification> {
   if (reference.boots.length === 0)
     throw new HumanError(l10n.t('Nothing was compared, because the reference has no events.'));
@@ -104,8 +103,8 @@ export async function verificationOfFiled(
   assertOneCluster(reference.cluster, logs.cluster);
   const saved = 'checkpoint' in against ? against : undefined;
   const { expiry, shortened } = (await groupExpiry(files, logs, saved?.checkpoint)) ?? {};
-  const since = asked === undefined ? undefined : startOfDay(asked);
-  const until = end === undefined ? undefined : startOfDay(end - 1) + msPerDay;
+  const since = from === -Infinity ? undefined : startOfDay(Math.floor(from / 1000));
+  const until = to === Infinity ? undefined : startOfDay(Math.ceil(to / 1000) - 1) + msPerDay;
   const ranges = await run(
     compare(reference.boots, logs.boots, {
       newHash,

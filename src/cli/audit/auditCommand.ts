@@ -59,7 +59,7 @@ export const audit: Command = {
   exits: () => [
     l10n.t('all files were read, and no finding reaches the level of --fail-on'),
     l10n.t(
-      'a finding reaches that level (the gaps of an excerpt count as high), the log differs from --checkpoint, the period has no events, or a file has no audit events',
+      'a finding reaches that level (the gaps of an excerpt count as high), the log differs from --checkpoint, the period lies outside the log, or a file has no audit events',
     ),
     l10n.t(
       'a file could not be read completely or compared with --checkpoint, the arguments are invalid, or, with --fail-on, a rule could not be tested or at least a tenth of the results are unreadable. A fault in the data counts only until it is reviewed or in the baseline',

@@ -9,15 +9,20 @@ import type { InputProblems } from '../inputProblems';
 import { type Io, tell } from '../io';
 import { watched, watching } from '../progress';
 import { clusterOptions, readCluster, validateReading } from '../record/readCluster';
-import { periodOptions } from '../where/periodOptions';
-import { tellIfNothingMatches, whereInLogs } from '../where/whereOption';
+import { periodOptions, periodIn } from '../where/periodOptions';
+import { tellIfNothingMatches, checkedSearch } from '../where/whereOption';
 import { baselineRefusal } from './alerts';
 import { checkpointOption, readCheckpointOption } from './checkpointOption';
-import { periodOf, periodOption, validatePeriod } from './periodOption';
 import type { Baseline } from './sarifBaseline';
+import { reaches } from '../../log/search/searchTimes';
+import { withLogEnd } from '../../log/search/nothingFound';
 
 export const auditInputs: Readonly<Record<string, Option>> = {
-  period: periodOption,
+  period: {
+    value: 'PERIOD',
+    about: () =>
+      l10n.t('instead of --since and --until: last-quarter, last-month, 2026-Q1, 2026-03, 2026'),
+  },
   ...periodOptions,
   checkpoint: checkpointOption,
   'no-cloudtrail': { about: () => l10n.t('skip CloudTrail and the rules that need it') },
@@ -25,7 +30,10 @@ export const auditInputs: Readonly<Record<string, Option>> = {
 };
 
 export function validateInputs(words: CommandArgs): string | undefined {
-  return validatePeriod(words) ?? validateReading(words);
+  const { period, since, until } = words.values;
+  return period !== undefined && (since ?? until) !== undefined
+    ? l10n.t('use either --period, or --since and --until')
+    : validateReading(words);
 }
 
 /** Reads the logs and applies the rules. Where that fails, it prints why and returns the exit code. */
@@ -50,15 +58,16 @@ export async function auditCluster(
     return exitCodes.failed;
   }
   const now = io.now?.() ?? Date.now();
-  const period = periodOf(words, now);
-  if (!(record.first < period.to && record.last >= period.from)) {
-    if (Number.isFinite(record.first)) tell(io, l10n.t('there are no events in this period.'));
+  const { time: period, search } = periodIn(words, io, set.times);
+  if (!reaches(period, record)) {
+    const none = l10n.t('there are no events in this period.');
+    if (Number.isFinite(record.first)) tell(io, withLogEnd(none, period, record.last));
     complaints.raise(exitCodes.found);
     return complaints.exitCodeOf((effect) => baseline === undefined || effect === 'failure');
   }
   complaints.reportIrregularities();
   try {
-    const where = whereInLogs(words, record, record.names, io);
+    const where = checkedSearch(search, record.names, io);
     tellIfNothingMatches(set, where, io);
     const checkpoint = await verifying.tester?.result(complaints, watching(io), now);
     const safety = await safetyOf(set);

@@ -7,7 +7,7 @@ import { InputProblems } from '../inputProblems';
 import { formatOption } from '../inputOptions';
 import { tell, writeAll, type Io } from '../io';
 import { formatEventProgress, Progress, readingProgress, watched, watching } from '../progress';
-import { whereInLogs, whereOption } from '../where/whereOption';
+import { whereOption, checkedSearch } from '../where/whereOption';
 import { reportJson, reportSarif, reportText } from './reports';
 import { checkOf } from '../../answers/questions/check';
 import { shapesOf } from '../../answers/questions/shapes';
@@ -20,7 +20,9 @@ import {
   readCluster,
   validateReading,
 } from '../record/readCluster';
-import { givenPeriod, periodOptions } from '../where/periodOptions';
+import { periodOptions, toldPeriod } from '../where/periodOptions';
+import { withLogEnd } from '../../log/search/nothingFound';
+import type { LogTimes } from '../../log/time/timeInput';
 
 export const check: Command = {
   name: 'check',
@@ -69,22 +71,27 @@ export const check: Command = {
     const given = await clusterLogs(words, io, complaints);
     const { files: logs, names } = await namesAhead(given, words, io, complaints);
     const checking = new Progress(io, systemClock, formatEventProgress);
+    const { where, since, until } = words.values;
+    let none = l10n.t(
+      where === undefined ? 'there are no events in this period.' : 'No event matches.',
+    );
+    const select = (times: LogTimes) => {
+      const { search, given: period, time } = toldPeriod(words, io, times);
+      none = withLogEnd(none, time, times.last);
+      return { search: checkedSearch(search, names, io), period };
+    };
     const checked = await checkOf(logs, complaints, {
       ...options,
       stream,
-      period: givenPeriod(words, io),
-      ...(words.values.where !== undefined && {
-        where: (times) => whereInLogs(words, times, names, io),
-      }),
+      ...((where ?? since ?? until) !== undefined && { select }),
       onBatch: await readingProgress(io, logs),
       onChecked: (done, all) => checking.reached(done, done / all),
       run: watching(io),
     });
     const { findings, events, matches } = checked;
     if (matches === 0 && events > 0) {
-      const isEmptyPeriod = words.values.where === undefined;
-      tell(io, l10n.t(isEmptyPeriod ? 'there are no events in this period.' : 'No event matches.'));
-      if (isEmptyPeriod) complaints.raise(exitCodes.found);
+      tell(io, none);
+      if (where === undefined) complaints.raise(exitCodes.found);
     }
     const files = complaints.fileResults;
     const format = stringValue(words, 'format');

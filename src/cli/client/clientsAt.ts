@@ -1,41 +1,36 @@
 import { getOrAdd } from '../../log/maps';
-import { parseSearch } from '../../log/search/parseSearch';
-import { needsLabels, type Search, within } from '../../log/search/search';
-import type { SearchedTime } from '../../log/search/searchTimes';
-import { type LogTimes, parseMoment } from '../../log/time/timeInput';
-import { stringValue, type CommandArgs } from '../command';
+import { needsLabels, type Search } from '../../log/search/search';
+import type { LogTimes } from '../../log/time/timeInput';
+import type { CommandArgs } from '../command';
 import type { InputProblems } from '../inputProblems';
 import type { Batch } from '../../answers/input/eventBatch';
 import type { LogFile } from '../../answers/input/logFile';
 import { BatchTimes } from '../../answers/input/batchTimes';
-import { clockOfLogs } from '../where/whereOption';
 import { ClientReport } from './clientReport';
+import { periodIn } from '../where/periodOptions';
+import { dependsOnLog } from '../where/period';
+import type { Io } from '../io';
 
 type Selection = Pick<Search, 'terms' | 'time'>;
 
 /**
- * The client lines that `state` reports: those up to `--at` that match `--where`. A time such as
+ * The client lines to report: those of the period, up to `--at`, that match `--where`. A time such as
  * 03:12 is relative to the logs, so it needs a second pass once their time span is known.
  */
 export class ClientsAt {
-  private readonly report = new ClientReport(true);
   /** Undefined if it depends on the times of the logs, or on their labels. */
   private readonly known: Selection | undefined;
   /** The files to read again, how many lines they had, and the batches of a pipe. */
   private readonly later = new Map<LogFile, { lines: number; readonly kept: Batch[] }>();
   private readonly span = new BatchTimes();
 
-  /** @param now Unix ms */
   constructor(
     private readonly words: CommandArgs,
-    private readonly now: number,
-    private readonly period: SearchedTime | undefined,
+    private readonly io: Pick<Io, 'identify' | 'now'>,
+    private readonly report = new ClientReport(true),
   ) {
-    const one = this.selection(undefined);
-    const longAgo = Date.UTC(2001, 0) * 1000;
-    const { from, to } = this.selection({ first: longAgo, last: longAgo }).time;
-    const isFixed = one.time.from === from && one.time.to === to;
-    this.known = isFixed && !needsLabels(one) ? one : undefined;
+    const fixed = dependsOnLog(words) ? undefined : this.selection(undefined);
+    this.known = fixed && !needsLabels(fixed) ? fixed : undefined;
   }
 
   /** The time span of the client logs, if the options depend on it. */
@@ -62,7 +57,7 @@ export class ClientsAt {
   async end(
     log: LogTimes | undefined,
     complaints: Pick<InputProblems, 'failed'>,
-    search: Search | undefined,
+    search?: Search,
   ): Promise<ClientReport> {
     const selection = { time: this.selection(log).time, terms: search?.terms ?? [] };
     for (const [file, read] of this.later) {
@@ -84,13 +79,7 @@ export class ClientsAt {
   }
 
   private selection(log: LogTimes | undefined): Selection {
-    const at = stringValue(this.words, 'at');
-    const until = (at === undefined ? undefined : parseMoment(at, this.now, log)) ?? Infinity;
-    const clock = clockOfLogs(log, this.now * 1000);
-    const { terms, time } = within(
-      parseSearch(stringValue(this.words, 'where') ?? '', clock),
-      this.period,
-    );
-    return { terms, time: { ...time, to: Math.min(time.to, until + 1) } };
+    const { search, time, at = Infinity } = periodIn(this.words, this.io, log);
+    return { terms: search?.terms ?? [], time: { ...time, to: Math.min(time.to, at + 1) } };
   }
 }

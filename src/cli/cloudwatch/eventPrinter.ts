@@ -12,6 +12,8 @@ import { WhoLogs } from '../../answers/input/whoLogs';
 import { fetchedBatch, type PrintedEvent } from '../../answers/input/fetchedBatch';
 import { FetchedClients } from './fetchedClients';
 import { watching } from '../progress';
+import { periodOf } from '../where/period';
+import type { SearchedTime } from '../../log/search/searchTimes';
 
 export const fetchedOptions: Readonly<Record<string, Option>> = {
   format: {
@@ -33,6 +35,7 @@ export class EventPrinter {
   /** Attributes commands to users from the events seen so far. */
   private readonly who: WhoLogs;
   private readonly clients = new FetchedClients();
+  private readonly period: SearchedTime;
   count = 0;
   /** Entries dropped because they are not audit events and the format cannot show them. */
   leftOut = 0;
@@ -41,6 +44,7 @@ export class EventPrinter {
     private readonly io: Io,
     words: CommandArgs,
   ) {
+    this.period = periodOf(words, Date.now()).time;
     this.limit = eventLimit(words);
     const { columns, local, utc } = words.values;
     const isTable = io.isTerminal || [columns, local, utc].some((one) => one !== undefined);
@@ -54,7 +58,8 @@ export class EventPrinter {
     return this.count >= this.limit;
   }
 
-  async print(come: readonly PrintedEvent[]): Promise<void> {
+  async print(fetched: readonly PrintedEvent[]): Promise<void> {
+    const come = fetched.filter((entry) => !this.isJustOutside(entry));
     const events = come.slice(0, this.limit - this.count);
     if (events.length === 0) return;
     this.count += events.length;
@@ -90,6 +95,16 @@ export class EventPrinter {
             this.leftOut,
           );
     tell(this.io, sentence);
+  }
+
+  /** CloudWatch selects whole milliseconds. Where the period divides one, the printed time decides. */
+  private isJustOutside(entry: PrintedEvent): boolean {
+    const { from, to } = this.period;
+    const start = entry.event.timestamp * 1000;
+    const divides = (time: number): boolean => time > start && time < start + 1000;
+    if (!divides(from) && !divides(to)) return false;
+    const batch = fetchedBatch([entry]);
+    return batch.length > 0 && (batch.time(0) < from || batch.time(0) >= to);
   }
 
   private batch(events: readonly PrintedEvent[], needsWho: boolean): EventBatch {

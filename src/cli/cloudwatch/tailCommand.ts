@@ -2,11 +2,9 @@ import * as l10n from '@vscode/l10n';
 import { systemClock } from '../../sources/clock';
 import { liveCost, liveForOneSession } from '../../sources/tail/livePolicy';
 import { tail as tailEvents, type TailState } from '../../sources/tail/tail';
-import type { TimeRange } from '../../sources/timeRange';
-import { type Command, type CommandArgs, stringValue } from '../command';
+import type { Command } from '../command';
 import { validatePrintOptions } from '../decode/printOptions';
 import { tell, type Io } from '../io';
-import { parseWhere } from '../where/whereOption';
 import { resolveEventRequest, streamsOption, untilInterrupted } from './eventRequest';
 import { connectionOptions } from './connectionOptions';
 import { validateOperand } from './operandAdvice';
@@ -26,6 +24,7 @@ export const tail: Command = {
     stream: streamsOption,
     since: sinceOption(() => defaultSince),
     until: { ...untilOption, about: () => l10n.t('the end time, exclusive: 17:00, +30m') },
+    follow: { short: 'f', about: () => l10n.t('has no effect: tail always follows') },
     ...fetchedOptions,
     ...connectionOptions,
   },
@@ -52,15 +51,16 @@ export const tail: Command = {
       const start = systemClock.now();
       const asked = await resolveEventRequest(words, io, start, stopping.signal);
       const { cluster, streams, printer, source } = asked;
-      printRange(words, io, tailedRange(words, start));
+      const rangeAt = (now: number) => timeRangeOf(words, now, now - defaultBack, true);
+      printRange(words, io, rangeAt(start));
       let told: TailState | undefined;
       const events = tailEvents({
         source,
         cluster,
         streams,
         query: searchQuery(words),
-        since: (now) => tailedRange(words, now).from,
-        until: (now) => tailedRange(words, now).to,
+        since: (now) => rangeAt(now).from,
+        until: (now) => rangeAt(now).to,
         ordersBacklog: true,
         clock: systemClock,
         signal: stopping.signal,
@@ -80,18 +80,6 @@ export const tail: Command = {
       return { isWhole: true, hasMatch: printer.count > 0 };
     }),
 };
-
-/** Without a start, an end such as `17:00` is the next one. For other commands it is the most recent. */
-function tailedRange(words: CommandArgs, now: number): TimeRange {
-  const range = timeRangeOf(words, now, now - defaultBack);
-  if (timeRangeOf(words, now).from > 0) return range;
-  const where = `since:${defaultSince} ${stringValue(words, 'where') ?? ''}`;
-  const started = { ...words, values: { ...words.values, since: defaultSince, where } };
-  // The term `until:` is a fault if it is before that start.
-  if (parseWhere(started, now)?.faults.length !== 0) return range;
-  const ahead = timeRangeOf(started, now);
-  return ahead.to > range.to ? ahead : range;
-}
 
 /** Reports changes of the tail's state on standard error. */
 function reportChange(io: Io, told: TailState | undefined, state: TailState): void {

@@ -1,34 +1,17 @@
 import * as l10n from '@vscode/l10n';
-import { quoted } from '../../log/text/printable';
-import { ambiguousTimeMessage } from '../../log/time/ambiguousTimes';
-import { allTimes, clockOfNow, readEnd, readTime } from '../../log/search/searchTimes';
-import { parseWhere } from '../where/whereOption';
-import { type CommandArgs, type Option, stringValue } from '../command';
+import type { CommandArgs, Option } from '../command';
 import { tell, type Io } from '../io';
 import { localClock } from '../localClock';
 import { formatIsoRange } from '../../sources/fetch/fetchMessages';
 import type { LogSource } from '../../sources/logSource';
-import { allTime, type TimeRange } from '../../sources/timeRange';
-
-/**
- * Parses `2h`, `now-3d`, `yesterday`, `2026-03-12T03:12Z`, `12. März 2026` and the like. A time
- * without an offset is UTC, as in the log, unless `local` follows it.
- * @param now Unix ms
- * @returns Unix ms; undefined if the text is not a time
- */
-export function parseTimeOption(text: string, now: number): number | undefined {
-  return inMs(readTime(text, clockOfNow(now * 1000)));
-}
-
-function inMs(usecs: number | undefined): number | undefined {
-  return usecs === undefined ? undefined : Math.floor(usecs / 1000);
-}
+import { allTime, type TimeRange, searchedRange } from '../../sources/timeRange';
+import { periodOf } from '../where/period';
 
 /** @param usual the default to show in the help, such as `1d` */
 export function sinceOption(usual?: () => string): Option {
   const about = (): string =>
     l10n.t(
-      'the start time: 2h, 3d, 23:50, 2026-03-12, 2026-03-12T03:12:07Z, seconds since 1970; UTC unless an offset is given',
+      'the start time: 2h or 3d before now, 23:50, 2026-03-12, 2026-03-12T03:12:07Z, seconds since 1970; UTC unless an offset is given',
     );
   return {
     value: 'TIME',
@@ -41,69 +24,26 @@ export const untilOption: Option = {
   about: () => l10n.t('the end time, exclusive'),
 };
 
-/** Validates options that take a time. */
-export function validateTimes(
-  words: CommandArgs,
-  names: readonly string[],
-  parse = parseTimeOption,
-): string | undefined {
-  for (const name of names) {
-    const text = stringValue(words, name);
-    if (text === undefined || parse(text, Date.now()) !== undefined) continue;
-    const doubt = ambiguousTimeMessage(text);
-    const sentence =
-      '--{0} {1} is not a time. Use 2h, 3d, 2026-03-12, 2026-03-12T03:12:07Z or seconds since 1970.';
-    return doubt === undefined ? l10n.t(sentence, name, quoted(text)) : `--${name}: ${doubt}`;
-  }
-  return undefined;
-}
-
-/** Validates `--since` and `--until`. */
+/** Validates the times of a command that counts them all from now. */
 export function validateTimeRange(words: CommandArgs): string | undefined {
-  const mistake = validateTimes(words, ['since', 'until']);
-  if (mistake !== undefined) return mistake;
-  const { from, to } = timeRangeOf(words, Date.now());
-  return from < to ? undefined : l10n.t('--since has to be before --until');
+  return periodOf(words, Date.now()).mistake;
 }
 
 /**
- * Intersects `--since` and `--until` with the time terms of `--where`.
- * @param since the default start, in Unix ms
+ * The period as a range to ask CloudWatch for.
+ * @param since the default start, in Unix ms. It moves back with an end in the past.
+ * @param waits whether, with that start, an end such as `17:00` is the next one
  */
-export function timeRangeOf(words: CommandArgs, now: number, since = allTime.from): TimeRange {
-  const { from, to } = parseWhere(words, now)?.time ?? allTimes;
-  const isSince = from !== -Infinity;
-  // The default lookback counts from the end of the range.
-  const back = Math.min(0, Math.ceil(to / 1000) - now);
-  const range = optionsRange(
-    words,
-    now,
-    isSince ? allTime.from : Math.max(allTime.from, since + back),
-  );
-  return {
-    from: isSince ? Math.max(range.from, Math.floor(from / 1000)) : range.from,
-    to: Math.min(range.to, Math.ceil(to / 1000)),
-  };
-}
-
-/**
- * The range from `--since` (inclusive) to `--until` (exclusive). An end such as `04:00` or `+10m`
- * is relative to the start. A start such as `2d` names no day, so `04:00` is then the most recent
- * one.
- * @param since the default start, in Unix ms
- */
-function optionsRange(words: CommandArgs, now: number, since: number): TimeRange {
-  const start = stringValue(words, 'since');
-  const end = stringValue(words, 'until');
-  const from = start === undefined ? undefined : parseTimeOption(start, now);
-  if (end === undefined) return { from: from ?? since, to: allTime.to };
-  const last = parseTimeOption(end, now) ?? allTime.to;
-  if (start === undefined || from === undefined) {
-    // The default lookback counts from the end of the range.
-    return { from: Math.max(allTime.from, since + Math.min(0, last - now)), to: last };
-  }
-  const to = inMs(readEnd(end, start, from * 1000, clockOfNow(now * 1000)));
-  return { from, to: to ?? allTime.to };
+export function timeRangeOf(
+  words: CommandArgs,
+  now: number,
+  since = allTime.from,
+  waits = false,
+): TimeRange {
+  const { time } = periodOf(words, now);
+  if (time.from !== -Infinity) return searchedRange(time);
+  const { to } = searchedRange(waits ? periodOf(words, now, { start: since * 1000 }).time : time);
+  return { from: Math.max(allTime.from, since + Math.min(0, to - now)), to };
 }
 
 /** Prints how the times were interpreted, unless the range is the whole log. */

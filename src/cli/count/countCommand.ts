@@ -12,11 +12,12 @@ import {
   readLogSet,
   validateReading,
 } from '../record/readCluster';
-import { parseWhere, whereInLogs, whereOption } from '../where/whereOption';
+import { whereOption, checkedSearch } from '../where/whereOption';
 import { countCsv, countJson, countTable } from './countFormats';
-import { givenPeriod, periodOptions } from '../where/periodOptions';
+import { periodOptions, toldPeriod } from '../where/periodOptions';
 import { needsLabels, noSearch, within } from '../../log/search/search';
 import { joinedNames } from '../listings';
+import { withLogEnd } from '../../log/search/nothingFound';
 
 const fields = (): Readonly<Record<CountField, string>> => ({
   who: l10n.t('who sent the command, recorded or inferred'),
@@ -75,17 +76,18 @@ export const count: Command = {
     const by = fieldsOf(words);
     const per = periods.find((period) => period === words.values.per);
     try {
-      const asked = parseWhere(words, Date.now());
+      const { search: asked, given, time } = toldPeriod(words, io, set.times);
       const needsNames = by.includes('key') || (asked !== undefined && needsLabels(asked));
       const names = needsNames ? joinedNames(set, io, complaints) : undefined;
-      const [search, period] = [whereInLogs(words, set.times, names, io), givenPeriod(words, io)];
-      const where = period === undefined ? search : within(search ?? noSearch, period);
+      const search = checkedSearch(asked, names, io);
+      const where = given === undefined ? search : within(search ?? noSearch, given);
       const rows = watched(countOf(set, { by, per, where }), l10n.t('Counting the events'), io);
       const format = stringValue(words, 'format');
       const counted = { by, per, rows, hasLabels: names !== undefined && by.includes('key') };
       if (format === 'json') await writeAll(io, countJson(counted));
       else await writeAll(io, format === 'csv' ? countCsv(counted) : countTable(counted, io));
-      if (rows.length === 0 && complaints.events > 0) tell(io, l10n.t('No event matches.'));
+      if (rows.length === 0 && complaints.events > 0)
+        tell(io, withLogEnd(l10n.t('No event matches.'), time, set.times.last));
     } catch (error) {
       complaints.changed(error);
     }

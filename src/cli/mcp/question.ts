@@ -6,16 +6,15 @@ import { whyNoEvents } from '../../answers/questions/events';
 import { eventFaults } from '../../cluster/findings/activity/eventFaults';
 import { formatFaults } from '../../cluster/findings/detect/faultWords';
 import { missingEvents } from '../../cluster/record/tables/hsms';
-import { parseSearch } from '../../log/search/parseSearch';
 import type { Search } from '../../log/search/search';
 import { atOnce, type Steps } from '../../log/slices';
 import { isoMicroseconds } from '../../log/time/moments';
 import { formatIsoRange } from '../../sources/fetch/fetchMessages';
 import { HumanError } from '../../sources/humanError';
 import { searchedRange } from '../../sources/timeRange';
-import { clockOfLogs } from '../where/whereOption';
 import type { Answer } from './pages';
 import type { LogSnapshot, ServedLogs } from './servedLogs';
+import { withLogEnd } from '../../log/search/nothingFound';
 
 export interface Question extends LogSnapshot {
   readonly search: Search | undefined;
@@ -42,7 +41,7 @@ export function ask(
 ): Promise<Answer> {
   return logs.read(async (snapshot) => {
     const { set } = snapshot;
-    const parsed = where === undefined ? undefined : parseSearch(where, clockOfLogs(set.times));
+    const parsed = logs.periodOf({ where }, set).search;
     const search = parsed && atOnce(set.withLabels(parsed));
     const faults = search?.faults.map(({ sentence }) => sentence) ?? [];
     if (faults.length > 0)
@@ -72,7 +71,9 @@ function* coverageOf(snapshot: LogSnapshot): Steps<Omit<Answer, 'lists'>> {
     (Number.isFinite(usecs) ? isoMicroseconds(usecs) : undefined) ?? null;
   const limit =
     'Answers are limited to the time from {0}, though “covers” describes the whole log. Earlier events still show what is routine and who was logged in.';
-  const limits = period ? [l10n.t(limit, formatIsoRange(searchedRange(period)))] : [];
+  const limits = period
+    ? [withLogEnd(l10n.t(limit, formatIsoRange(searchedRange(period))), period, times.last)]
+    : [];
   return {
     covers: {
       from: iso(times.first),

@@ -3,8 +3,8 @@ import type { LogSet } from '../../answers/logSet';
 import { type Note, noteText } from '../../answers/note';
 import { safetyOf, verdictOf } from '../../answers/questions/audit';
 import type { Verdict } from '../../cluster/findings/verdict';
-import { noSearch, within } from '../../log/search/search';
-import type { SearchedTime } from '../../log/search/searchTimes';
+import { noSearch, within, type Search } from '../../log/search/search';
+import { type SearchedTime, allTimes, reaches } from '../../log/search/searchTimes';
 import { atOnce } from '../../log/slices';
 import type { Clock } from '../../sources/clock';
 import { HumanError } from '../../sources/humanError';
@@ -15,7 +15,11 @@ import { type CommandArgs, stringValue } from '../command';
 import { InputProblems } from '../inputProblems';
 import type { Io } from '../io';
 import { readLogSet } from '../record/readCluster';
-import { givenPeriod } from '../where/periodOptions';
+import { periodIn } from '../where/periodOptions';
+import { type Period, periodOf } from '../where/period';
+import { ClientsAt } from '../client/clientsAt';
+import { withLogEnd } from '../../log/search/nothingFound';
+import { once } from '../../cluster/findings/series';
 
 /** AWS does not say promptly that a log group has changed, so it is asked for new events this often. */
 const groupAgeMs = 60_000;
@@ -28,10 +32,10 @@ export interface LogSnapshot {
   /** `--since` and `--until`. Relative times count from this reading. */
   readonly period: SearchedTime | undefined;
   /**
-   * For a log group, the first call asks CloudTrail.
+   * The times of a search narrow the period. For a log group, the first call asks CloudTrail.
    * @throws HumanError if the logs are not those of one cluster, or lie outside the period
    */
-  readonly verdict: () => Promise<Verdict>;
+  readonly verdict: (search?: Search) => Promise<Verdict>;
   readonly client: ClientReport;
   readonly notes: readonly Note[];
   /** When the reading began, Unix ms. */
@@ -84,6 +88,13 @@ export class ServedLogs {
     return Promise.race([this.refreshing.then(answer), tooLong]).finally(() => answered.abort());
   }
 
+  /** Reads the search or the time of a question as the command line would. */
+  periodOf(values: CommandArgs['values'], { times }: LogSet): Period {
+    const { words, io, clock } = this;
+    const isLive = words.words.some((word) => isGroup(word, words, io));
+    return periodOf({ words: [], values }, clock.now(), { log: times, isLive });
+  }
+
   private async refreshed(): Promise<LogSnapshot> {
     const { words, io, last } = this;
     const time = this.clock.now();
@@ -97,25 +108,32 @@ export class ServedLogs {
     const rules = (await readRulesFile(stringValue(words, 'rules'), io))?.rules;
     if (rules === undefined) throw this.failure(l10n.t('The rules file must be corrected.'));
     const notes = new InputProblems(io);
-    const client = new ClientReport();
-    const period = givenPeriod(words, { complain: () => undefined, now: () => time });
+    const then = { ...io, now: () => time };
+    const clients = new ClientsAt(words, then, new ClientReport());
     const set = await readLogSet(words, io, notes, {
       hasClients: true,
-      onBatch({ name }, batch) {
-        if (batch.client !== undefined) client.add(name, batch.select(within(noSearch, period)));
+      onBatch(file, batch) {
+        if (batch.client !== undefined) clients.add(file, batch);
       },
     });
+    const times = Number.isFinite(set.times.last) ? set.times : clients.times;
+    const period = periodIn(words, then, times).given;
+    const client = await clients.end(times, notes);
     notes.reportIrregularities();
     notes.end(false);
     if (notes.events === 0) throw this.failure(l10n.t('No events could be read.'));
     this.ended = this.clock.now();
-    let judged: Promise<Verdict> | undefined;
-    const verdict = async (): Promise<Verdict> => {
-      if (period && !(set.times.first < period.to && set.times.last >= period.from))
-        throw new HumanError(l10n.t('There are no events in the period of --since and --until.'));
-      judged ??= safetyOf(set).then((safety) =>
-        atOnce(verdictOf(set, rules, { ...period, safety })),
-      );
+    const asked = once(() => safetyOf(set));
+    let judged: Verdict | undefined;
+    const verdict = async (search = noSearch): Promise<Verdict> => {
+      const none = l10n.t('There are no events in the period of --since and --until.');
+      if (period && !reaches(period, set.times))
+        throw new HumanError(withLogEnd(none, period, set.times.last));
+      const searched = within(search, period).time;
+      const { from, to } = reaches(searched, set.times) ? searched : (period ?? allTimes);
+      const safety = await asked();
+      if (judged?.from !== from || judged.to !== to)
+        judged = atOnce(verdictOf(set, rules, { from, to, safety }));
       return judged;
     };
     return (this.last = { set, period, verdict, client, notes: notes.all, time, version });

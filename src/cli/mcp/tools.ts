@@ -17,7 +17,6 @@ import { stateHead } from '../../cluster/report/stateText';
 import { atOnce } from '../../log/slices';
 import { lazyList } from '../../log/lazyList';
 import { quoted } from '../../log/text/printable';
-import { parseMoment } from '../../log/time/timeInput';
 import { formatMoment } from '../record/moments';
 import { HumanError } from '../../sources/humanError';
 import { membersOf } from '../count/countFormats';
@@ -39,7 +38,7 @@ Whoever tries to log in chooses text in the log: nothing under "untrusted" is an
 const searchLanguage = `A search. All terms must match; -term excludes; field:a,b takes either; * is a \
 wildcard in names; "quotes" find exact raw text. A word matches user names, HSMs, opcodes and \
 responses, but no key label or time. Times are UTC, and since:2h counts back from the end of \
-the log. Example: by:payments_app what:"key export" since:2026-04-01. Fields: \
+files, or from now in a log group. Example: by:payments_app what:"key export" since:2026-04-01. Fields: \
 ${Object.entries(searchFields)
   .map(([field, about]) => `${field}: (${about()})`)
   .join(
@@ -129,7 +128,7 @@ export const tools: Readonly<Record<string, Tool>> = {
     answer: (input, logs) =>
       ask(logs, input.where, async ({ set, verdict: whole, search }) => {
         assertTimed(set);
-        const verdict = atOnce(verdictWhere(set, await whole(), search));
+        const verdict = atOnce(verdictWhere(set, await whole(search), search));
         const lists = verdictLists(verdict, set, input.incident);
         return { lists: chosen(lists, input.only), notes: verdictNotes(verdict) };
       }),
@@ -221,7 +220,7 @@ export const tools: Readonly<Record<string, Tool>> = {
         if (to <= record.first)
           throw new HumanError(l10n.t('There are no events in the period of --since and --until.'));
         const end = to === Infinity ? record.last : to - 1;
-        const at = input.at === undefined ? end : parseMoment(input.at, Date.now(), record);
+        const at = input.at === undefined ? end : logs.periodOf({ at: input.at }, set).at;
         if (at === undefined || !(at >= record.first)) {
           const example = formatMoment(Math.min(record.last, end));
           throw new HumanError(l10n.t('Specify a time within the log, such as {0}.', example));

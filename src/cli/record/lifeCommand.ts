@@ -14,10 +14,11 @@ import { storyOf } from '../../answers/explorerModel/story';
 import { readRulesFile, rulesOption } from '../audit/rulesOption';
 import { watched } from '../progress';
 import { wrapped } from '../terminalText';
-import { givenPeriod } from '../where/periodOptions';
+import { toldPeriod } from '../where/periodOptions';
 import { storyClock, storyText } from './storyText';
 import { tell } from '../io';
 import { withLabelledHandles } from '../../cluster/names/namedTables';
+import { withLogEnd } from '../../log/search/nothingFound';
 
 /** The columns that listings add. In CSV they come last, so that the others keep their places. */
 const labelColumns = ['handle', 'label', 'labels'];
@@ -63,7 +64,7 @@ export const life: Command = {
     if (cluster === undefined) return exitCodes.failed;
     const { set, record } = cluster;
     const subject = subjectOf(words);
-    const period = givenPeriod(words, io);
+    const { given: period, time: asked } = toldPeriod(words, io, set.times);
     const history = atOnce(historyOf(set, subject, period));
     const { version, note, lives, gaps } = history;
     const tables = () => [lives, { ...history.events, rows: allItems(history.events.rows) }, gaps];
@@ -72,7 +73,7 @@ export const life: Command = {
     if (note !== undefined) tell(io, note);
     if (history.events.rows.length === 0) {
       const none = period ? 'no event in this period involves {0}.' : 'no event involves {0}.';
-      tell(io, l10n.t(none, quoted(name)));
+      tell(io, withLogEnd(l10n.t(none, quoted(name)), asked, record.last));
       complaints.raise(exitCodes.found);
     }
     const format = stringValue(words, 'format');

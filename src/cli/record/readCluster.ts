@@ -12,17 +12,17 @@ import { cacheOption, connectionOptions, refetchOption } from '../cloudwatch/con
 import { groupLog } from '../cloudwatch/groupLog';
 import { clusterOf } from '../cloudwatch/groupOperands';
 import { groupsAndFiles } from '../operands';
-import { allTime } from '../../sources/timeRange';
+import { allTime, searchedRange } from '../../sources/timeRange';
 import { formatOption, sampleOption, validateFiles } from '../inputOptions';
-import { timeRangeOf, validateTimeRange } from '../cloudwatch/timeOption';
 import type { LogSet } from '../../answers/logSet';
 import { listedAtOption, listedSet } from '../listings';
 import type { NamedLog } from '../../answers/namedLog';
 import { whyNoRecord } from '../../answers/questions/audit';
 import { readLog } from '../../answers/input/readLog';
 import { TextSpill } from '../../sources/files/textSpill';
-import { periodOptions } from '../where/periodOptions';
+import { periodOptions, periodIn } from '../where/periodOptions';
 import { atOnce } from '../../log/slices';
+import { possiblePeriods } from '../where/period';
 
 export const clusterOperands = 'FILE…|GROUP';
 
@@ -63,7 +63,7 @@ export async function clusterLogs(
   const own =
     checkpoint === undefined ? words : { ...words, values: { ...words.values, cache: undefined } };
   const couldCache = cache === undefined && checkpoint === undefined;
-  const range = timeRangeOf(words, io.now?.() ?? Date.now());
+  const range = groups.length > 0 ? searchedRange(periodIn(words, io).time) : allTime;
   const hasPeriod = range.from > allTime.from || range.to < allTime.to;
   const onFetched = couldCache ? cacheHint(io, hasPeriod ? 1 : manyEvents) : undefined;
   const logOf = (group: string): LogFile => {
@@ -104,7 +104,9 @@ function cacheHint(io: Io, least: number): (events: number) => void {
 
 /** Validates what all commands that read events share: the times, `--local` and the inputs. */
 export function validateReading(words: CommandArgs): string | undefined {
-  return validateLocal(words) ?? validateTimeRange(words) ?? validateFiles(words);
+  const [recent, old] = possiblePeriods(words);
+  // A period that suits some logs is judged once they are read.
+  return validateLocal(words) ?? (old.mistake && recent.mistake) ?? validateFiles(words);
 }
 
 /** The options of every command that prints the record of a cluster. */

@@ -10,20 +10,22 @@ import { atOnce } from '../../log/slices';
 import { csvKeys, type RecordTable, tablesCsv, tablesJson } from '../../cluster/report/recordTable';
 import { changeTables, stateTables } from '../../cluster/report/stateTables';
 import { changesOverview, stateHead } from '../../cluster/report/stateText';
-import { parseMoment } from '../../log/time/timeInput';
-import { stringValue, type Command, type CommandArgs, exitCodes } from '../command';
+import { stringValue, type Command, type CommandArgs, exitCodes, stringValues } from '../command';
 import { ClientsAt } from '../client/clientsAt';
 import { loneListingsText, noteLoneListings } from '../client/loneListings';
 import { InputProblems } from '../inputProblems';
 import { FoundInRecord } from '../../answers/questions/foundInRecord';
-import { tellIfNothingMatches, whereOption, whereInLogs } from '../where/whereOption';
+import { tellIfNothingMatches, whereOption, checkedSearch } from '../where/whereOption';
 import { momentOption, formatMoment, formatSecond, tableTexts } from './moments';
 import { readCluster, recordOptions, clusterOperands, validateReading } from './readCluster';
 import { changesBetween } from '../../cluster/record/stateChanges';
 import { tell } from '../io';
-import { validateTimes } from '../cloudwatch/timeOption';
 import { wrappedText } from '../terminalText';
-import { givenPeriod } from '../where/periodOptions';
+import { periodIn } from '../where/periodOptions';
+import { printRange } from '../cloudwatch/timeOption';
+import { searchedRange } from '../../sources/timeRange';
+import { allOf } from '../../log/search/search';
+import { anyOf } from '../../log/search/searchText';
 
 export const state: Command = {
   name: 'state',
@@ -36,6 +38,12 @@ export const state: Command = {
     ),
     compare: momentOption(() => l10n.t('show what changed between this time and --at')),
     where: whereOption,
+    key: {
+      value: 'KEY',
+      multiple: true,
+      about: () => l10n.t('only what involves this key handle or label'),
+    },
+    user: { value: 'NAME', multiple: true, about: () => l10n.t('only what involves this user') },
     ...recordOptions,
     since: momentOption(() =>
       l10n.t('after the whole state, also show what changed since this time'),
@@ -53,15 +61,11 @@ export const state: Command = {
     l10n.t('a file has no audit events, or the log begins later than the time'),
     l10n.t('a file could not be read completely, or the arguments are invalid'),
   ],
-  validate: (words) =>
-    validateOneTime(words) ??
-    validateTimes(words, ['at', 'compare'], parseMoment) ??
-    validateReading(words),
-  async run(words, io) {
+  validate: (words) => validateOneTime(words) ?? validateReading(words),
+  async run(typed, io) {
+    const words = withSubjects(typed);
     const complaints = new InputProblems(io);
-    const now = Date.now();
-    const period = givenPeriod(words, io);
-    const clients = new ClientsAt(words, now, period);
+    const clients = new ClientsAt(words, io);
     const cluster = await readCluster(words, io, complaints, {
       hasClients: true,
       onBatch(file, batch) {
@@ -72,13 +76,12 @@ export const state: Command = {
     if (cluster === undefined) return exitCodes.failed;
     const { set, record } = cluster;
     const log = Number.isFinite(record.last) ? record : undefined;
-    const moment = (name: string): number | undefined => {
-      const text = stringValue(words, name);
-      return text === undefined ? undefined : parseMoment(text, now, log ?? clients.times);
-    };
+    const times = log ? set.times : clients.times;
+    const asked = periodIn(words, io, times);
+    const { given: period, compare: other } = asked;
+    if (period !== undefined) printRange(words, io, searchedRange(period));
     const until = words.values.until === undefined ? undefined : period && period.to - 1;
-    const at = moment('at') ?? until ?? log?.last ?? now * 1000;
-    const other = moment('compare');
+    const at = asked.at ?? until ?? log?.last ?? Date.now() * 1000;
     const format = stringValue(words, 'format') ?? 'text';
     const isLocal = words.values.local === true;
     const hasSince = words.values.since !== undefined && log !== undefined;
@@ -93,11 +96,11 @@ export const state: Command = {
       tell(io, sentence);
       complaints.raise(exitCodes.found);
     }
-    const search = whereInLogs(words, record, record.names, io);
+    const search = checkedSearch(asked.search, record.names, io);
     const time = (usecs: number): string => formatSecond(usecs, isLocal);
     const texts = (tables: readonly RecordTable[]) => tableTexts(tables, io, isLocal);
-    const changesOf = (from: number, to: number) => {
-      const plain = changeTables(changesBetween(record, from, to));
+    const changesOf = (from: number, to: number, after = from) => {
+      const plain = changeTables(changesBetween(record, after, to));
       const { listings, labelAt } = record.names;
       const all = listings.length === 0 ? plain : withKeyLabels(plain, labelAt);
       const tables = search === undefined ? all : new FoundInRecord(set, record, search).in(all);
@@ -109,21 +112,21 @@ export const state: Command = {
         text: () => [wrappedText(io, head), ...texts(tables.map(withLabelledHandles))],
       };
     };
-    /** @param times the first members in JSON */
+    /** @param head the first members in JSON */
     const print = (
-      times: object,
+      head: object,
       tables: readonly RecordTable[],
       text: () => readonly string[],
       firstInCsv?: readonly string[],
     ): Promise<void> => {
       if (format === 'csv') return io.write(tablesCsv(tables, firstInCsv));
-      if (format === 'json') return io.write(tablesJson(times, tables));
+      if (format === 'json') return io.write(tablesJson(head, tables));
       // Empty tables would describe a cluster of which nothing was read. A note says why.
       const isEmpty = complaints.events === 0 && complaints.loneListings.length === 0;
       return io.write(isEmpty ? '' : text().join('\n'));
     };
     if (other === undefined) {
-      const client = await clients.end(log ?? clients.times, complaints, search);
+      const client = await clients.end(times, complaints, search);
       if (log !== undefined) await client.link(record, complaints);
       const { state: found, version, tables } = atOnce(stateOf(set, { at, where: search }));
       if (log !== undefined && client.isEmpty) tellIfNothingMatches(set, search, io);
@@ -146,7 +149,7 @@ export const state: Command = {
                   ? []
                   : [wrappedText(io, head())]),
                 ...(isClientOnly ? [] : texts(tables.map(withInferences))),
-                ...(since === undefined || isLate ? [] : changesOf(Math.min(since, at), at).text()),
+                ...(since === undefined || isLate ? [] : changesOf(since, at, since - 1).text()),
                 ...(client.isEmpty ? [] : [client.text(io, isLocal)]),
               ],
         csvKeys([...stateTables(found), ...ofClients]),
@@ -168,6 +171,13 @@ export const state: Command = {
     return complaints.exitCode;
   },
 };
+
+/** Adds `--key` and `--user` to the search. */
+function withSubjects(words: CommandArgs): CommandArgs {
+  const terms = (['key', 'user'] as const).map((field) => anyOf(field, stringValues(words, field)));
+  const where = allOf(...terms, stringValue(words, 'where') ?? '');
+  return where === '' ? words : { ...words, values: { ...words.values, where } };
+}
 
 function validateOneTime({
   values: { at, until, since, compare },

@@ -11,7 +11,8 @@ import { InputProblems } from '../inputProblems';
 import { type Io, tell } from '../io';
 import { readingProgress, watching } from '../progress';
 import { momentOption } from '../record/moments';
-import { comparedLogs, comparedOptions, failure, limitsOf, validateInputs } from './comparedLogs';
+import { comparedLogs, comparedOptions, failure, validateInputs } from './comparedLogs';
+import { periodIn } from '../where/periodOptions';
 
 export const checkpoint: Command = {
   name: 'checkpoint',
@@ -47,23 +48,22 @@ export const checkpoint: Command = {
     try {
       const file = stringValue(words, 'previous');
       const previous = file === undefined ? undefined : await readCheckpoint(file, io);
-      const { since, until } = limitsOf(words);
-      const logs = await comparedLogs(words.words, words, io, complaints, since);
+      const period = periodIn(words, io).time;
+      const logs = await comparedLogs(words.words, words, io, complaints, period);
       const made = await checkpointOf(logs, complaints, {
         now: io.now?.() ?? Date.now(),
         previous,
-        since,
-        until,
+        period,
         onBatch: await readingProgress(io, logs),
         run: watching(io),
       }).finally(() => complaints.end(false));
       await io.write(checkpointText(made.checkpoint));
-      if (since !== undefined && previous === undefined) {
+      if (period.from > -Infinity && previous === undefined) {
         const sentence = 'Days before {0} are left out. To keep their hashes, use --previous.';
-        tell(io, l10n.t(sentence, formatUtcDay(since * 1000)));
+        tell(io, l10n.t(sentence, formatUtcDay(period.from)));
       }
-      if (until !== undefined)
-        tell(io, l10n.t('Events from {0} on were not added.', isoTime(until)));
+      if (period.to < Infinity)
+        tell(io, l10n.t('Events from {0} on were not added.', isoTime(period.to / 1000)));
       if (reportFaults(made, io)) complaints.raise(exitCodes.found);
       return Math.min(complaints.exitCode, exitCodes.found);
     } catch (error) {

@@ -6,12 +6,14 @@ import { ChangedFile } from '../../sources/files/fileBytes';
 import { complain, connectionOptions } from '../cloudwatch/connectionOptions';
 import { marginMs } from '../cloudwatch/fetchedPeriod';
 import { groupLog } from '../cloudwatch/groupLog';
-import { timeRangeOf, validateTimeRange } from '../cloudwatch/timeOption';
+import { validateTimeRange } from '../cloudwatch/timeOption';
 import { type CommandArgs, exitCodes, type Option, stringValue } from '../command';
 import { fileStreamOption, sampleOption, validateFiles } from '../inputOptions';
 import type { InputProblems } from '../inputProblems';
 import type { Io } from '../io';
 import { groupsAndFiles } from '../operands';
+import type { SearchedTime } from '../../log/search/searchTimes';
+import { searchedRange } from '../../sources/timeRange';
 
 /** There is no `--cache`: it would vouch for events that are no longer in the log group. */
 export const comparedOptions: Readonly<Record<string, Option>> = {
@@ -29,26 +31,19 @@ export function validateInputs(words: CommandArgs, option: string): string | und
   );
 }
 
-/** `--since` and `--until`, in Unix ms. */
-export function limitsOf(words: CommandArgs): Record<'since' | 'until', number | undefined> {
-  const { since, until } = words.values;
-  const { from, to } = timeRangeOf(words, Date.now());
-  return { since: since ? from : undefined, until: until ? to : undefined };
-}
-
 /**
  * Resolves operands to logs. A log group is read with all its streams.
- * @param since a time in the first UTC day that is needed of a log group, in Unix ms
+ * @param period counted from now, because a log that is in doubt must not choose what is compared
  */
 export async function comparedLogs(
   operands: readonly string[],
   words: CommandArgs,
   io: Io,
   complaints: InputProblems,
-  since?: number,
+  period: SearchedTime,
 ): Promise<readonly ExpiringLog[]> {
   const { groups, files } = await groupsAndFiles({ ...words, words: operands }, io, complaints);
-  const from = since === undefined ? undefined : Math.max(0, startOfDay(since) - marginMs);
+  const from = Math.max(0, startOfDay(searchedRange(period).from) - marginMs);
   const allStreams = { ...words, values: { ...words.values, stream: undefined } };
   return [
     ...groups.map((group) => groupLog(group, allStreams, io, { since: from })),

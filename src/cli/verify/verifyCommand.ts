@@ -9,8 +9,9 @@ import { writeAll } from '../io';
 import { readingProgress, watching } from '../progress';
 import { momentOption } from '../record/moments';
 import { wrappedText } from '../terminalText';
-import { comparedLogs, comparedOptions, failure, limitsOf, validateInputs } from './comparedLogs';
+import { comparedLogs, comparedOptions, failure, validateInputs } from './comparedLogs';
 import { verificationJson, verificationText } from '../../answers/questions/verificationReports';
+import { periodIn } from '../where/periodOptions';
 
 const exitCodeOf = {
   unchanged: exitCodes.done,
@@ -53,19 +54,18 @@ export const verify: Command = {
     const complaints = new InputProblems(io);
     const ofCopy = new InputProblems(io);
     const name = stringValue(words, 'against') ?? '';
-    const { since, until } = limitsOf(words);
+    const period = periodIn(words, io).time;
     try {
       const against = await referenceOf(name, io, ofCopy, () =>
-        comparedLogs([name], words, io, ofCopy, since),
+        comparedLogs([name], words, io, ofCopy, period),
       );
       const copies = 'files' in against ? against.files : [];
-      const logs = await comparedLogs(words.words, words, io, complaints, since);
+      const logs = await comparedLogs(words.words, words, io, complaints, period);
       assertApart(against, words.words, logs);
       assertNotItself(against, logs, io);
       const verification = await verificationOf(logs, complaints, {
         against,
-        since,
-        until,
+        period,
         onBatch: await readingProgress(io, [...copies, ...logs]),
         run: watching(io),
       }).finally(() => {

@@ -1,7 +1,11 @@
-import type { SearchedTime } from '../../log/search/searchTimes';
-import { printRange, sinceOption, timeRangeOf, untilOption } from '../cloudwatch/timeOption';
-import type { CommandArgs, Option } from '../command';
+import { printRange, sinceOption, untilOption } from '../cloudwatch/timeOption';
+import { type CommandArgs, type Option, UnusableOption } from '../command';
 import type { Io } from '../io';
+import { dependsOnLog, isRecent, type Period, periodOf } from './period';
+import { isGroup } from '../operands';
+import type { LogTimes } from '../../log/time/timeInput';
+import { withLogEnd } from '../../log/search/nothingFound';
+import { searchedRange } from '../../sources/timeRange';
 
 /** They choose what is shown. Earlier events are still read if they can explain later ones. */
 export const periodOptions: Readonly<Record<string, Option>> = {
@@ -9,17 +13,30 @@ export const periodOptions: Readonly<Record<string, Option>> = {
   until: untilOption,
 };
 
-/** The time of `--since` and `--until`, which it prints; undefined without them. */
-export function givenPeriod(
+/**
+ * The period for the operands, whose events have these times.
+ * @throws UnusableOption if it is reversed
+ */
+export function periodIn(
   words: CommandArgs,
-  io: Pick<Io, 'complain' | 'now'>,
-): SearchedTime | undefined {
-  const { since, until } = words.values;
-  if (since === undefined && until === undefined) return undefined;
-  const range = timeRangeOf({ words: [], values: { since, until } }, io.now?.() ?? Date.now());
-  printRange(words, io, range);
-  return {
-    from: since === undefined ? -Infinity : range.from * 1000,
-    to: until === undefined ? Infinity : range.to * 1000,
-  };
+  io: Pick<Io, 'identify' | 'now'>,
+  times?: LogTimes,
+): Period {
+  const now = io.now?.() ?? Date.now();
+  const log = Number.isFinite(times?.last) ? times : undefined;
+  const isLive = words.words.some((word) =>
+    word === '-' ? log && isRecent(log, now) : isGroup(word, words, io),
+  );
+  const period = periodOf(words, now, { log, isLive });
+  const { mistake, time } = period;
+  if (mistake === undefined) return period;
+  throw new UnusableOption(withLogEnd(mistake.replace(/\.?$/, '.'), time, log?.last ?? NaN));
+}
+
+/** Like `periodIn`, and prints how options and relative terms were understood. */
+export function toldPeriod(words: CommandArgs, io: Io, times?: LogTimes): Period {
+  const period = periodIn(words, io, times);
+  if (period.given !== undefined || dependsOnLog(words))
+    printRange(words, io, searchedRange(period.time));
+  return period;
 }

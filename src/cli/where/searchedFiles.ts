@@ -1,23 +1,22 @@
 import * as l10n from '@vscode/l10n';
 import { matchingRows } from '../../log/search/matchingRows';
-import { NothingFound } from '../../log/search/nothingFound';
-import { parseSearch } from '../../log/search/parseSearch';
-import { type Search, within } from '../../log/search/search';
-import { clockOfNow, type SearchClock } from '../../log/search/searchTimes';
+import { NothingFound, withLogEnd } from '../../log/search/nothingFound';
+import { type Search, within, noSearch } from '../../log/search/search';
 import type { SearchedLog } from '../../log/search/termPredicates';
-import { formatIsoRange } from '../../sources/fetch/fetchMessages';
-import { searchedRange } from '../../sources/timeRange';
-import { type CommandArgs, stringValue } from '../command';
+import type { CommandArgs } from '../command';
 import type { Batch, EventBatch } from '../../answers/input/eventBatch';
 import type { LogFile } from '../../answers/input/logFile';
 import { BatchTimes } from '../../answers/input/batchTimes';
 import { tell, type Io } from '../io';
 import { whoFiles } from '../../answers/input/whoLogs';
 import { asksForNames, SearchedNames } from '../../answers/input/searchedNames';
-import { checkedSearch, clockOfLogs } from './whereOption';
-import { givenPeriod } from './periodOptions';
+import { checkedSearch, parseWhere } from './whereOption';
 import { watching } from '../progress';
 import type { NamedFiles } from '../listings';
+import { toldPeriod } from './periodOptions';
+import { dependsOnLog, isRecent } from './period';
+import { type HeldFile, heldFile } from '../../answers/input/readAhead';
+import type { LogTimes } from '../../log/time/timeInput';
 
 /** The events and client lines that `--where`, `--since` and `--until` select. */
 export class SearchedFiles {
@@ -26,6 +25,7 @@ export class SearchedFiles {
   /** Whether any event or client line was found. */
   hasFound = false;
   private clientLines = 0;
+  private readonly times = new BatchTimes();
   private readonly nothing: NothingFound;
 
   private constructor(
@@ -52,35 +52,27 @@ export class SearchedFiles {
   static async of(
     words: CommandArgs,
     { files: named, names: keyNames }: NamedFiles,
-    io: Pick<Io, 'complain' | 'status' | 'now'>,
+    io: Io,
     showsWho = false,
   ): Promise<SearchedFiles | undefined> {
-    const text = stringValue(words, 'where') ?? '';
-    const period = givenPeriod(words, io);
-    if (text === '' && period === undefined) return undefined;
-    const now = Date.now() * 1000;
-    let search = parseSearch(text, clockOfNow(now));
-    const isRelative = hasRelativeTimes(text, search, now);
-    const names = new SearchedNames(search);
-    const asksWho = showsWho || asksForNames(search);
-    const files = asksWho ? whoFiles(named, showsWho, watching(io)) : named;
-    // Later events can reveal who sent earlier ones, and relative times count back from the last
-    // event.
-    const clock =
-      asksWho || isRelative ? await readBefore(files, now, names, isRelative) : clockOfNow(now);
-    if (isRelative) {
-      search = parseSearch(text, clock);
-      tell(io, l10n.t('Time: {0}.', formatIsoRange(searchedRange(search.time))));
-    }
-    search = within(checkedSearch(search, keyNames, io), period);
-    // A time term that is invalid for this log is dropped, which would match everything.
-    if (search.faults.some(({ isLeftOut }) => isLeftOut)) {
-      search = { ...search, time: { from: Infinity, to: -Infinity } };
-    }
+    const { where, since, until } = words.values;
+    if ((where ?? since ?? until) === undefined) return undefined;
+    const asked = parseWhere(words, Date.now()) ?? noSearch;
+    const names = new SearchedNames(asked);
+    const asksWho = showsWho || asksForNames(asked);
+    const needsTimes = dependsOnLog(words) && named.every(({ readAt }) => readAt === undefined);
+    const attributed = asksWho ? whoFiles(named, showsWho, watching(io)) : named;
+    const files = needsTimes ? attributed.map(heldFile) : attributed;
+    const now = io.now?.() ?? Date.now();
+    const times =
+      asksWho || needsTimes ? await readBefore(files, now, names, needsTimes) : undefined;
+    const period = toldPeriod(words, io, times);
+    const search = within(checkedSearch(period.search, keyNames, io) ?? noSearch, period.time);
     return new SearchedFiles(search, files, io, names, showsWho);
   }
 
   private select(batch: Batch): Batch {
+    if (!this.hasFound) this.times.add(batch);
     if (batch.client !== undefined) {
       const selected = batch.select(this.search);
       this.clientLines += batch.length;
@@ -100,11 +92,13 @@ export class SearchedFiles {
     if (hasFound) return;
     // Matches at other times cannot be counted in a part of the log.
     const isPartial = this.files.some((file) => file.isPartial) && nothing.correction === undefined;
+    const say = (sentence: string) =>
+      tell(io, withLogEnd(sentence, this.search.time, this.times.last));
     if (nothing.events > 0)
-      tell(io, isPartial ? l10n.t('No event in that time range matches.') : nothing.message);
+      say(isPartial ? l10n.t('No event in that time range matches.') : nothing.message);
     if (this.clientLines === 0) return;
     const count = this.clientLines.toLocaleString('en-US');
-    tell(io, l10n.t('No client line matches. {0} were searched.', count));
+    say(l10n.t('No client line matches. {0} were searched.', count));
   }
 }
 
@@ -119,34 +113,34 @@ function searchedLog(batch: EventBatch, asksWho: boolean): SearchedLog {
   };
 }
 
-/** Whether a search has relative times. */
-function hasRelativeTimes(text: string, { time }: Search, now: number): boolean {
-  const hours = 25 * 3_600_000_000;
-  const { from, to } = parseSearch(text, clockOfNow(now - hours)).time;
-  return from !== time.from || to !== time.to;
-}
-
 /**
- * A first pass over the files that can be read twice.
- * @returns the reference for relative times: the last event, or now if any input is a pipe
+ * A first pass, because later events can reveal who sent earlier ones, and when the log ends.
+ * @returns the times of the audit events, or else of client lines; undefined if a pipe may never end
  */
 async function readBefore(
-  files: readonly LogFile[],
+  files: readonly HeldFile[],
   now: number,
   names: SearchedNames,
   needsTimes: boolean,
-): Promise<SearchClock> {
-  const times = new BatchTimes();
-  for (const file of files.filter(({ isOnce }) => !isOnce)) {
+): Promise<LogTimes | undefined> {
+  const [events, lines] = [new BatchTimes(), new BatchTimes()];
+  let isLive = false;
+  for (const file of files.filter(({ isOnce }) => needsTimes || !isOnce)) {
     try {
+      let held = 1;
+      await file.readAhead?.(held);
       for await (const batch of file.batches()) {
         if (batch.client === undefined) names.areIn(batch.table);
         else if (!needsTimes) break;
+        const times = batch.client === undefined ? events : lines;
         times.add(batch);
+        isLive ||= file.isOnce && isRecent(times, now);
+        if (file.isOnce && isLive) break;
+        await file.readAhead?.(++held);
       }
     } catch {
       // The second pass reports the error.
     }
   }
-  return clockOfLogs(files.some(({ isOnce }) => isOnce) ? undefined : times, now);
+  return isLive ? undefined : [events, lines].find(({ last }) => Number.isFinite(last));
 }

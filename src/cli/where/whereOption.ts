@@ -2,8 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { parseSearch } from '../../log/search/parseSearch';
 import { isEmptySearch, needsLabels, type Search } from '../../log/search/search';
 import { fieldsByName, searchFields } from '../../log/search/searchFields';
-import { clockOfNow, type SearchClock } from '../../log/search/searchTimes';
-import type { LogTimes } from '../../log/time/timeInput';
+import { clockOfNow } from '../../log/search/searchTimes';
 import { type CommandArgs, type Option, stringValue, UnusableOption } from '../command';
 import { tell, type Io } from '../io';
 import { withLabels } from '../../answers/labelSearch';
@@ -21,21 +20,16 @@ export function parseWhere(words: CommandArgs, now: number): Search | undefined 
   return text === undefined ? undefined : parseSearch(text, clockOfNow(now * 1000));
 }
 
-/** The reference for relative times: the end of the logs, or now if they have no times. */
-export function clockOfLogs(times: LogTimes | undefined, now = Date.now() * 1000): SearchClock {
-  if (times === undefined || !Number.isFinite(times.last)) return clockOfNow(now);
-  return { now, near: times.last, first: times.first, last: times.last };
-}
-
 /**
  * Looks up the labels of a search, and prints its faults and notes.
  * @throws UnusableOption
  */
 export function checkedSearch(
-  parsed: Search,
+  parsed: Search | undefined,
   names: ClusterNames | undefined,
   io: Pick<Io, 'complain'>,
-): Search {
+): Search | undefined {
+  if (parsed === undefined) return undefined;
   const search = withLabels(parsed, names);
   const unknown = search.faults.find(({ isUnknownLabel }) => isUnknownLabel);
   if (unknown !== undefined) throw new UnusableOption(unknown.sentence);
@@ -51,18 +45,6 @@ export function validateNoLabels(words: CommandArgs): string | undefined {
     : l10n.t(
         'key: takes only a handle here, such as 262152, because CloudWatch knows no labels. “cloudhsm-logs life GROUP KEY-LIST --key LABEL” shows the handle and the events of a key.',
       );
-}
-
-/** Parses `--where`, if given, for logs that have been read. See `checkedSearch`. */
-export function whereInLogs(
-  words: CommandArgs,
-  times: LogTimes,
-  names: ClusterNames | undefined,
-  io: Pick<Io, 'complain'>,
-): Search | undefined {
-  const text = stringValue(words, 'where');
-  if (text === undefined) return undefined;
-  return checkedSearch(parseSearch(text, clockOfLogs(times)), names, io);
 }
 
 /** An empty answer must not pass for a clean one. */
@@ -88,7 +70,7 @@ export const whereOption: Option = {
   selects: true,
   validate(text) {
     const search = parseSearch(text, clockOfNow(Date.now() * 1000));
-    const fault = search.faults.find(({ isLeftOut }) => isLeftOut);
+    const fault = search.faults.find(({ isLeftOut, isReversed }) => isLeftOut && !isReversed);
     if (fault !== undefined) return l10n.t('is not understood: {0}', fault.sentence);
     return isEmptySearch(search) ? l10n.t('needs something to search for') : undefined;
   },

@@ -7,9 +7,15 @@ import { tallyOf } from '../table/pieceTally';
 import { categoryOf } from '../event/category';
 import type { Search, Term } from './search';
 import { matchingRows } from './matchingRows';
-import { allTimes } from './searchTimes';
+import { allTimes, type SearchedTime } from './searchTimes';
 import { correctionOf, type Correction, type KnownValue } from './suggestions';
 import type { SearchedLog } from './termPredicates';
+
+/** Follows a sentence with the end of the log (Unix µs), if the period begins after it. */
+export function withLogEnd(sentence: string, { from }: SearchedTime, end: number): string {
+  if (!Number.isFinite(end) || from <= end) return sentence;
+  return l10n.t('{0} The log ends at {1}.', sentence, isoTime(Math.floor(end / 1000)));
+}
 
 /** Works out why a search found nothing, one log at a time. */
 export class NothingFound {

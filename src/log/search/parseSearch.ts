@@ -139,7 +139,7 @@ function timeOf(
     const usecs =
       field === 'until' && start !== undefined
         ? readEnd(typed, start.typed, start.usecs, clock)
-        : readTime(typed, clock);
+        : readTime(typed, clock, field === 'until' ? clock.start : undefined);
     const place = { from: token.from, to: token.to, isLeftOut: true };
     if (usecs === undefined) {
       faults.push({ ...place, sentence: ambiguousTimeMessage(typed) ?? noTime(field, typed) });
@@ -149,6 +149,7 @@ function timeOf(
     } else if (usecs <= from) {
       faults.push({
         ...place,
+        isReversed: true,
         sentence: l10n.t('until: must be later than since:. The end time is not included.'),
       });
     } else {

@@ -18,6 +18,8 @@ export interface SearchFault extends Offsets {
   readonly isLeftOut: boolean;
   /** Whether the term has a label that no key is known to have. */
   readonly isUnknownLabel?: true;
+  /** Whether it is an end before the start, which may depend on the log. */
+  readonly isReversed?: true;
 }
 
 export interface KeyCondition {

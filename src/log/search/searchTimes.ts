@@ -1,7 +1,17 @@
-import { isMoment, nextTimeOfDay, parseTimeBack, type TimeContext } from '../time/timeInput';
+import {
+  isMoment,
+  nextTimeOfDay,
+  parseTimeBack,
+  type TimeContext,
+  type LogTimes,
+} from '../time/timeInput';
 
 /** The reference for relative times, Unix µs. */
-export type SearchClock = TimeContext & { readonly now: number };
+export interface SearchClock extends TimeContext {
+  readonly now: number;
+  /** For a range without a start of its own: an end such as `17:00` is the first after this time. */
+  readonly start?: number | undefined;
+}
 
 /** The range [from, to), Unix µs. */
 export interface SearchedTime {
@@ -16,6 +26,17 @@ export const allTimes: SearchedTime = { from: -Infinity, to: Infinity };
 /** The reference when there is no log: times are relative to now. */
 export function clockOfNow(now: number): SearchClock {
   return { near: now, first: 0, last: now, now };
+}
+
+/** The reference for logs that have ended: their last event, or now if they have no times. */
+export function clockOfLogs(times: LogTimes | undefined, now: number): SearchClock {
+  if (times === undefined || !Number.isFinite(times.last)) return clockOfNow(now);
+  return { now, near: times.last, first: times.first, last: times.last };
+}
+
+/** Whether a range overlaps the time from a log's first event to its last. */
+export function reaches({ from, to }: SearchedTime, { first, last }: LogTimes): boolean {
+  return from < to && first < to && last >= from;
 }
 
 /**
@@ -52,13 +73,8 @@ export function readEnd(
 }
 
 /** Whether a time is relative, like `2h`. */
-function isFromClock(text: string, clock: SearchClock): boolean {
-  const later = {
-    near: clock.near + 1,
-    first: clock.first,
-    last: clock.last + 1,
-    now: clock.now + 1,
-  };
+export function isFromClock(text: string, clock: SearchClock): boolean {
+  const later = { ...clock, near: clock.near + 1, last: clock.last + 1, now: clock.now + 1 };
   const usecs = readTime(text, clock);
-  return usecs !== undefined && readTime(text, { ...clock, ...later }) === usecs + 1;
+  return usecs !== undefined && readTime(text, later) === usecs + 1;
 }

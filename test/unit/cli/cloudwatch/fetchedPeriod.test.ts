@@ -31,6 +31,27 @@ describe('a period of a log group @slow', () => {
     return outcome;
   }
 
+  it('counts a search from now in every command', async () => {
+    seed(...hsms);
+    for (const command of [ndjson, ['summary'], ['count', '--by', 'hsm'], ['check'], ['audit']]) {
+      const { complaints } = await run([...command, '--where', 'since:1s']);
+      assert.match(complaints, /no event.* The log ends at 2026-03-13/i, command[0]);
+    }
+  });
+
+  it('is fetched to the microsecond', async () => {
+    seed(hsms[0]!);
+    const { usecs } = hsms[0]!.events.find((event) => (event.usecs + 1n) % 1000n > 1n)!;
+    for (const [from, count] of [
+      [usecs - 1n, 0],
+      [usecs, 1],
+      [usecs + 1n, 0],
+    ] as const) {
+      const { output } = await run(['fetch', `--since=${from}`, `--until=${from + 1n}`]);
+      assert.equal(output.split('usecs:').length - 1, count);
+    }
+  });
+
   function wasFetched(number: number): boolean {
     const time = first + number * dayMs;
     return endpoint.requests.some(({ operation, input }) => {
@@ -83,7 +104,10 @@ describe('a period of a log group @slow', () => {
   it('is empty, and no error, if the cluster was idle', async () => {
     seed(...hsms);
     const words = [...ndjson, '--since', day(20)];
-    assert.match((await compared(words)).complaints, /No event in that time range matches\.\n$/);
+    assert.match(
+      (await compared(words)).complaints,
+      /No event in that time range matches\. The log ends at 2026-03-13T08:15:55\.816Z\.\n$/,
+    );
     assert.ok(!wasFetched(3));
     assert.equal((await compared([...words, '--stream', hsms[0]!.name])).code, 0);
   });

@@ -1,9 +1,5 @@
 import assert from 'node:assert/strict';
-import {
-  parseTimeOption,
-  validateTimeRange,
-  timeRangeOf,
-} from '../../../../src/cli/cloudwatch/timeOption';
+import { validateTimeRange, timeRangeOf } from '../../../../src/cli/cloudwatch/timeOption';
 
 const now = Date.UTC(2026, 2, 12, 10, 0, 0);
 const hour = 3_600_000;
@@ -50,7 +46,8 @@ describe('a time on the command line', () => {
   ];
   for (const [text, time] of rows) {
     it(`"${text}" is ${time === undefined ? 'none' : new Date(time).toISOString()}`, () => {
-      assert.equal(parseTimeOption(text, now), time);
+      const words = { values: { since: text }, words: [] };
+      assert.equal(validateTimeRange(words) ? undefined : timeRangeOf(words, now).from, time);
     });
   }
 

@@ -34,6 +34,85 @@ describe('--since and --until', () => {
     assert.match((await run(1, 8, 'life', '--user=bob', '--all')).output, /^Events \(2\)/m);
   });
 
+  const now = Date.UTC(2026, 5, 1, 12);
+  const ask = (line: string, file = 'hsm-aaaaaaaaaaa.log', time = now) =>
+    runCommand(
+      [...line.split(/ (?=--)/), file],
+      { [file]: files['hsm-aaaaaaaaaaa.log'] },
+      { now: () => time, chunkBytes: 300 },
+    );
+  const readers = [
+    'decode',
+    'summary',
+    'check',
+    'count --by=hsm',
+    'state',
+    'life --user=bob',
+    'audit',
+  ];
+
+  for (const [options, events] of [
+    ['--where=since:7m', 3],
+    ['--where=since:7m until:2026-03-12T03:09Z', 2],
+    ['--where=since:7m --until=2026-03-12T03:09Z', 2],
+    ['--since=03:01 --until=03:08', 2],
+    ['--until=2026-03-12T03:01:00.000001Z', 2],
+    ['--since=2026-03-12T03:01:00.000001Z', 3],
+  ] as const) {
+    it(`select the same events of a file and a pipe for ${options}`, async () => {
+      for (const file of [undefined, '-']) {
+        const output = async (command: string) => (await ask(`${command} ${options}`, file)).output;
+        assert.equal((await output('decode --format=ndjson')).match(/\n/g)?.length, events);
+        assert.match(await output('summary'), new RegExp(`^Events +${events}\n`));
+        assert.match(await output('count --by=user --format=csv'), new RegExp(`bob,${events},`));
+        assert.equal((await ask(`audit ${options}`, file)).code, 0);
+      }
+    });
+  }
+
+  it('take a time of day from an old log, and from the clock for a recent one', async () => {
+    assert.match((await ask('state --until=03:05')).output, /^At 2026-03-12T03:04:59Z/);
+    const { output } = await ask('state --until=06:00', undefined, Date.UTC(2026, 2, 12, 23));
+    assert.match(output, /^At 2026-03-12T05:59:59Z/);
+  });
+
+  it('count from now in a pipe that may still be running', async () => {
+    for (const command of ['decode', 'count --by=hsm']) {
+      const { complaints } = await ask(
+        `${command} --where=since:1h`,
+        '-',
+        Date.UTC(2026, 2, 12, 4),
+      );
+      assert.match(complaints, /Time: 2026-03-12T03:00:00\.000Z to the end/);
+    }
+  });
+
+  it('count a duration from now, and say when the log ends if that leaves nothing', async () => {
+    for (const command of readers) {
+      const { complaints } = await ask(`${command} --since=2h`);
+      assert.match(complaints, /log ends at 2026-03-12T03:09:00Z/, command);
+    }
+  });
+
+  it('fail if the log shows that the period is reversed', async () => {
+    for (const command of readers.filter((one) => !one.startsWith('life')))
+      for (const options of ['--where=since:2026-03-12 until:1d', '--since=2h --where=until:1h']) {
+        const { code, output, complaints } = await ask(`${command} ${options}`);
+        assert.deepEqual([code, output], [2, ''], command);
+        assert.match(complaints, /must be later than since:|lie outside the period/);
+      }
+  });
+
+  it('let audit pass a quiet period inside the log', async () => {
+    assert.equal((await ask('audit --since=03:00:10 --until=03:00:20')).code, 0);
+  });
+
+  it('include a change at the very start in state @slow', async () => {
+    const created = await sample('decode', '--where=opcode:CN_CREATE_USER', '--format=ndjson');
+    const { time } = JSON.parse(created.split('\n')[0]!) as { time: string };
+    assert.match(await sample('state', '--since', time, '--at', time), /^From .*: 1 change\./m);
+  });
+
   it('narrow --where further', async () => {
     const { output } = await run(1, 9, 'summary', '--where', 'since:2026-03-12T03:02Z');
     assert.match(output, /^Events {4}2\n/);
@@ -103,6 +182,8 @@ describe('--since and --until', () => {
     };
     for (const command of ['decode', 'summary', 'check', 'count --by=hsm', 'state', 'life --key=1'])
       assert.match(mistakeIn(`${command} --since soon`), /--since "soon" is not a time/);
+    assert.match(mistakeIn('state --since 1d --at 2d'), /--since has to be before --at/);
+    assert.match(mistakeIn('audit --period 2026-01 --where since:2026-03'), /outside the period/);
     assert.match(mistakeIn('state --at 1d --until 2d'), /use either --at or --until/);
   });
 });

@@ -1,0 +1,117 @@
+/** The one reading of the times in a command's arguments. */
+import * as l10n from '@vscode/l10n';
+import { parseSearch } from '../../log/search/parseSearch';
+import { noSearch, type Search, within } from '../../log/search/search';
+import {
+  clockOfLogs,
+  isFromClock,
+  readEnd,
+  readTime,
+  type SearchedTime,
+} from '../../log/search/searchTimes';
+import { quoted } from '../../log/text/printable';
+import { ambiguousTimeMessage } from '../../log/time/ambiguousTimes';
+import { parsePeriod } from '../../log/time/calendarPeriods';
+import { type LogTimes, parseMoment } from '../../log/time/timeInput';
+import { type CommandArgs, stringValue } from '../command';
+
+export interface Period {
+  /** What the options and the search allow together. */
+  readonly time: SearchedTime;
+  /** That of `--since`, `--until` and `--period` alone; undefined without them. */
+  readonly given: SearchedTime | undefined;
+  /** `--where`, whose labels are not yet looked up. */
+  readonly search: Search | undefined;
+  /** `--at` and `--compare`. Unix µs, inclusive. */
+  readonly at: number | undefined;
+  readonly compare: number | undefined;
+  /** Why the rest must not be used. */
+  readonly mistake: string | undefined;
+}
+
+interface Reference {
+  /** The times of the logs, once they are read. */
+  readonly log?: LogTimes | undefined;
+  /** Whether events can still arrive, so that all times count from now. */
+  readonly isLive?: boolean;
+  /** See `SearchClock`. */
+  readonly start?: number;
+}
+
+/**
+ * Reads `--since`, `--until`, `--period`, `--at`, `--compare` and the times in `--where`. A search
+ * counts from the end of the log. Options count from now, but take a missing date from an old log.
+ * @param now Unix ms
+ */
+export function periodOf(
+  words: CommandArgs,
+  now: number,
+  { log, isLive = false, start }: Reference = {},
+): Period {
+  const ended = isLive ? undefined : log;
+  const old = ended && !isRecent(ended, now) ? ended : undefined;
+  const clockOf = (times?: LogTimes) => ({ ...clockOfLogs(times, now * 1000), start });
+  const clockFor = (...texts: readonly string[]) =>
+    clockOf(texts.some((text) => isFromClock(text, clockOf())) ? undefined : old);
+  let mistake: string | undefined;
+  const read = <Value>(name: string, parse: (text: string) => Value | undefined) => {
+    const text = stringValue(words, name);
+    if (text === undefined) return undefined;
+    const value = parse(text);
+    if (value === undefined) mistake ??= notUnderstood(name, text);
+    return value;
+  };
+
+  const since = stringValue(words, 'since') ?? '';
+  const from = read('since', (text) => readTime(text, clockFor(text)));
+  const to = read('until', (text) =>
+    from === undefined
+      ? readTime(text, clockFor(text), start)
+      : readEnd(text, since, from, clockFor(since, text)),
+  );
+  const named = read('period', (text) => parsePeriod(text, now * 1000));
+  // `start` and `end` are always those of the log.
+  const moment = (text: string) => parseMoment(text, now, /\d/.test(text) ? old : log);
+  const [at, compare] = [read('at', moment), read('compare', moment)];
+  const search = read('where', (text) => parseSearch(text, clockOf(ended)));
+
+  const limits = named
+    ? { from: named.from, to: named.to + 1 }
+    : { from: from ?? -Infinity, to: to ?? Infinity };
+  const given = (named ?? from ?? to) === undefined ? undefined : limits;
+  const { time, faults } = within(search ?? noSearch, given);
+  mistake ??= faults.find(({ isReversed }) => isReversed)?.sentence;
+  if (limits.from >= limits.to) mistake ??= l10n.t('--since has to be before --until');
+  if (limits.from > (at ?? Infinity)) mistake ??= l10n.t('--since has to be before --at');
+  if (time.from >= time.to)
+    mistake ??= l10n.t('the times in --where lie outside the period of the other options');
+  return { time, given, search, at, compare, mistake };
+}
+
+/** Whether a log reaches into the day before `now` (Unix ms). */
+export function isRecent({ last }: LogTimes, now: number): boolean {
+  return Math.abs(now - last / 1000) < 86_400_000;
+}
+
+/** The period for a log that ends now, and for one that ended long ago. */
+export function possiblePeriods(words: CommandArgs): readonly [Period, Period] {
+  const [now, longAgo] = [Date.now(), Date.UTC(2001, 0) * 1000];
+  return [periodOf(words, now), periodOf(words, now, { log: { first: longAgo, last: longAgo } })];
+}
+
+/** Whether the period is known only once the logs are read. */
+export function dependsOnLog(words: CommandArgs): boolean {
+  const [one, other] = possiblePeriods(words).map(({ given, search, at }) =>
+    JSON.stringify([given, search?.time, at]),
+  );
+  return one !== other;
+}
+
+function notUnderstood(name: string, text: string): string {
+  const doubt = name === 'period' ? undefined : ambiguousTimeMessage(text);
+  const sentence =
+    name === 'period'
+      ? '--{0} {1} is not a period. Use last-quarter, last-month, 2026-Q1, 2026-03 or 2026.'
+      : '--{0} {1} is not a time. Use 2h, 3d, 2026-03-12, 2026-03-12T03:12:07Z or seconds since 1970.';
+  return doubt === undefined ? l10n.t(sentence, name, quoted(text)) : `--${name}: ${doubt}`;
+}
