@@ -3,15 +3,19 @@
  * scripts/parts.mjs.
  */
 export const testEnvironment = {
-  /** Absolute path of the JSON file for the counts: `{ "passed": 1, "failed": 0, "skipped": 0 }`. */
+  /** Absolute path of the JSON file for the counts. See counts.ts. */
   results: 'CLOUDHSM_TEST_RESULTS',
   /** Absolute path of a file for mocha's output, because VS Code's console is noisy. */
   output: 'CLOUDHSM_TEST_OUTPUT',
+  /** If set, the title of every test is printed, and not only the failures. */
+  titles: 'CLOUDHSM_TEST_TITLES',
+  /** If set, the browser has a Mac's user agent, so a served VS Code has a Mac's keys. */
+  mac: 'CLOUDHSM_TEST_MAC',
   /** Run only tests whose full name contains this text. */
   grep: 'CLOUDHSM_TEST_GREP',
-  /** In VS Code, run only the tests with this mark in their full name, such as `@journey`. */
+  /** Run only the tests with this mark in their full name, such as `@journey`. */
   marked: 'CLOUDHSM_TEST_MARKED',
-  /** In VS Code, run only the tests without this mark. */
+  /** Run only the tests without this mark. */
   unmarked: 'CLOUDHSM_TEST_UNMARKED',
   /** The seed of the property tests, an integer. */
   seed: 'CLOUDHSM_TEST_SEED',

@@ -17,8 +17,8 @@ import {
 } from './pageText';
 import { waitMs } from '../host/timeouts';
 import { until } from '../host/until';
+import { shortcuts } from './shortcuts';
 
-const modifier = process.platform === 'darwin' ? 'Meta' : 'Control';
 /** The wait before retrying an action that may have come too early. */
 const retryMs = 2000;
 /** The timeout for loading a tree node's children. */
@@ -177,7 +177,7 @@ export class VSCodeWindow {
    */
   async openFile(file: string): Promise<void> {
     const name = path.basename(file);
-    await this.page.keyboard.press(`${modifier}+P`);
+    await this.page.keyboard.press(shortcuts.quickOpen);
     await this.pick(name, path.resolve(this.folder ?? '', file));
     await this.editorShown(name);
   }

@@ -4,6 +4,7 @@ import { SampleSource } from '../../../src/sources/sample/sampleSource';
 import { fillWithSample } from '../../endpoint/sampleData';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { picture } from '../pictures';
+import { modifier, shortcuts } from '../shortcuts';
 import { editorAction, rowAction, rowMenu } from '../treeActions';
 import { useWindow } from '../useWindow';
 
@@ -93,7 +94,7 @@ describe('a connection to CloudWatch Logs in the window', () => {
     assert.match(before, /Change the Region of a Connection/);
     assert.doesNotMatch(before, /Copy ARN|Copy Name|Load More/);
     // With a modifier, a click selects the row and does not open it.
-    await (await window().treeRow(cluster)).click({ modifiers: ['Control'] });
+    await (await window().treeRow(cluster)).click({ modifiers: [modifier] });
     await window().runCommand('CloudHSM: Copy ARN');
     await page.locator('.quick-input-widget').waitFor({ state: 'hidden' });
   });
@@ -110,10 +111,10 @@ describe('a connection to CloudWatch Logs in the window', () => {
     const first = await firstEvent();
     const { page: view } = window();
     // Scrolled to the top, with the cursor still where the stream was opened.
-    await view.keyboard.press('Control+End');
+    await view.keyboard.press(shortcuts.goToEnd);
     await firstNumber().waitFor({ state: 'hidden' });
     for (let pages = 0; pages < 100 && !(await firstNumber().isVisible()); pages++) {
-      await view.keyboard.press('Alt+PageUp');
+      await view.keyboard.press(shortcuts.scrollPageUp);
     }
     await firstNumber().waitFor();
     await openOlderEvents();
@@ -131,7 +132,7 @@ describe('a connection to CloudWatch Logs in the window', () => {
     endpoint.store.seed(`/aws/cloudhsm/${cluster}`, longestStream(), [event]);
     await editorAction(window(), 'Fetch Newer Events');
     await window().page.locator('.statusbar-item', { hasText: '1 newer event came in' }).waitFor();
-    await window().page.keyboard.press('Control+End');
+    await window().page.keyboard.press(shortcuts.goToEnd);
     await window().line('Sequence No : 0x7f00');
   });
 

@@ -4,6 +4,7 @@ import { SampleSource } from '../../../src/sources/sample/sampleSource';
 import { fillWithSample } from '../../endpoint/sampleData';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { picture } from '../pictures';
+import { shortcuts } from '../shortcuts';
 import { rowMenu } from '../treeActions';
 import { useWindow } from '../useWindow';
 
@@ -47,7 +48,7 @@ describe('a query with Logs Insights in the window', () => {
     await picture(window(), 'query-document');
   });
 
-  it('gives a table, after its range was changed, with what it scanned @journey', async () => {
+  it('gives a table, after its range was changed, with what it scanned @journey @mac', async () => {
     await openQuery();
     const { page } = window();
     await window().runCommand('CloudHSM: Change the Range of This Query…');
@@ -55,7 +56,7 @@ describe('a query with Logs Insights in the window', () => {
     await page.locator('.quick-input-box input').fill('2026-03-01 to 2026-06-01');
     await page.keyboard.press('Enter');
     await window().line('# range: 2026-03-01T00:00:00Z to 2026-06-01T23:59:59.999Z');
-    await page.keyboard.press('Control+Enter');
+    await page.keyboard.press(shortcuts.runQuery);
     await window().editorShown('.hsmresult');
     await window().line('userName');
     const lines = await window().lineTexts();
@@ -71,7 +72,7 @@ describe('a query with Logs Insights in the window', () => {
     );
     await openQuery();
     const isLookedAt = once(asked, 'GetQueryResults');
-    await window().page.keyboard.press('Control+Enter');
+    await window().page.keyboard.press(shortcuts.runQuery);
     await isLookedAt;
     const isStopped = once(asked, 'StopQuery');
     // VS Code backs up an untitled tab a second or two after a change, and gives no sign of it.

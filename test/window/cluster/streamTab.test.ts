@@ -7,6 +7,7 @@ import { documentedPage } from '../../fixtures/printedForms';
 import { until } from '../../host/until';
 import { ExplorerPage } from '../explorerPage';
 import { picture } from '../pictures';
+import { shortcuts } from '../shortcuts';
 import { editorAction, menuItem, rowMenu } from '../treeActions';
 import { useWindow } from '../useWindow';
 
@@ -99,7 +100,7 @@ describe('the tab of a stream', () => {
     listHsms(labHsm(2), labHsm(3));
     await open(labHsm(1), '6 of \\d+,\\d+');
     await picture(window(), 'stream-retired');
-    await explorer.search.press('ControlOrMeta+Shift+S');
+    await explorer.search.press(shortcuts.saveAs);
     await assertExports(entries);
   });
 
@@ -141,7 +142,7 @@ describe('the tab of a stream', () => {
 
     await editorAction(window(), 'Show as Text');
     await window().line('CN_LOGOUT');
-    await window().page.keyboard.press('ControlOrMeta+Shift+S');
+    await window().page.keyboard.press(shortcuts.saveAs);
     assert.equal((await saved('.hsmdecoded')).match(/CN_LOG/g)?.length, 6);
 
     await rowMenu(window(), name, 'Open Stream as Raw Text');

@@ -2,6 +2,7 @@ import * as assert from 'node:assert/strict';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { auditLog, auditText } from '../../extension/auditTexts';
 import { picture } from '../pictures';
+import { shortcuts } from '../shortcuts';
 import { useWindow } from '../useWindow';
 
 const query = `# connection: own
@@ -54,7 +55,7 @@ describe('a folder that nobody trusts', () => {
     await page.locator('.statusbar-item', { hasText: 'Restricted Mode' }).waitFor();
     await window().openFile('gap.hsmaudit');
     await window().line('user login'); // a hint, enabled by the folder's settings
-    await page.keyboard.press('Control+Shift+M');
+    await page.keyboard.press(shortcuts.problems);
     const problem = page.locator('.markers-panel-container .monaco-list-row', {
       hasText: 'sequence-gap',
     });
@@ -87,7 +88,7 @@ describe('a folder that nobody trusts', () => {
   it('cannot run a query without confirmation', async () => {
     await window().openFile('costly.cwli');
     await window().line('fields @message');
-    await window().page.keyboard.press('Control+Enter');
+    await window().page.keyboard.press(shortcuts.runQuery);
     await window().page.locator('.monaco-dialog-box').waitFor();
     await picture(window(), 'restricted-mode-query');
     await window().page.keyboard.press('Escape');

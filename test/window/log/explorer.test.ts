@@ -8,6 +8,7 @@ import { tellStory } from '../../fixtures/sample/story';
 import { assertAccessible } from '../accessibility';
 import { ExplorerPage } from '../explorerPage';
 import { picture } from '../pictures';
+import { shortcuts } from '../shortcuts';
 import { rowMenu } from '../treeActions';
 import { useWindow } from '../useWindow';
 import { changeSettings } from '../userSettings';
@@ -42,7 +43,7 @@ describe('the explorer in the window', () => {
     await explorer.judged();
   }
 
-  it('opens from the text of a log, follows its file, and leads back by the same keys @journey', async () => {
+  it('opens from the text of a log, follows its file, and leads back by the same keys @journey @mac', async () => {
     const [name = ''] = Object.keys(sampleFiles());
     await window().openFile(name);
     await window().line('Time');
@@ -57,9 +58,9 @@ describe('the explorer in the window', () => {
     );
     await explorer.covered(`${count + 1} events`);
     await explorer.row('newcomer').locator('.time').click();
-    await window().page.keyboard.press('Control+Alt+R');
+    await window().page.keyboard.press(shortcuts.rawOrDecoded);
     await window().line('newcomer');
-    await window().page.keyboard.press('Control+Alt+R');
+    await window().page.keyboard.press(shortcuts.rawOrDecoded);
     await explorer.selected('newcomer');
   });
 
@@ -248,9 +249,9 @@ describe('the explorer in the window', () => {
     await exploreFolder();
     await explorer.find('key:262155');
     await explorer.row('Exported').locator('.time').click();
-    await window().page.keyboard.press('Control+Alt+R');
+    await window().page.keyboard.press(shortcuts.rawOrDecoded);
     await window().line('CN_WRAP_KEY');
-    await window().page.keyboard.press('Control+Alt+R');
+    await window().page.keyboard.press(shortcuts.rawOrDecoded);
     await explorer.selected('Exported');
     await explorer.covered('All 3 HSMs');
     assert.equal(await explorer.search.inputValue(), 'key:262155');

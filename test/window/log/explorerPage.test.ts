@@ -19,6 +19,7 @@ import { openBarePage, type BarePage, type BarePageOptions } from '../../host/ba
 import { launchBrowser } from '../../host/browser';
 import { projectRoot, vscodeTestRoot } from '../../host/projectPaths';
 import { waitMs } from '../../host/timeouts';
+import { shortcuts } from '../shortcuts';
 
 describe("the explorer's page in a browser of its own", () => {
   let browser: Browser;
@@ -149,7 +150,7 @@ describe("the explorer's page in a browser of its own", () => {
     await page.keyboard.press('ArrowRight');
     await sent('fold', { version: 1, line: 1, isOpen: true });
     await page.keyboard.press('Shift+ArrowDown');
-    await page.keyboard.press('Control+C');
+    await page.keyboard.press(shortcuts.copy);
     await sent('copy', { version: 1, first: 1, end: 3 });
     await view.send({ type: 'details', details: incidentDetails });
     await page.keyboard.press('Enter');

@@ -7,6 +7,7 @@ import { auditLog, auditText, hostileNames, loginOf, someTime } from '../../exte
 import { themeSetting, type Theme } from '../../host/themeSetting';
 import { plainText } from '../pageText';
 import { picture } from '../pictures';
+import { shortcuts } from '../shortcuts';
 import { useWindow } from '../useWindow';
 import { changeSettings } from '../userSettings';
 import { until } from '../../host/until';
@@ -101,7 +102,7 @@ describe('reading an audit log with the tools of the editor', () => {
     const { page } = window();
     await window().openFile('way.hsmaudit');
     await eventInBreadcrumbs('CN_LOGIN'); // wait for symbols
-    await page.keyboard.press('Control+Shift+O');
+    await page.keyboard.press(shortcuts.goToSymbol);
     const rows = await window().pickRows();
     assert.ok(
       rows.some((row) => row.includes('03:12:07.140 CN_LOGIN')),
@@ -114,7 +115,7 @@ describe('reading an audit log with the tools of the editor', () => {
     await picture(window(), 'symbols');
     await page.keyboard.press('Escape');
     await window().openFile('opcodes.hsmaudit');
-    await page.keyboard.press('Control+Shift+O');
+    await page.keyboard.press(shortcuts.goToSymbol);
     const hostile = (await window().pickRows()).join('\n');
     assert.ok(hostile.includes('$(alert) $(sync~spin)'), hostile);
     assert.ok(hostile.includes('<img src=x onerror=alert(1)>'), hostile);
@@ -127,8 +128,8 @@ describe('reading an audit log with the tools of the editor', () => {
     await window().goToLine(14);
     await eventInBreadcrumbs('CN_GENERATE_KEY');
     // Sticky scroll appears only after scrolling.
-    await window().page.keyboard.press('Control+ArrowDown');
-    await window().page.keyboard.press('Control+ArrowDown');
+    await window().page.keyboard.press(shortcuts.scrollLineDown);
+    await window().page.keyboard.press(shortcuts.scrollLineDown);
     const sticky = window().page.locator('.sticky-widget .sticky-line-content');
     await sticky.filter({ hasText: /Time/ }).first().waitFor();
     await picture(window(), 'sticky');
@@ -144,7 +145,7 @@ describe('reading an audit log with the tools of the editor', () => {
     const time = page.locator('.view-line', { hasText: lines[first] ?? '' });
     await until('the time is scrolled out of sight', async () => {
       if ((await time.count()) === 0) return true;
-      await page.keyboard.press('Control+ArrowDown');
+      await page.keyboard.press(shortcuts.scrollLineDown);
       await page.waitForTimeout(50); // it may be drawn a moment later, and the event has 14 lines
       return false;
     });
@@ -171,7 +172,7 @@ describe('reading an audit log with the tools of the editor', () => {
   /** Filters, because the list draws only the rows that fit. */
   async function showProblems(filter: string): Promise<void> {
     const { page } = window();
-    await page.keyboard.press('Control+Shift+M');
+    await page.keyboard.press(shortcuts.problems);
     await page.locator('.part.panel').getByPlaceholder('Filter').fill(filter);
   }
 
@@ -191,7 +192,7 @@ describe('reading an audit log with the tools of the editor', () => {
     await picture(window(), 'problems');
   });
 
-  it('has an outline of the events, beside what is wrong in Problems @journey', async () => {
+  it('has an outline of the events, beside what is wrong in Problems @journey @mac', async () => {
     const { page } = window();
     await window().openFile('shift.hsmaudit');
     await window().goToLine(1);
@@ -280,7 +281,7 @@ describe('reading an audit log with the tools of the editor', () => {
     await window().goToLine(1);
     await page.keyboard.press('Control+Alt+W');
     await isAtEvent('03:13:07');
-    await page.keyboard.press('Control+A');
+    await page.keyboard.press(shortcuts.selectAll);
     const status = page.locator('.statusbar-item', { hasText: '4 events' });
     await status.waitFor();
     assert.match(plainText(await status.textContent()), /4 events, over 1 h 0 min, 1 failure/);
