@@ -4,6 +4,7 @@ import * as path from 'node:path';
 import * as vscode from 'vscode';
 import { viewUri } from '../../src/vscode/documents/asText/decodedAddress';
 import { until } from '../host/until';
+import { isPortablePath } from '../host/windowsPaths';
 
 export { until };
 
@@ -36,6 +37,7 @@ export async function languageReady(): Promise<void> {
 export async function file(name: string, content: string | Uint8Array): Promise<vscode.Uri> {
   const folder = vscode.workspace.workspaceFolders?.[0];
   assert.ok(folder, 'no workspace folder is open');
+  assert.ok(isPortablePath(name), `Windows does not allow the file name ${name}`);
   const full = path.join(folder.uri.fsPath, name);
   await mkdir(path.dirname(full), { recursive: true });
   // Moved into place whole: where it is open already, VS Code may read it when it is emptied, and leave it at that.

@@ -1,6 +1,7 @@
 import * as assert from 'node:assert/strict';
 import { readdir, readFile } from 'node:fs/promises';
 import { gzipSync } from 'node:zlib';
+import * as path from 'node:path';
 import * as vscode from 'vscode';
 import { exploredLog } from '../../../src/answers/explorerModel/exploredLog';
 import { ExplorerModel } from '../../../src/answers/explorerModel/explorerModel';
@@ -13,6 +14,7 @@ import { zipOf } from '../../fixtures/archives';
 import { textOf } from '../../fixtures/exploredCluster';
 import { searched } from '../../fixtures/filters';
 import { sampleTexts } from '../../fixtures/sample/sampleTexts';
+import { withRelativePaths } from '../../host/windowsPaths';
 import { runOnDisk } from '../../unit/cli/fakeIo';
 import { answer, stopAnswering } from '../answers';
 import { dataMark } from '../dataMark';
@@ -100,7 +102,10 @@ describe('the command line and the editor', () => {
       const told = complaints
         .split('\n')
         .filter((line) => line !== '' && !line.includes('counted once'));
-      assert.deepEqual(notes.toSorted(), told.map((line) => line.split(`${kind}/`).pop()).sort());
+      assert.deepEqual(
+        notes.toSorted(),
+        told.map((line) => line.split(kind + path.sep).pop()).sort(),
+      );
 
       assert.equal(shown(''), (await json<{ events: number }>('summary')).events);
       assert.equal(shown(''), (await json<{ events: number }>('check')).events);
@@ -137,8 +142,7 @@ describe('the command line and the editor', () => {
       // The names of files and the version of a build may differ.
       const workspace = vscode.Uri.joinPath(folder, '../..').fsPath;
       const linesOf = (html: string): readonly string[] =>
-        html
-          .replaceAll(`${workspace}/`, '')
+        withRelativePaths(html, workspace)
           .replace(/Explorer [\d.]+/g, '')
           .split('\n');
       const expected = linesOf((await cli('audit', '--format', 'html')).output);

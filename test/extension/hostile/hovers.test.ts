@@ -59,7 +59,11 @@ describe('hostile text in a log', () => {
   });
 
   it('in a file name does not break the address of the decoded view', async () => {
-    const uri = await file('hostile/a?b#c%2F d.hsmaudit', auditLog(auditText({}, classicForm)));
+    const plain = await file('hostile/a.hsmaudit', auditLog(auditText({}, classicForm)));
+    // Windows does not allow a question mark.
+    const name = process.platform === 'win32' ? 'ab#c%2F d' : 'a?b#c%2F d';
+    const uri = vscode.Uri.joinPath(plain, `../${name}.hsmaudit`);
+    await vscode.workspace.fs.rename(plain, uri, { overwrite: true });
     await vscode.commands.executeCommand('cloudhsm.openAsText', uri);
     assert.match(activeEditor().document.getText(), /CN_LOGIN/);
   });
