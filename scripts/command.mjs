@@ -14,14 +14,14 @@ const running = new Set();
 /**
  * Runs Node. On timeout, kills it and its children.
  * @param {readonly string[]} args
- * @param {{ cwd: string; env?: Record<string, string>; timeoutMs: number }} options
+ * @param {{ cwd: string; env?: NodeJS.ProcessEnv; timeoutMs: number }} options
  * @returns {Promise<CommandResult>}
  */
 export function runNode(args, { cwd, env, timeoutMs }) {
   return new Promise((resolve) => {
     const child = spawn(process.execPath, args, {
       cwd,
-      env: { ...process.env, ...env },
+      env,
       stdio: ['ignore', 'pipe', 'pipe'],
       detached: process.platform !== 'win32',
     });

@@ -11,18 +11,15 @@
  * @property {readonly string[]} [needs] parts that must succeed first
  * @property {'quick' | 'release'} [group] the name that runs it; without one, `npm test` does
  * @property {boolean} [counts] it writes mocha's counts; without it the part is one test
+ * @property {boolean} [isolated] it runs the product, and so is kept from the developer's settings.
+ *   Default: `counts`
  * @property {Record<string, string>} [env]
  * @property {string | false} [skipped] why it cannot run on this system
  */
 
-const mocha = 'node_modules/mocha/bin/mocha.js';
+const mocha = ['node_modules/mocha/bin/mocha.js', '--config', 'out/test/host/mochaOptions.js'];
 /** A larger young generation cuts garbage collection time. */
 const roomy = '--max-semi-space-size=64';
-/** Stack traces point into src/. In VS Code, the reporter sees to that. */
-const mapped = '--enable-source-maps';
-const reporter = 'out/test/host/countingReporter.js';
-/** The timeout is `testMs` of test/host/timeouts.ts. */
-const unitOptions = ['--timeout', '300000', '--require', './out/test/host/propertySeed.js'];
 const oldest = '1.100';
 const newest = '1.139';
 /** Window tests that also run in the oldest VS Code. Running all twice would take too long. */
@@ -79,7 +76,7 @@ const testsIn = (folder) => [`out/test/${folder}/**/*.test.js`];
 export const mochaPart = (name, what, files) => ({
   name,
   what,
-  run: [roomy, mapped, mocha, ...unitOptions, '--reporter', reporter, ...files],
+  run: [roomy, ...mocha, ...files],
   env: noCertificates,
   after: ['types'],
   counts: true,
@@ -137,7 +134,7 @@ export const parts = [
     name: `quick-${half}`,
     group: 'quick',
     what: `unit tests that are not marked @slow: half ${half}`,
-    run: [roomy, mapped, 'out/test/host/runQuickTests.js', half, '2'],
+    run: [roomy, 'out/test/host/runQuickTests.js', half, '2'],
     env: noCertificates,
     after: ['types'],
     counts: true,
@@ -166,6 +163,7 @@ export const parts = [
     group: 'release',
     what: 'every bench runs, on little input',
     run: ['scripts/bench.mjs', '--trial'],
+    isolated: true,
     skipped: process.platform === 'win32' && 'the benches need a POSIX shell. Run them in WSL',
     env: noCertificates,
     after: ['types'],
@@ -186,7 +184,7 @@ export const parts = [
     name: 'release-install',
     group: 'release',
     what: 'cloudhsm-logs runs, installed from git, a packed package and the .vsix',
-    run: [mocha, '--timeout', '0', '--reporter', reporter, 'out/test/install/*.test.js'],
+    run: [...mocha, '--timeout', '0', 'out/test/install/*.test.js'],
     after: ['types'],
     needs: ['package', 'release-vscode'],
     counts: true,
@@ -203,6 +201,12 @@ export const parts = [
   inRelease(
     extensionPart('extension-data', 'extension tests marked @data', {
       CLOUDHSM_TEST_MARKED: '@data',
+    }),
+  ),
+  inRelease(
+    windowPart('release-mac', "window tests marked @mac, with a Mac's keys", {
+      CLOUDHSM_TEST_MARKED: '@mac',
+      CLOUDHSM_TEST_MAC: 'yes',
     }),
   ),
   inRelease(mochaPart('release-tools', 'tests of the test tools', testsIn('tools'))),

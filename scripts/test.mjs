@@ -7,30 +7,37 @@
 //   npm test -- src/a/b.ts --watch  the same after every change
 //   npm test -- unit lint           these parts, and what they need
 //   npm test -- unit --grep login   only the tests whose name holds the text
+//   npm test -- unit --titles       also prints the title of every test, and what the tools say
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { clearInterval, setInterval } from 'node:timers';
 import { parseArgs } from 'node:util';
 import { runNode, stopAll } from './command.mjs';
 import { fileParts } from './fileParts.mjs';
+import { isolated } from './isolation.mjs';
 import { before, chosenParts, parts as allParts } from './parts.mjs';
 import { root, setup, typedPath } from './setup.mjs';
+import { nameWidth, printPart, progressLine, summary } from './testReport.mjs';
 import { testsOfFile } from './testsOfFile.mjs';
 import { watch } from './watch.mjs';
 
-/** How many lines of a failure the summary repeats. */
-const repeatedLines = 12;
-const nameWidth = Math.max(...allParts.map(({ name }) => name.length));
+const progressMs = 15_000;
 /** A guard against hangs: after this, running parts are killed and the summary is printed. */
 const totalMs = 40 * 60_000;
 
 async function main() {
   const { positionals, values } = parseArgs({
     allowPositionals: true,
-    options: { grep: { type: 'string' }, watch: { type: 'boolean' }, help: { type: 'boolean' } },
+    options: {
+      grep: { type: 'string' },
+      titles: { type: 'boolean' },
+      watch: { type: 'boolean' },
+      help: { type: 'boolean' },
+    },
   });
   if (values.help) {
-    console.log('npm test [-- PART ... | FILE ... [--grep TEXT] [--watch]]\n\nParts:');
+    console.log('npm test [-- PART ... | FILE ... [--grep TEXT] [--titles] [--watch]]\n\nParts:');
     console.log(`  ${'quick'.padEnd(nameWidth)} lint, types, grammar, quick-1 and quick-2`);
     console.log(
       `  ${'release'.padEnd(nameWidth)} window-others, extension-data and the release- parts, which npm test leaves out`,
@@ -46,7 +53,7 @@ async function main() {
     // A folder for each run, or a part that crashes would show its previous counts.
     const folder = mkdtempSync(path.join(scratch, 'run-'));
     const start = Date.now();
-    const results = await runParts(parts, folder, values.grep, signal);
+    const results = await runParts(parts, folder, values, signal);
     return results && summary(results, Date.now() - start);
   };
   return values.watch ? watch(run) : run();
@@ -68,7 +75,7 @@ function partsOfFiles(files) {
  * Runs the parts side by side, each after what it needs, and prints each one's output whole.
  * @param {AbortSignal} [signal] stops the run, which then has no results
  */
-async function runParts(parts, scratch, grep, signal) {
+async function runParts(parts, scratch, options, signal) {
   signal?.addEventListener('abort', () => void stopAll());
   // One for each of two cores: every part keeps a core busy, so a third would gain nothing. The
   // halves of the quick run must not wait for the linter, or one would end much later than the other.
@@ -76,7 +83,15 @@ async function runParts(parts, scratch, grep, signal) {
   const waiting = [...parts];
   const done = new Map();
   const active = new Map();
-  const endsAt = Date.now() + totalMs;
+  const start = Date.now();
+  const endsAt = start + totalMs;
+  const progress = setInterval(() => {
+    const running = [...active.keys()].map((part) => ({
+      name: part.name,
+      counts: countsIn(countsFile(part, scratch)),
+    }));
+    console.log(progressLine(running, Date.now() - start));
+  }, progressMs).unref();
   while (waiting.length + active.size > 0) {
     for (const part of [...waiting]) {
       if (active.size >= atOnce || !before(part).every((name) => done.has(name))) continue;
@@ -86,7 +101,7 @@ async function runParts(parts, scratch, grep, signal) {
       const obstacle = broken ? `${broken} failed` : leftMs <= 0 ? 'no time was left' : undefined;
       const result = obstacle
         ? Promise.resolve(counted(part, { output: '', problem: `not run: ${obstacle}` }, 0))
-        : runPart(part, scratch, grep, leftMs);
+        : runPart(part, scratch, options, leftMs);
       active.set(
         part,
         result.then((value) => [part, value]),
@@ -95,42 +110,54 @@ async function runParts(parts, scratch, grep, signal) {
     const [part, result] = await Promise.race(active.values());
     if (signal?.aborted) {
       await Promise.all(active.values());
-      return undefined;
+      break;
     }
     active.delete(part);
     done.set(part.name, result);
-    print(part, result);
+    printPart(part, result, options);
   }
-  return parts.map((part) => done.get(part.name));
+  clearInterval(progress);
+  return signal?.aborted ? undefined : parts.map((part) => done.get(part.name));
 }
 
 /** @param {number} leftMs the time left for the whole run */
-async function runPart(part, scratch, grep, leftMs) {
-  if (part.skipped)
-    return { part, ms: 0, output: `Skipped: ${part.skipped}.`, passed: 0, failed: 0, skipped: 1 };
+async function runPart(part, scratch, { grep, titles }, leftMs) {
+  if (part.skipped) {
+    const skips = [{ name: part.what, reason: part.skipped }];
+    return { part, ms: 0, output: '', passed: 0, failed: 0, skipped: 1, skips };
+  }
   const start = Date.now();
-  const file = path.join(scratch, `${part.name}.json`);
-  const usesCli = part.run.some((word) => word.includes('mocha'));
-  const result = await runNode(grep && usesCli ? [...part.run, '--fgrep', grep] : part.run, {
+  const file = countsFile(part, scratch);
+  const inherited =
+    (part.isolated ?? part.counts)
+      ? isolated(process.env, mkdtempSync(path.join(scratch, 'home-')))
+      : process.env;
+  const result = await runNode(part.run, {
     cwd: root,
     env: {
+      ...inherited,
       // Within one machine, compression only costs processor time.
       CLOUDHSM_TEST_UNCOMPRESSED: 'yes',
       ...part.env,
       ...(part.counts ? { CLOUDHSM_TEST_RESULTS: file } : {}),
       ...(grep ? { CLOUDHSM_TEST_GREP: grep } : {}),
+      ...(titles ? { CLOUDHSM_TEST_TITLES: 'yes' } : {}),
     },
     timeoutMs: leftMs,
   });
-  return counted(part, result, Date.now() - start, part.counts ? counts(file) : undefined, grep);
+  return counted(part, result, Date.now() - start, countsIn(file), grep);
 }
 
-/** Mocha's counts; undefined if it did not finish. */
-function counts(file) {
+function countsFile(part, scratch) {
+  return path.join(scratch, `${part.name}.json`);
+}
+
+/** Mocha's counts so far; undefined if there are none, or they are just being written. */
+function countsIn(file) {
   try {
     return JSON.parse(readFileSync(file, 'utf8'));
   } catch (error) {
-    if (error.code === 'ENOENT') return undefined;
+    if (error.code === 'ENOENT' || error instanceof SyntaxError) return undefined;
     throw error;
   }
 }
@@ -140,67 +167,20 @@ function counts(file) {
  * may all be in another part.
  */
 function counted(part, { output, problem }, ms, mochaCounts, grep) {
-  if (!part.counts || !mochaCounts) {
+  if (!mochaCounts?.isFinal) {
     const reason = problem ?? (part.counts ? 'it ended without counts' : undefined);
     const failed = reason ? 1 : 0;
-    return { part, ms, output, problem: reason, passed: 1 - failed, failed, skipped: 0 };
+    const failures = mochaCounts?.failures;
+    return { part, ms, output, problem: reason, passed: 1 - failed, failed, skipped: 0, failures };
   }
-  const { passed, failed, skipped, leftOut, failures } = mochaCounts;
+  const { passed, leftOut, failures, skips } = mochaCounts;
+  const [failed, skipped] = [failures.length, skips.length];
   if (passed + failed + skipped === 0 && !grep) {
     return { part, ms, output, problem: 'no test ran', passed, failed: 1, skipped };
   }
   if (problem && failed === 0) return { part, ms, output, problem, passed, failed: 1, skipped };
   const said = failed > 0 ? `${failed} failed` : undefined;
-  return { part, ms, output, problem: said, passed, failed, skipped, leftOut, failures };
-}
-
-function print(part, { output, problem, ms }) {
-  console.log(`\n── ${part.name}: ${part.what} (${seconds(ms)})`);
-  if (output.trim()) console.log(output.replace(/^\s*\n|\s+$/g, ''));
-  if (problem) console.log(`✖ ${part.name}: ${problem}`);
-}
-
-/** @param {number} wholeMs less than the sum of the parts' times, since they run side by side */
-function summary(results, wholeMs) {
-  const sum = (key) => results.reduce((total, result) => total + (result[key] ?? 0), 0);
-  const row = (name, passed, failed, skipped, time, note) =>
-    `${name.padEnd(nameWidth)} ${String(passed).padStart(6)} ${String(failed).padStart(6)} ${String(skipped).padStart(7)} ${time.padStart(8)}  ${note}`.trimEnd();
-  console.log(`\n${row('part', 'passed', 'failed', 'skipped', 'time', '')}`);
-  for (const { part, passed, failed, skipped, ms, problem } of results) {
-    console.log(row(part.name, passed, failed, skipped, seconds(ms), problem ?? ''));
-  }
-  console.log(row('whole run', '', '', '', seconds(wholeMs), ''));
-  for (const result of results.filter(({ failed }) => failed > 0)) repeatFailures(result);
-  const counting = results.filter(({ part }) => part.counts);
-  const ranNone =
-    counting.length > 0 && counting.every((one) => one.passed + one.failed + one.skipped === 0);
-  if (ranNone) console.log('\n✖ No test ran. Check the text after --grep.');
-  const failed = sum('failed') + (ranNone ? 1 : 0);
-  const totals = [`${sum('passed')} passed`, `${failed} failed`];
-  if (sum('skipped') > 0) totals.push(`${sum('skipped')} skipped`);
-  if (sum('leftOut') > 0) totals.push(`${sum('leftOut')} left out as slow`);
-  console.log(`\n${totals.join(', ')}`);
-  return failed > 0 ? 1 : 0;
-}
-
-/** Repeats a part's failures at the end, since CI may keep only the last lines. */
-function repeatFailures({ part, output, failures = [] }) {
-  if (failures.length === 0 && output.trim()) {
-    console.log(`\n✖ ${part.name}, its last lines:`);
-    console.log(indented(output.trimEnd().split('\n').slice(-repeatedLines)));
-  }
-  for (const { name, message } of failures) {
-    console.log(`\n✖ ${part.name}: ${name}`);
-    console.log(indented(message.split('\n').slice(0, repeatedLines)));
-  }
-}
-
-function indented(lines) {
-  return lines.map((line) => `    ${line}`).join('\n');
-}
-
-function seconds(ms) {
-  return `${(ms / 1000).toFixed(1)} s`;
+  return { part, ms, output, problem: said, passed, failed, skipped, leftOut, failures, skips };
 }
 
 for (const [signal, code] of [

@@ -1,3 +1,4 @@
+import * as vscode from 'vscode';
 import { mochaRun } from '../host/mochaRun';
 
 /** On a busy machine the window and the extension host may be out of step; a second try is told. */
@@ -5,5 +6,12 @@ const retries = 1;
 
 /** VS Code calls this inside the extension host. */
 export async function run(): Promise<void> {
-  await mochaRun(__dirname, retries);
+  // A desktop window has the developer's own clipboard.
+  const { clipboard, uiKind } = vscode.env;
+  const copied = uiKind === vscode.UIKind.Desktop ? await clipboard.readText() : undefined;
+  try {
+    await mochaRun(__dirname, retries);
+  } finally {
+    if (copied !== undefined) await clipboard.writeText(copied);
+  }
 }

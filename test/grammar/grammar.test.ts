@@ -10,6 +10,7 @@ import type { GrammarTestCase } from 'vscode-tmgrammar-test/dist/unit/model';
 import { labels } from '../../src/log/text/labels';
 import { responseOutcome } from '../../src/log/event/outcome';
 import { parseResponse } from '../../src/log/text/values';
+import { skip } from '../host/skips';
 
 const auditScope = 'source.cloudhsm-audit';
 const decodedScope = 'source.cloudhsm-decoded';
@@ -228,7 +229,8 @@ describe('the engine of the editor', () => {
   });
 
   it('finds no unknown label in the events that AWS documents', function () {
-    if (!existsSync(documentedEvents)) this.skip();
+    if (!existsSync(documentedEvents))
+      skip(this, 'there is no copy of the events that AWS documents');
     const lines = readFileSync(documentedEvents, 'utf8').split('\n').filter(Boolean);
     for (const line of lines) {
       const scopes = tokens(audit, line).flatMap((token) => token.scopes);

@@ -16,19 +16,30 @@ export interface Chromium {
 /** The bundled Chromium has no monospace font. */
 const monospaceFont = 'dejavu-fonts-ttf@2.37.3';
 
+/** Why there is no Chromium to run, with the remedy; undefined if there is one. */
+export function browserObstacle(): string | undefined {
+  const asked = process.env.CHROMIUM;
+  if (asked) {
+    return existsSync(asked)
+      ? undefined
+      : `CHROMIUM names ${asked}, which does not exist. Correct or unset that environment variable`;
+  }
+  const isBundled = process.platform === 'linux' && process.arch === 'x64';
+  if (isBundled || systemChromium()) return undefined;
+  return 'Chromium was not found. Install Google Chrome or Chromium, or name one in the environment variable CHROMIUM';
+}
+
 /**
  * Finds the system Chromium, or else the one from npm (Linux x64).
  * @throws Error with install instructions if there is neither
  */
 export async function findChromium(): Promise<Chromium> {
+  const obstacle = browserObstacle();
+  if (obstacle) throw new Error(`${obstacle}.`);
   const asked = process.env.CHROMIUM;
   if (asked) return { executable: asked, env: {} };
   const executable = systemChromium();
-  if (executable) return { executable, env: {} };
-  if (process.platform === 'linux' && process.arch === 'x64') return bundledChromium();
-  throw new Error(
-    'No Chromium was found. Install Google Chrome or Chromium, or name one in the environment variable CHROMIUM.',
-  );
+  return executable ? { executable, env: {} } : bundledChromium();
 }
 
 function systemChromium(): string | undefined {

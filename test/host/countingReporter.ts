@@ -6,10 +6,15 @@ import { recordCounts } from './counts';
 import { sourceStack } from './sourceStack';
 import { testEnvironment } from './testEnvironment';
 
-/** Mocha's `spec` reporter, plus counts and failures as JSON in the file set in the environment. */
-class CountingReporter extends reporters.Spec {
+const hasTitles = Boolean(process.env[testEnvironment.titles]);
+
+/** Prints retries and failures, or every title if asked to, and records the counts. */
+class CountingReporter extends (hasTitles ? reporters.Spec : reporters.Base) {
   constructor(runner: Runner, options?: MochaOptions) {
     super(runner, options);
+    runner.once('end', () => {
+      if (!hasTitles && this.failures.length > 0) this.epilogue();
+    });
     runner.on('retry', (test: Test, error: Error) => {
       reporters.Base.consoleLog(`    tried again: ${test.title} (${beginning(error)})`);
     });
@@ -21,7 +26,7 @@ class CountingReporter extends reporters.Spec {
       reporters.Base.consoleLog = (...words: unknown[]) =>
         appendFileSync(output, `${format(...words)}\n`);
     }
-    recordCounts(runner);
+    recordCounts(runner, (options?.reporterOptions as { leftOut?: number } | undefined)?.leftOut);
   }
 }
 

@@ -4,6 +4,7 @@ import { homedir } from 'node:os';
 import * as path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { downloadAndUnzipVSCode } from '@vscode/test-electron';
+import { hermeticAws } from './hermeticAws';
 import { vscodeTestRoot } from './projectPaths';
 import type { VSCodeVersion } from './vscodeVersions';
 import { needsShell, quoted } from './windowsShell';
@@ -13,9 +14,18 @@ const downloadTimeoutMs = 4 * 60_000;
 /** Assume there is no network after this long without data. */
 const idleTimeoutMs = 10_000;
 
-export function hasDisplay(): boolean {
-  if (process.platform !== 'linux') return true;
-  return Boolean(process.env.DISPLAY ?? process.env.WAYLAND_DISPLAY);
+/** What to change in the environment of a desktop VS Code. */
+export const desktopEnvironment = {
+  ...hermeticAws,
+  // Whatever an extension starts inherits this, and it would turn VS Code into a plain Node.js.
+  ELECTRON_RUN_AS_NODE: undefined,
+};
+
+/** Whether a desktop VS Code can open here, with a profile of its own. */
+export function canOpenDesktop(platform = process.platform, env = process.env): boolean {
+  if (platform !== 'linux') return true;
+  // In WSL, `code` drops --user-data-dir and --extensions-dir, and opens the user's own profile.
+  return !env.WSL_DISTRO_NAME && Boolean(env.DISPLAY ?? env.WAYLAND_DISPLAY);
 }
 
 /**
@@ -26,14 +36,19 @@ export async function downloadedDesktop(version: VSCodeVersion): Promise<string>
   const late = sleep(downloadTimeoutMs, undefined, { ref: false }).then(() => {
     throw new Error(`the download took longer than ${downloadTimeoutMs / 60_000} minutes`);
   });
-  const download = downloadAndUnzipVSCode({
-    version: version.release,
-    cachePath: vscodeTestRoot,
-    timeout: idleTimeoutMs,
-  });
-  const executable = await Promise.race([download, late]);
-  // On macOS it is `Code` since 1.110. @vscode/test-electron knows that only from 3.1, which needs Node.js 22.
-  return existsSync(executable) ? executable : executable.replace(/Electron$/, 'Code');
+  // If a download breaks off, @vscode/test-electron 2.5 tries again, but leaves the rejection of its
+  // checksum unhandled.
+  const report = (error: unknown): void => console.log(`The download broke off: ${String(error)}`);
+  process.on('unhandledRejection', report);
+  try {
+    const options = { version: version.release, cachePath: vscodeTestRoot, timeout: idleTimeoutMs };
+    return await Promise.race([downloadAndUnzipVSCode(options), late]);
+  } catch (cause) {
+    const fact = `VS Code ${version.release} could not be downloaded (${String(cause)}).`;
+    throw new Error(`${fact} Check the network and run this again.`, { cause });
+  } finally {
+    process.off('unhandledRejection', report);
+  }
 }
 
 /** The command of an installed desktop VS Code, or undefined. */

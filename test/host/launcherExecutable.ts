@@ -8,11 +8,8 @@ import { vscodeTestRoot } from './projectPaths';
  */
 export async function launcherExecutable(): Promise<string> {
   const launcher = path.join(__dirname, 'launcher.js');
-  const windows = process.platform === 'win32';
-  const file = path.join(vscodeTestRoot, windows ? 'launcher.cmd' : 'launcher');
-  const lines = windows
-    ? ['@echo off', `"${process.execPath}" "${launcher}" %*`]
-    : ['#!/bin/sh', `exec "${process.execPath}" "${launcher}" "$@"`];
+  const file = path.join(vscodeTestRoot, 'launcher');
+  const lines = ['#!/bin/sh', `exec "${process.execPath}" "${launcher}" "$@"`];
   await mkdir(vscodeTestRoot, { recursive: true });
   // Write, then rename: another run cannot execute the file while it is open for writing.
   const written = `${file}-${process.pid}`;

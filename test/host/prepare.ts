@@ -1,23 +1,26 @@
 /** Downloads what the tests in one VS Code need into .vscode-test/: `node prepare.js 1.139`. */
-import { findChromium } from './chromium';
-import { exitOnSignals } from './childProcess';
+import { browserObstacle, findChromium } from './chromium';
+import { downloadedDesktop } from './desktop';
+import { runProgram } from './runProgram';
 import { servedInstall, servingObstacle } from './servedInstall';
 import { vscodeVersionNamed } from './vscodeVersions';
 
 async function main(): Promise<void> {
+  const version = vscodeVersionNamed(process.argv[2] ?? '');
   if (servingObstacle) {
-    console.log(`${servingObstacle}. Extension tests use a desktop one; window tests are skipped.`);
+    console.log(`VS Code ${version.release}: ${await downloadedDesktop(version)}`);
+    return;
+  }
+  const obstacle = browserObstacle();
+  if (obstacle) {
+    if (process.env.CI) throw new Error(`${obstacle}. With CI set, a browser is required.`);
+    console.log('There is no browser, so the tests in VS Code will be skipped.');
     return;
   }
   const { executable } = await findChromium();
   console.log(`Chromium: ${executable}`);
-  const version = vscodeVersionNamed(process.argv[2] ?? '');
   const { serverMain, node } = await servedInstall(version);
   console.log(`VS Code ${version.release}: ${serverMain} with ${node}`);
 }
 
-exitOnSignals();
-main().catch((error: unknown) => {
-  console.error(error);
-  process.exit(1);
-});
+runProgram(main);

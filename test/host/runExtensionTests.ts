@@ -1,25 +1,31 @@
 /**
- * Runs test/extension/ in VS Code: `node runExtensionTests.js 1.100`. Uses the desktop version if
- * there is a display and the download works, otherwise the served one.
+ * Runs test/extension/ in VS Code: `node runExtensionTests.js 1.100`. It is a served one wherever
+ * that is possible, because a desktop one takes the focus and the clipboard.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import { runTests } from '@vscode/test-electron';
+import { browserObstacle } from './chromium';
+import { recordSkippedRun } from './counts';
 import { runProgram } from './runProgram';
-import { downloadedDesktop, hasDisplay } from './desktop';
-import { hermeticAws } from './hermeticAws';
+import { desktopEnvironment, downloadedDesktop } from './desktop';
 import { launcherExecutable } from './launcherExecutable';
 import { projectRoot } from './projectPaths';
 import { testSettings } from './quietSettings';
+import { servingObstacle } from './servedInstall';
 import { temporaryFolder } from './temporaryFolder';
 import { testEnvironment } from './testEnvironment';
 import { vscodeVersionNamed } from './vscodeVersions';
-import type { VSCodeVersion } from './vscodeVersions';
 import { quoted } from './windowsShell';
 
 async function main(): Promise<void> {
   const version = vscodeVersionNamed(process.argv[2] ?? '');
+  const obstacle = servingObstacle ? undefined : browserObstacle();
+  if (obstacle) {
+    recordSkippedRun(obstacle);
+    return;
+  }
   const temporary = await temporaryFolder('cloudhsm-tests');
   const scratch = temporary.path;
   const folder = path.join(scratch, 'workspace');
@@ -38,12 +44,14 @@ async function main(): Promise<void> {
   );
   try {
     await runTests({
-      vscodeExecutablePath: await executable(version),
+      vscodeExecutablePath: await (servingObstacle
+        ? downloadedDesktop(version)
+        : launcherExecutable()),
       // On Windows it passes the arguments to a shell as they are.
       extensionDevelopmentPath: quoted(projectRoot),
       extensionTestsPath: quoted(path.resolve(__dirname, '../extension/index.js')),
       extensionTestsEnv: {
-        ...hermeticAws,
+        ...desktopEnvironment,
         [testEnvironment.vscode]: version.name,
         [testEnvironment.output]: output,
       },
@@ -57,18 +65,6 @@ async function main(): Promise<void> {
     process.off('exit', show);
     show();
     await temporary.remove();
-  }
-}
-
-async function executable(version: VSCodeVersion): Promise<string> {
-  if (!hasDisplay()) return launcherExecutable();
-  try {
-    return await downloadedDesktop(version);
-  } catch (error) {
-    console.log(
-      `No desktop VS Code ${version.release} (${String(error)}): the served one is used.`,
-    );
-    return launcherExecutable();
   }
 }
 

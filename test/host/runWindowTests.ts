@@ -6,6 +6,8 @@
 import * as path from 'node:path';
 import { parseArgs } from 'node:util';
 import { windowHooks } from '../window/useWindow';
+import { browserObstacle } from './chromium';
+import { recordSkippedRun } from './counts';
 import { installVsix } from './installVsix';
 import { mochaRun } from './mochaRun';
 import { runProgram } from './runProgram';
@@ -27,13 +29,12 @@ async function main(): Promise<void> {
   process.env[testEnvironment.vscode] = version.name;
   const tests = path.resolve(__dirname, '../window');
   if (names.length > 0) process.env[testEnvironment.only] = names.join();
-  if (servingObstacle) {
-    console.log(`Skipped: ${servingObstacle}. Run these tests in WSL.`);
-    return mochaRun(tests, 0, {
-      beforeAll(this: Mocha.Context) {
-        this.skip();
-      },
-    });
+  const obstacle = servingObstacle
+    ? `${servingObstacle}. Run these tests in WSL`
+    : browserObstacle();
+  if (obstacle) {
+    recordSkippedRun(obstacle);
+    return;
   }
   if (!values.vsix) return mochaRun(tests, retries, windowHooks);
 

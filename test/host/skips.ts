@@ -1,12 +1,19 @@
-import type { Context } from 'mocha';
+import type { Context, Test } from 'mocha';
 
-/** Skips a test, or all those of a `before` hook's suite. The report shows the reason. */
+type SkippedTest = Test & { skipReason?: string };
+
+/** Skips a test, or all those of a `before` hook's suite. The summary shows the reason. */
 export function skip(context: Context, reason: string): never {
   const running = context.runnable();
-  const tests = running.parent?.tests ?? [];
+  const tests: SkippedTest[] = [];
+  running.parent?.eachTest((test) => tests.push(test));
   const own = tests.filter((test) => test === running);
-  for (const test of own.length > 0 ? own : tests) test.title += ` (skipped: ${reason})`;
+  for (const test of own.length > 0 ? own : tests) test.skipReason = reason;
   context.skip();
+}
+
+export function skipReason(test: SkippedTest): string {
+  return test.skipReason ?? 'no reason was given';
 }
 
 const missingOnWindows = {

@@ -10,7 +10,7 @@ const bundled = /^webpack:\/\/[^/]*\//;
 
 /**
  * Points the frames of a stack trace at the TypeScript sources, wherever a file has a map beside it.
- * Node's `--enable-source-maps` has no effect in VS Code, which formats stack traces itself.
+ * Node's `--enable-source-maps` would read every map at the start, and has no effect in VS Code.
  */
 export function sourceStack(stack: string): string {
   return stack.replace(

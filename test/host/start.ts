@@ -10,7 +10,7 @@ import { LiveCluster } from '../endpoint/liveCluster/liveCluster';
 import { region } from '../endpoint/liveCluster/resources';
 import { startEndpoint } from '../endpoint/server';
 import { runProgram } from './runProgram';
-import { downloadedDesktop, hasDisplay, installedDesktop } from './desktop';
+import { canOpenDesktop, downloadedDesktop, installedDesktop } from './desktop';
 import { projectRoot, vscodeTestRoot } from './projectPaths';
 import { quietSettings } from './quietSettings';
 import { servingObstacle } from './servedInstall';
@@ -70,7 +70,7 @@ async function main(): Promise<void> {
 
 /** The installed desktop VS Code. Where none can be served, one is downloaded instead. */
 async function desktopOf({ vscode }: StartOptions): Promise<string | undefined> {
-  const installed = hasDisplay() ? installedDesktop() : undefined;
+  const installed = canOpenDesktop() ? installedDesktop() : undefined;
   if (installed !== undefined || servingObstacle === undefined) return installed;
   return downloadedDesktop(vscodeVersionNamed(vscode));
 }

@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import { startProcess } from './childProcess';
-import { hermeticAws } from './hermeticAws';
+import { desktopEnvironment } from './desktop';
 import { vscodeTestRoot } from './projectPaths';
 import type { StartScene } from './startScene';
 import { temporaryFolder } from './temporaryFolder';
@@ -19,7 +19,8 @@ export async function startDesktop(scene: StartScene, command: string): Promise<
     path.join(userData, 'User', 'settings.json'),
     JSON.stringify(scene.settings, undefined, 2),
   );
-  console.log(`Opening ${command}. Close its window, or press Ctrl-C, to end.`);
+  // On macOS and Linux, `code` detaches the application, so Ctrl-C would not close it.
+  console.log(`Opening ${command}. Close its window to end.`);
   const args = [
     '--new-window',
     '--wait',
@@ -31,7 +32,7 @@ export async function startDesktop(scene: StartScene, command: string): Promise<
     scene.folder,
   ];
   const desktop = startProcess(quoted(command), args.map(quoted), {
-    env: { ...process.env, ...hermeticAws },
+    env: { ...process.env, ...desktopEnvironment },
     shell: needsShell,
     stdio: ['ignore', 'ignore', 'inherit'],
   });

@@ -1,4 +1,4 @@
-// Which tests a run in VS Code takes, as the environment says.
+// Which tests a run takes, as the environment says.
 import * as path from 'node:path';
 import { testEnvironment } from './testEnvironment';
 
@@ -8,10 +8,10 @@ type Environment = Readonly<Record<string, string | undefined>>;
 export function chosenNames(environment: Environment): RegExp {
   const holds = (sign: '=' | '!', variable: string): string => {
     const text = environment[variable];
-    return text ? `(?${sign}.*${text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')})` : '';
+    return text ? `(?${sign}[^]*${text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')})` : '';
   };
   const { grep, marked, unmarked } = testEnvironment;
-  return new RegExp(`^${holds('=', grep)}${holds('=', marked)}${holds('!', unmarked)}`, 's');
+  return new RegExp(`^${holds('=', grep)}${holds('=', marked)}${holds('!', unmarked)}`);
 }
 
 /** @param file relative to the folder of its kind of test */

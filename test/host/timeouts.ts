@@ -4,5 +4,5 @@
 /** For one thing that should happen: a server starts, an element appears. */
 export const waitMs = Number(process.env.CLOUDHSM_TEST_WAIT_MS ?? 120_000);
 
-/** For one test or hook. `scripts/parts.mjs` gives mocha's command line the same. */
+/** For one test or hook. */
 export const testMs = 300_000;

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { readFile, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
@@ -22,5 +23,19 @@ describe('npm start with a desktop VS Code', () => {
     const socket = `/${path.basename(userData)}/1.13-main.sock`;
     assert.ok(macOs.temporary + socket.length <= macOs.socket, socket);
     assert.match(await readFile(path.join(userData, 'User/settings.json'), 'utf8'), /"a": 1/);
+  });
+
+  it('opens from within an extension, and does not promise that Ctrl-C closes it', async function () {
+    skipOnWindows(this, 'shell');
+    const folder = await temporaryFolder('cloudhsm-desktop');
+    const command = path.join(folder.path, 'code');
+    await writeFile(command, '#!/bin/sh\ntest -z "$ELECTRON_RUN_AS_NODE"\n', { mode: 0o755 });
+    const program = `require(process.argv[1]).startDesktop({ folder: '.', extensions: [], settings: {} }, process.argv[2])`;
+    const output = execFileSync(
+      process.execPath,
+      ['--eval', program, require.resolve('../host/startDesktop'), command],
+      { encoding: 'utf8', env: { ELECTRON_RUN_AS_NODE: '1' } },
+    );
+    assert.match(output, /Close its window to end\.\n$/);
   });
 });

@@ -1,5 +1,5 @@
 import * as assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { readFile, readdir } from 'node:fs/promises';
 import * as path from 'node:path';
@@ -19,6 +19,7 @@ import {
   writeFolderAtomically,
 } from '../../../src/vscode/documents/files/atomicFiles';
 import { streamArn } from '../../../src/vscode/documents/streams/streamAddress';
+import { skip } from '../../host/skips';
 import { auditLog, loginOf, someTime } from '../auditTexts';
 import { FakeSource } from '../fakeSource';
 import { activated, activeEditor, closeEditors, file, opened, showLine } from '../openDocuments';
@@ -259,7 +260,8 @@ describe('evidence', () => {
 
   for (const name of ['/tmp/hsm-aaaaaaaaaaa.log', hostile]) {
     it(`is verified by sha256sum, whatever the log is called: ${JSON.stringify(name)}`, async function () {
-      if (process.platform === 'win32') this.skip();
+      if (spawnSync('sha256sum', ['--version']).status !== 0)
+        skip(this, 'sha256sum is not installed');
       const base = await file('export/evidence.txt', '');
       const target = vscode.Uri.joinPath(base, `../evidence-${name.length}`);
       await writeFolderAtomically(target, await evidence(name), new AbortController().signal);

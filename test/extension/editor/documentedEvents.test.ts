@@ -6,6 +6,7 @@ import { fieldOf } from '../../../src/log/event/auditEvent';
 import { AuditLog } from '../../../src/log/table/auditLog';
 import { opcodeByName } from '../../../src/log/reference/opcodes';
 import { projectRoot } from '../../host/projectPaths';
+import { skip } from '../../host/skips';
 import { hoverAt, liveMarkup } from './hovers';
 import { activated, activeEditor, closeEditors, showLine, until } from '../openDocuments';
 
@@ -17,7 +18,7 @@ describe('the events that AWS documents @data', () => {
   let document: vscode.TextDocument;
 
   before(async function () {
-    if (!existsSync(documented)) this.skip();
+    if (!existsSync(documented)) skip(this, 'there is no copy of the events that AWS documents');
     await activated();
     document = await vscode.workspace.openTextDocument(documented);
   });

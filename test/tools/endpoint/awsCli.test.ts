@@ -6,6 +6,7 @@ import { SampleSource } from '../../../src/sources/sample/sampleSource';
 import { fillWithHealth } from '../../endpoint/sampleData';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { essence } from '../../endpoint/seededEvents';
+import { skip } from '../../host/skips';
 import { until } from '../../host/until';
 
 const run = promisify(execFile);
@@ -17,7 +18,7 @@ describe('the endpoint and the AWS command line @slow', () => {
     try {
       await run('aws', ['--version'], { env: environment() });
     } catch {
-      this.skip();
+      skip(this, 'the AWS CLI is not installed');
     }
     endpoint = await startEndpoint({ listLagMs: 0 });
   });

@@ -22,7 +22,7 @@ describe('the parts of npm test', () => {
       assert.deepEqual([part?.env, others], [usual, []]);
       const rest = (await chosen('release')).filter(({ run }) => run.join() === part?.run.join());
       assert.deepEqual(
-        rest.map(({ env }) => env),
+        rest.map(({ env }) => env).filter((env) => !env?.CLOUDHSM_TEST_MAC),
         [released],
       );
     });

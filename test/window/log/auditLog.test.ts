@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import * as path from 'node:path';
 import { auditLog, auditText, hostileNames, loginOf } from '../../extension/auditTexts';
 import { projectRoot } from '../../host/projectPaths';
+import { skip } from '../../host/skips';
 import { themeSetting, type Theme } from '../../host/themeSetting';
 import { colourOf, contrast, editorBackground } from '../colours';
 import { picture } from '../pictures';
@@ -149,7 +150,7 @@ describe('an audit log in the editor', () => {
   });
 
   it('is recognised, coloured and explained for the events that AWS documents', async function () {
-    if (!existsSync(documented)) this.skip();
+    if (!existsSync(documented)) skip(this, 'there is no copy of the events that AWS documents');
     await window().openFile(documented);
     await window()
       .page.locator('.part.statusbar .statusbar-item', { hasText: 'CloudHSM Audit Log' })

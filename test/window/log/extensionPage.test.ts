@@ -1,5 +1,6 @@
 import * as assert from 'node:assert/strict';
 import type { FrameLocator } from 'playwright-core';
+import { skip } from '../../host/skips';
 import { testEnvironment } from '../../host/testEnvironment';
 import { picture } from '../pictures';
 import { useWindow } from '../useWindow';
@@ -30,8 +31,8 @@ describe('the manual and the page of the installed extension', () => {
   });
 
   it('begins with what to do first, names the manual, and has no broken picture or link', async function () {
-    // Only the packaged extension has this page.
-    if (!process.env[testEnvironment.extensions]) this.skip();
+    if (!process.env[testEnvironment.extensions])
+      skip(this, 'only the packaged extension has this page');
     await window().runCommand('Extensions: Show Installed Extensions');
     await window()
       .page.locator('.extension-list-item', { hasText: 'CloudHSM Log Explorer' })

@@ -11,7 +11,7 @@ import {
   plans,
 } from './alarmPlans';
 import { isInstalled } from './isInstalled';
-import { skipOnWindows } from '../../../host/skips';
+import { skip, skipOnWindows } from '../../../host/skips';
 import { hermeticAws } from '../../../host/hermeticAws';
 
 /** The argument lists of every `aws` that a script calls. */
@@ -91,7 +91,7 @@ describe('alarms as AWS CLI', () => {
         AWS_ENDPOINT_URL: 'http://127.0.0.1:9',
       },
     });
-    if (checked.status !== 0 && !isInstalled('aws')) this.skip();
+    if (checked.status !== 0 && !isInstalled('aws')) skip(this, 'the AWS CLI is not installed');
     assert.equal(checked.stderr, '');
     assert.equal(checked.status, 0);
   });

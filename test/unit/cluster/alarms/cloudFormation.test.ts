@@ -4,6 +4,7 @@ import { load } from 'js-yaml';
 import type { AlarmPlan } from '../../../../src/cluster/alarms/alarmPlan';
 import { cloudFormation } from '../../../../src/cluster/alarms/cloudFormation';
 import { recommendedAlarms } from '../../../../src/cluster/alarms/recommendedAlarms';
+import { skip } from '../../../host/skips';
 import {
   cluster,
   hostileValues,
@@ -130,7 +131,7 @@ describe('alarms as CloudFormation', () => {
       input: cloudFormation(plans[2]!),
       encoding: 'utf8',
     });
-    if (linted.status !== 0 && !isInstalled('cfn-lint')) this.skip();
+    if (linted.status !== 0 && !isInstalled('cfn-lint')) skip(this, 'cfn-lint is not installed');
     assert.equal(linted.stdout + linted.stderr, '');
     assert.equal(linted.status, 0);
   });

@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { type AlarmPlan, metricAlarmsOf } from '../../../../src/cluster/alarms/alarmPlan';
 import { recommendedAlarms } from '../../../../src/cluster/alarms/recommendedAlarms';
 import { terraform } from '../../../../src/cluster/alarms/terraform';
+import { skip } from '../../../host/skips';
 import {
   cluster,
   hostileValues,
@@ -92,7 +93,7 @@ describe('alarms as Terraform', () => {
   });
 
   it('are formatted as terraform fmt does it, where that is installed @slow', function () {
-    if (!isInstalled('terraform')) this.skip();
+    if (!isInstalled('terraform')) skip(this, 'Terraform is not installed');
     for (const plan of plans) {
       const formatted = spawnSync('terraform', ['fmt', '-'], {
         input: terraform(plan),

@@ -1,0 +1,48 @@
+import assert from 'node:assert/strict';
+import * as path from 'node:path';
+import { script } from './script';
+
+type Environment = NodeJS.ProcessEnv;
+
+async function environmentOfTests(developers: Environment): Promise<Environment> {
+  const { isolated } = await script<{ isolated: (own: Environment, home: string) => Environment }>(
+    'isolation.mjs',
+  );
+  return isolated(developers, 'empty');
+}
+
+describe('the environment of the tests', () => {
+  it('has none of the developer’s AWS settings, home or proxy', async () => {
+    const names = [
+      'AWS_ENDPOINT_URL',
+      'AWS_ENDPOINT_URL_STS',
+      'AWS_PROFILE',
+      'AWS_CONFIG_FILE',
+      'HOME',
+      'HTTPS_PROXY',
+      'http_proxy',
+      'ALL_PROXY',
+      'no_proxy',
+      'NODE_USE_ENV_PROXY',
+    ];
+    const seen = await environmentOfTests(Object.fromEntries(names.map((name) => [name, 'own'])));
+    assert.deepEqual(
+      names.filter((name) => seen[name] === 'own'),
+      [],
+    );
+    assert.equal(seen.AWS_SHARED_CREDENTIALS_FILE, path.join('empty', '.aws', 'credentials'));
+    assert.equal(seen.AWS_EC2_METADATA_DISABLED, 'true');
+  });
+
+  it('keeps everything else, and leaves npm its way to the registry', async () => {
+    const seen = await environmentOfTests({
+      TZ: 'a',
+      HTTPS_PROXY: 'b',
+      npm_config_userconfig: 'c',
+    });
+    assert.deepEqual(
+      [seen.TZ, seen.npm_config_https_proxy, seen.npm_config_userconfig],
+      ['a', 'b', 'c'],
+    );
+  });
+});
