@@ -253,10 +253,10 @@ export function match(from: usize, to: usize): usize {
   return start;
 }
 
-/** Adds the pattern of the `frequent` line, which is at an offset of `learned`. */
-export function addPattern(at: usize): void {
-  changetype<Pattern>(learned + at).next = load<usize>(frequent);
-  store<usize>(frequent, learned + at);
+/** Adds the pattern at an offset of `learned` to the bucket that was `frequent` for its line. */
+export function addPattern(at: usize, bucket: usize): void {
+  changetype<Pattern>(learned + at).next = load<usize>(bucket);
+  store<usize>(bucket, learned + at);
 }
 
 export function forgetPatterns(): void {

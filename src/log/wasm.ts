@@ -11,14 +11,17 @@ function engine(): Engine {
 }
 
 /**
- * Compiles a program from assembly/ in about 1 ms. Threads of a process can share the module.
+ * Compiles a program from assembly/ in about 1 ms.
  * @param binary base64
  */
 export function compileWasm(binary: string): object {
   return new (engine().Module)(fromBase64(binary));
 }
 
-/** Instantiates a compiled module and returns its exports. */
+/**
+ * Instantiates a compiled module and returns its exports. Electron has address space for only about 120 instances,
+ * among all extensions, so never create one for each file, stream or tab.
+ */
 export function instantiateWasm(module: object, imports?: object): unknown {
   return new (engine().Instance)(module, imports).exports;
 }

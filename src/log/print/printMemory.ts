@@ -112,6 +112,19 @@ export class PrintMemory {
     return address;
   }
 
+  /** Copies the templates of the first group, which are those that `rewrite` uses. */
+  saveTemplates(): Uint8Array {
+    return this.bytes.slice(this.exports.templates.value, this.free);
+  }
+
+  /** Replaces all templates with saved ones, which keep their addresses. */
+  restoreTemplates(saved: Uint8Array): void {
+    const start = this.exports.templates.value;
+    this.bytes.set(saved, start);
+    this.free = start + saved.length;
+    this.words[this.exports.groupTemplates.value / 4] = saved.length > 0 ? start : 0;
+  }
+
   /** Removes the template that was added last. */
   dropTemplate(): void {
     this.free = this.wordAt(this.link);

@@ -39,6 +39,8 @@ export class Indexer {
   /** Created at the first event with a prefix. */
   private mask: PrefixMask | undefined;
   private maskedTo = 0;
+  /** The unread input, while another log has the scanner. */
+  private keptInput: Uint8Array | undefined;
 
   /**
    * @param from the start of a line outside any event
@@ -81,6 +83,16 @@ export class Indexer {
     return isMore;
   }
 
+  /** Takes its rows and input out of the scanner, which another log may use until the next step. */
+  pause(): void {
+    this.flush();
+    this.keptInput = this.unreadInput.slice();
+  }
+
+  private get unreadInput(): Uint8Array {
+    return this.scanner.input.subarray(this.at - this.inputStart, this.inputEnd - this.inputStart);
+  }
+
   private readInput(): boolean {
     this.refill();
     const { scanner } = this;
@@ -111,9 +123,8 @@ export class Indexer {
   private refill(): void {
     const { input } = this.scanner;
     const rest = Math.max(0, this.inputEnd - this.at);
-    if (rest > 0) {
-      input.copyWithin(0, this.at - this.inputStart, this.inputEnd - this.inputStart);
-    }
+    input.set(this.keptInput ?? this.unreadInput);
+    this.keptInput = undefined;
     const from = this.at + rest;
     const room = Math.min(input.length - rest, this.to - from);
     this.inputStart = this.at;

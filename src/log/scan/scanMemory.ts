@@ -1,13 +1,6 @@
 import { compileWasm, instantiateWasm } from '../wasm';
 import { scanModule } from './scanModule';
 
-let compiled: object | undefined;
-
-/** The scanner's WebAssembly module. */
-export function compiledScan(): object {
-  return (compiled ??= compileWasm(scanModule));
-}
-
 /** The exports of assembly/scan.ts. */
 interface ScanExports extends Record<Region, { readonly value: number }> {
   readonly memory: { readonly buffer: ArrayBuffer };
@@ -63,9 +56,8 @@ export class ScanMemory {
   readonly input: Uint8Array;
   readonly columns: ScanColumns;
 
-  /** @param module from `compiledScan`; can be shared between threads */
-  constructor(module: object) {
-    const exports = instantiateWasm(module) as ScanExports;
+  constructor() {
+    const exports = instantiateWasm(compileWasm(scanModule)) as ScanExports;
     this.exports = exports;
     const { buffer } = exports.memory;
     this.bytes = new Uint8Array(buffer);

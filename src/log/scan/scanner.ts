@@ -26,9 +26,8 @@ export class Scanner {
   /** The pending rows. */
   readonly columns: ScanColumns;
 
-  /** @param module from `compiledScan`; can be shared between threads */
-  constructor(module: object) {
-    this.memory = new ScanMemory(module);
+  constructor() {
+    this.memory = new ScanMemory();
     this.words = new ScannedValues(this.memory);
     ({ state: this.state, input: this.input, columns: this.columns } = this.memory);
     writeLabels(this.memory);

@@ -2,15 +2,13 @@ import { EventTable } from './eventTable';
 import { Indexer } from '../scan/indexer';
 import type { LogBytes } from '../scan/logBytes';
 import { Scanner } from '../scan/scanner';
-import { compiledScan } from '../scan/scanMemory';
+import type { TablePiece } from '../scan/tablePiece';
 import type { Vocabulary } from '../scan/vocabulary';
-import { atOnce } from '../slices';
+import { atOnce, type Steps } from '../slices';
 
-/** Scanners are pooled because creating one takes longer than indexing a small log. */
-const idleScanners: Scanner[] = [];
-
-/** A series starts a new vocabulary at this size, long before the scanner runs out of numbers. */
-const maxWords = 2048;
+/** The thread's only scanner (see `instantiateWasm`), and the indexer whose rows it holds. */
+let shared: Scanner | undefined;
+let holder: Indexer | undefined;
 
 /**
  * Logs that are indexed one after the other and share a vocabulary: the files of a folder, the parts of a pipe. In a
@@ -19,10 +17,40 @@ const maxWords = 2048;
 export class LogSeries {
   private vocabulary: Vocabulary | undefined;
 
-  /** Prepares a scanner for the next log. */
-  prepare(scanner: Scanner): void {
+  /** @param maxWords a new vocabulary starts at this size, by default long before the scanner runs out of numbers */
+  constructor(private readonly maxWords = 2048) {}
+
+  /**
+   * Indexes a range, as `Indexer` does. Other logs may be indexed between its steps.
+   * @returns the line number at its end
+   */
+  *index(
+    log: LogBytes,
+    from: number,
+    to: number,
+    line: number,
+    add: (piece: TablePiece) => void,
+  ): Steps<number> {
+    const scanner = (shared ??= new Scanner());
+    const indexer = new Indexer(log, from, to, scanner, line, add);
+    try {
+      for (;;) {
+        if (holder !== indexer) {
+          holder?.pause();
+          holder = indexer;
+          this.prepare(scanner);
+        }
+        if (!indexer.step()) return indexer.line;
+        yield;
+      }
+    } finally {
+      if (holder === indexer) holder = undefined;
+    }
+  }
+
+  private prepare(scanner: Scanner): void {
     const { vocabulary } = scanner;
-    if (vocabulary === this.vocabulary && vocabulary.size < maxWords) scanner.clearRows();
+    if (vocabulary === this.vocabulary && vocabulary.size < this.maxWords) scanner.clearRows();
     else scanner.begin();
     this.vocabulary = scanner.vocabulary;
   }
@@ -43,7 +71,7 @@ export function indexBytes(log: LogBytes, length: number, from?: Partial<IndexFr
   return atOnce(indexSteps(log, length, from));
 }
 
-/** Like `indexBytes`, but yields the growing table about every 512 KiB. */
+/** Like `indexBytes`, but in steps of about 512 KiB. */
 export function* indexSteps(
   log: LogBytes,
   length: number,
@@ -53,16 +81,7 @@ export function* indexSteps(
     line = 0,
     series = new LogSeries(),
   }: Partial<IndexFrom> = {},
-): Generator<EventTable, EventTable, undefined> {
-  const scanner = idleScanners.pop() ?? new Scanner(compiledScan());
-  try {
-    series.prepare(scanner);
-    const indexing = new Indexer(log, offset, length, scanner, line, (piece) => {
-      table.add(piece);
-    });
-    while (indexing.step()) yield table;
-  } finally {
-    if (idleScanners.length < 2) idleScanners.push(scanner);
-  }
+): Steps<EventTable> {
+  yield* series.index(log, offset, length, line, (piece) => table.add(piece));
   return table;
 }

@@ -2,7 +2,7 @@ import { statSync } from 'node:fs';
 import { headLength } from '../../log/containers/containers';
 import { hostSlicing, inSlices } from '../../log/slices';
 import { ClientIndex, beginsClientLog, hasEvents } from '../../log/client/indexing/clientIndex';
-import { ClientMemory } from '../../log/client/indexing/clientMemory';
+import { readingMemory } from '../../log/client/indexing/lineMatcher';
 import type { ClientLog } from '../../log/client/clientLog';
 import { looksLikeClientLog } from '../../log/client/lines/looksLikeClientLog';
 import { textOf } from '../../log/client/indexing/rowTexts';
@@ -32,7 +32,7 @@ export async function readClientLog(
     signal.throwIfAborted();
     if (!isClient) return undefined;
     const file = openBytes(stored);
-    const memory = new ClientMemory();
+    const memory = readingMemory();
     const verified = opened.hasPlaces ? new VerifiedFile(file, memory) : undefined;
     const index = new ClientIndex();
     const notes: string[] = [];

@@ -15,6 +15,9 @@ const firstSize = 400_000;
 const smallestForWorkers = 100_000_000;
 /** How long to work before yielding to the event loop. */
 const sliceMs = 8;
+/** For all files together, since each worker has a WebAssembly instance. */
+const maxWorkers = 32;
+let runningWorkers = 0;
 
 export interface IndexingOptions {
   /** The number of worker threads for a large file. */
@@ -86,7 +89,7 @@ export class FileIndexer<Part, Message> {
           // Start the workers after the first part, which they would delay, but before yielding it:
           // starting one takes as long as indexing 100 MB.
           for (let one = number === 0 && this.isWorthWorkers ? workers : 0; one > 0; one--) {
-            threads.push(this.startWorker());
+            if (runningWorkers < maxWorkers) threads.push(this.startWorker());
           }
           this.done[number] = undefined;
           isWhole = number + 1 === this.parts.count;
@@ -146,6 +149,8 @@ export class FileIndexer<Part, Message> {
     const { descriptor, start } = this.log;
     const task: WorkerTask = { setup: job.setup, descriptor, start, plan, counters };
     const worker = new Worker(this.workerProgram, { workerData: task });
+    runningWorkers++;
+    worker.on('exit', () => runningWorkers--);
     const receive = job.receiver();
     worker.on('message', ([number, message]: [number, Message]) => {
       this.done[number] = receive(message);

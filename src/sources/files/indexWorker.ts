@@ -3,5 +3,4 @@ import { workerData } from 'node:worker_threads';
 import { auditJob } from './partIndex';
 import { work, type WorkerTask } from './partJob';
 
-const task = workerData as WorkerTask;
-work(auditJob(task.setup), task);
+work(auditJob(), workerData as WorkerTask);

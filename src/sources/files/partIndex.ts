@@ -1,11 +1,9 @@
 import { certainStart } from '../../log/scan/certainStart';
-import { Indexer } from '../../log/scan/indexer';
 import type { LogBytes } from '../../log/scan/logBytes';
-import { compiledScan } from '../../log/scan/scanMemory';
-import { Scanner } from '../../log/scan/scanner';
 import type { PieceParts, TablePiece } from '../../log/scan/tablePiece';
 import { Vocabulary, type VocabularyDelta } from '../../log/scan/vocabulary';
 import type { Steps } from '../../log/slices';
+import { LogSeries } from '../../log/table/indexLog';
 import type { FilePart } from './fileParts';
 import type { PartJob } from './partJob';
 
@@ -30,12 +28,9 @@ export interface IndexedPart {
   readonly lines: number;
 }
 
-/**
- * Indexes the parts of an audit log.
- * @param module the compiled scanner
- */
-export function auditJob(module = compiledScan()): PartJob<IndexedPart, PartMessage> {
-  const scanner = new Scanner(module);
+/** Indexes the parts of an audit log. */
+export function auditJob(): PartJob<IndexedPart, PartMessage> {
+  const series = new LogSeries(Infinity);
   let sent: Vocabulary | undefined;
   const packed = ({ form, buffer, vocabulary }: PieceParts): PieceMessage => {
     const isSameVocabulary = vocabulary === sent;
@@ -44,9 +39,9 @@ export function auditJob(module = compiledScan()): PartJob<IndexedPart, PartMess
   };
   return {
     worker: 'indexWorker.js',
-    setup: module,
+    setup: {},
     partStart: certainStart,
-    index: (log, part) => indexPart(log, part, scanner),
+    index: (log, part) => indexPart(log, part, series),
     send: ({ part, pieces, lines }) => ({
       message: { part, lines, pieces: pieces.map(packed) },
       buffers: pieces.map(({ buffer }) => buffer),
@@ -64,10 +59,8 @@ export function auditJob(module = compiledScan()): PartJob<IndexedPart, PartMess
 }
 
 /** Indexes a part in steps. */
-function* indexPart(log: LogBytes, part: FilePart, scanner: Scanner): Steps<IndexedPart> {
+function* indexPart(log: LogBytes, part: FilePart, series: LogSeries): Steps<IndexedPart> {
   const pieces: TablePiece[] = [];
-  const { from, to } = part;
-  const indexing = new Indexer(log, from, to, scanner, 0, (piece) => pieces.push(piece));
-  while (indexing.step()) yield;
-  return { part, pieces, lines: indexing.line };
+  const lines = yield* series.index(log, part.from, part.to, 0, (piece) => pieces.push(piece));
+  return { part, pieces, lines };
 }

@@ -10,7 +10,6 @@ import { eventCells } from '../../../src/log/print/eventTemplate';
 import { EventWriter, printedText } from '../../../src/log/print/eventWriter';
 import { Indexer } from '../../../src/log/scan/indexer';
 import { TextBytes } from '../../../src/log/scan/logBytes';
-import { compiledScan } from '../../../src/log/scan/scanMemory';
 import { Scanner } from '../../../src/log/scan/scanner';
 import { AuditLog } from '../../../src/log/table/auditLog';
 import { rawPart } from '../../../src/log/table/logPart';
@@ -92,7 +91,7 @@ for (const [title, source, count] of sources) {
 
     it('scan every event without the decoder, and parse only lines that are new', () => {
       const text = written('raw text', events);
-      const scanner = new Scanner(compiledScan());
+      const scanner = new Scanner();
       const parsedRuns = (): number => {
         const before = scanner.parsedRuns;
         let scanned = 0;

@@ -26,7 +26,7 @@ type ClientExports = Readonly<
   readonly match: (from: number, to: number) => number;
   readonly checksum: (from: number, to: number) => number;
   readonly addClue: (length: number, set: number) => void;
-  readonly addPattern: (at: number) => void;
+  readonly addPattern: (at: number, bucket: number) => void;
   readonly forgetPatterns: () => void;
   readonly print: (
     template: number,

@@ -16,9 +16,28 @@ export interface MatchedLines {
   readonly texts: readonly string[];
 }
 
+interface EncodedPattern {
+  readonly parts: readonly [Int32Array, Uint8Array];
+  readonly bucket: number;
+}
+
+/** The thread's only memory for reading (see `instantiateWasm`), and the patterns that it holds. */
+let shared: ClientMemory | undefined;
+let loaded: readonly EncodedPattern[] | undefined;
+
+export function readingMemory(): ClientMemory {
+  if (shared !== undefined) return shared;
+  shared = new ClientMemory();
+  const encoder = new TextEncoder();
+  for (const [set, clues] of clueSets().entries())
+    for (const clue of clues)
+      shared.exports.addClue(encoder.encodeInto(clue, shared.source).written, set);
+  return shared;
+}
+
 /** Matches lines against patterns without creating strings, and learns those of frequent lines. */
 export class LineMatcher {
-  readonly memory = new ClientMemory();
+  readonly memory = readingMemory();
   /** Bytes that are read into the start of this are matched without a copy. */
   readonly source = this.memory.source;
   private readonly ids = this.memory.column<Uint32Array>('ids', Uint32Array);
@@ -33,14 +52,10 @@ export class LineMatcher {
   };
   /** By id. Those of plain lines come first and are created on demand. */
   private readonly known = new Array<LinePattern | undefined>(this.memory.exports.plainIds.value);
+  private learned: EncodedPattern[] = [];
   private isFull = false;
 
-  constructor(readonly form: FileForm) {
-    const encoder = new TextEncoder();
-    for (const [set, clues] of clueSets().entries())
-      for (const clue of clues)
-        this.memory.exports.addClue(encoder.encodeInto(clue, this.source).written, set);
-  }
+  constructor(readonly form: FileForm) {}
 
   /**
    * @param form that of the file, whose year may differ from that of the matcher's first file
@@ -53,9 +68,14 @@ export class LineMatcher {
     if (bytes.length > source.length || bytes.at(-1) !== lineEnd) return undefined;
     if (bytes.buffer !== source.buffer) source.set(bytes);
     if (this.isFull) {
-      this.memory.clear();
+      this.learned = [];
       known.length = exports.plainIds.value;
       this.isFull = false;
+    }
+    if (loaded !== this.learned) {
+      loaded = this.learned;
+      this.memory.clear();
+      for (const pattern of loaded) this.store(pattern);
     }
     const { isExport, timeLine, clock } = this.form;
     exports.begin(lineEnd, isExport, timeLine !== undefined, clock.zoneMs);
@@ -95,11 +115,19 @@ export class LineMatcher {
     if (this.isFull || (isExport && dependsOnNeighbour(text))) return;
     const pattern = linePattern(line, this.form, lineContent(this.form, text).trim() !== '');
     if (pattern === undefined) return;
-    const at = this.memory.store(encoded(pattern, this.known.length));
-    this.isFull = at === undefined;
-    if (at === undefined) return;
-    this.memory.exports.addPattern(at);
+    const parts = encoded(pattern, this.known.length);
+    const entry = { parts, bucket: this.memory.exports.frequent.value };
+    this.isFull = !this.store(entry);
+    if (this.isFull) return;
+    this.learned.push(entry);
     this.known.push(pattern);
+  }
+
+  /** @returns whether there was room */
+  private store({ parts, bucket }: EncodedPattern): boolean {
+    const at = this.memory.store(parts);
+    if (at !== undefined) this.memory.exports.addPattern(at, bucket);
+    return at !== undefined;
   }
 }
 

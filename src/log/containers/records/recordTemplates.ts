@@ -41,6 +41,15 @@ const maxRecordLength = 8192;
 
 const group = 0;
 
+/** A file's templates, while another file has the memory. */
+interface Saved {
+  templates: Uint8Array;
+}
+
+/** The thread's only memory for records (see `instantiateWasm`), and the file whose templates it holds. */
+let shared: PrintMemory | undefined;
+let holder: Saved | undefined;
+
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
 
@@ -52,7 +61,7 @@ const decoder = new TextDecoder();
 export class RecordTemplates {
   /** Bytes of the matched records, without the whitespace that their parser would have reported. */
   matchedBytes = 0;
-  private memory: PrintMemory | undefined;
+  private readonly saved: Saved = { templates: new Uint8Array(0) };
   /** By the address of their template. */
   private readonly layouts = new Map<number, Layout>();
   /** Interned, to be compared by identity. */
@@ -83,12 +92,12 @@ export class RecordTemplates {
     offset: number,
     line: number,
   ): { readonly length: number; readonly lineEnds: number } {
-    const { memory } = this;
     if (this.tried === 0 && offset < maxRecordLength && bytes.length >= largeInput)
       this.tries = triesOfLarge;
     let length = 0;
     let lineEnds = 0;
-    while (memory !== undefined && length < bytes.length) {
+    while (this.layouts.size > 0 && length < bytes.length) {
+      const memory = this.takeMemory();
       const at = offset + length;
       if (this.loaded.to < Math.min(at + maxRecordLength, offset + bytes.length)) {
         const part = bytes.subarray(length, length + memory.source.length);
@@ -171,7 +180,7 @@ export class RecordTemplates {
       return isAlike ? [{ text: event.message + blankLine, width: 0 }] : undefined;
     });
     if (template === undefined) return;
-    const memory = (this.memory ??= new PrintMemory());
+    const memory = this.takeMemory();
     const address = memory.addTemplate(group, template);
     if (address === undefined) return;
     // Verify the template against the original record.
@@ -184,6 +193,16 @@ export class RecordTemplates {
     const origin = getOrAdd(this.origins, key, () => layout.origin);
     this.layouts.set(address, { ...layout, origin });
     if (!isRead || message !== own.message + blankLine) memory.dropTemplate();
+  }
+
+  private takeMemory(): PrintMemory {
+    shared ??= new PrintMemory();
+    if (holder === this.saved) return shared;
+    if (holder !== undefined) holder.templates = shared.saveTemplates();
+    holder = this.saved;
+    shared.restoreTemplates(holder.templates);
+    this.loaded = { from: 0, to: 0 };
+    return shared;
   }
 
   /** Parses a record; undefined unless it yields exactly one event and no notes. */

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { compiledScan } from '../../../../src/log/scan/scanMemory';
 import { Scanner, Stopped } from '../../../../src/log/scan/scanner';
 import { auditEvents } from '../../../bench/fixtures/auditLog';
 
@@ -8,7 +7,7 @@ describe('the scanner', () => {
     const parts: string[] = [];
     for (const event of auditEvents(7)) if (parts.push(event) === 15) break;
     const text = parts.join('\n\n');
-    const scanner = new Scanner(compiledScan());
+    const scanner = new Scanner();
     const { written } = new TextEncoder().encodeInto(text, scanner.input);
     assert.equal(written, text.length);
     const bytes = scanner.input.slice(0, written);
