@@ -13,14 +13,20 @@ const plainBoundsChecks = '--disable-wasm-trap-handler';
 /** How the report of an abort begins. Its lines end with CRLF on Windows. */
 const abortReport =
   /^(?:\r?\n<--- Last few GCs|FATAL ERROR: |[\r\n]*#\r?\n# Fatal|terminate called)/m;
-const aborts: readonly (string | number | null)[] = ['SIGABRT', 'SIGTRAP', 'SIGILL', 134];
+const aborts: readonly (string | number | null)[] = [
+  'SIGABRT',
+  'SIGTRAP',
+  'SIGILL',
+  'SIGSEGV',
+  134,
+];
 
 /**
  * Runs the command in a second process, so that an abort for lack of memory becomes a sentence and
  * exit code 2.
  * @returns the exit code
  */
-export async function supervise({ addressSpace }: TightLimits): Promise<number> {
+export async function supervise({ addressSpace, dataSize }: TightLimits): Promise<number> {
   const needsFlag =
     addressSpace !== undefined && process.allowedNodeEnvironmentFlags.has(plainBoundsChecks);
   // A terminal is needed for progress and prompts, so there the abort's report shows too.
@@ -50,10 +56,14 @@ export async function supervise({ addressSpace }: TightLimits): Promise<number> 
   const [code, signal] = (await once(child, 'close')) as [number | null, NodeJS.Signals | null];
   for (const one of signals) process.off(one, forward);
 
-  const isOutOfMemory = isTTY || /memory|OOM|bad_alloc|allocat|thread_create/i.test(report ?? '');
+  const limits = Object.entries({ v: addressSpace, d: dataSize }).flatMap(([option, bytes]) =>
+    bytes === undefined ? [] : `“ulimit -${option} ${bytes / 1024}”`,
+  );
+  // Where the system refuses memory, Node.js may end without a report.
+  const isOutOfMemory = limits.length > 0 || isTTY || /memory|OOM|alloc/i.test(report ?? '');
   if (aborts.includes(signal ?? code) && isOutOfMemory) {
-    const isHeap = addressSpace === undefined || report?.includes('heap limit') === true;
-    const sentence = isHeap ? heapLimitMessage() : addressSpaceMessage(addressSpace);
+    const isHeap = limits.length === 0 || report?.includes('heap limit') === true;
+    const sentence = isHeap ? heapLimitMessage() : systemLimitMessage(limits);
     process.stderr.write(`cloudhsm-logs: ${sentence}\n`);
     return exitCodes.failed;
   }
@@ -74,9 +84,9 @@ function namedDescriptors(): readonly (number | 'ignore')[] {
   );
 }
 
-function addressSpaceMessage(bytes: number): string {
+function systemLimitMessage(limits: readonly string[]): string {
   return l10n.t(
-    'these logs need more than the {0} MB of virtual memory that “ulimit -v” allows. Read fewer at a time, or raise that limit.',
-    Math.round(bytes / 2 ** 20),
+    'these logs need more memory than the system allows ({0}). Read fewer at a time, or raise the limit.',
+    limits.join(', '),
   );
 }

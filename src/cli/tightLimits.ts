@@ -11,22 +11,27 @@ const smallHeapBytes = 1 << 30;
 export interface TightLimits {
   /** `ulimit -v`, in bytes. */
   readonly addressSpace: number | undefined;
+  /** `ulimit -d`, in bytes. */
+  readonly dataSize: number | undefined;
 }
 
 /** Undefined if there are none, or if a supervisor already watches this process. */
 export function tightLimits(): TightLimits | undefined {
   if (process.env[supervisedVariable] !== undefined) return undefined;
-  const addressSpace = addressSpaceLimit();
+  const [addressSpace, dataSize] = ['address space', 'data size'].map(systemLimit);
   const isTight =
-    addressSpace !== undefined || getHeapStatistics().heap_size_limit < smallHeapBytes;
-  return isTight ? { addressSpace } : undefined;
+    (addressSpace ?? dataSize) !== undefined ||
+    getHeapStatistics().heap_size_limit < smallHeapBytes;
+  return isTight ? { addressSpace, dataSize } : undefined;
 }
 
-/** Only Linux enforces it. */
-function addressSpaceLimit(): number | undefined {
+/** Only Linux enforces these. */
+function systemLimit(name: string): number | undefined {
   if (process.platform !== 'linux') return undefined;
   try {
-    const bytes = /^Max address space +(\d+)/m.exec(readFileSync('/proc/self/limits', 'latin1'));
+    const bytes = new RegExp(`Max ${name} +(\\d+)`).exec(
+      readFileSync('/proc/self/limits', 'latin1'),
+    );
     return bytes === null ? undefined : Number(bytes[1]);
   } catch {
     return undefined; // /proc is not mounted

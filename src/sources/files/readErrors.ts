@@ -54,7 +54,7 @@ export function limitMessage(error: unknown): string | undefined {
   }
   if (code === 'ENOMEM' || /^WebAssembly.*memory|^Array buffer allocation failed/i.test(message)) {
     return l10n.t(
-      'the system does not grant enough memory. Read fewer logs at a time, or raise “ulimit -v” if it is set.',
+      'the system does not grant enough memory. Read fewer logs at a time, or raise “ulimit -v” or “ulimit -d” if one is set.',
     );
   }
   if (message === 'Invalid string length') {

@@ -81,6 +81,18 @@ describe('a command under a limit @slow', () => {
     assert.equal(status, 2);
   });
 
+  it('names the limit of the system if Node.js aborts without a report', function () {
+    if (process.platform !== 'linux') skip(this, 'only Linux enforces these limits');
+    const abort = `data:text/javascript,process.env.${supervisedVariable} && process.kill(process.pid, 6)`;
+    for (const limit of ['ulimit -d 1500000', 'ulimit -v 8000000']) {
+      const { stderr, status } = inShell(
+        `ulimit -c 0; ${limit}; "$0" --import '${abort}' "$1" summary "$2"`,
+      );
+      assert.match(stderr, new RegExp(`^cloudhsm-logs: these logs need more .*“${limit}”.*\n$`));
+      assert.equal(status, 2);
+    }
+  });
+
   it('takes a search of 10,000 terms', function () {
     if (process.platform === 'win32') skip(this, 'a command line has at most 32,767 characters');
     const where = Array.from({ length: 10_000 }, (_, index) => `-key:${index + 9e5}`).join(' ');
