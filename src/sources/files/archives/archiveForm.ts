@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
-import { constants, gunzipSync } from 'node:zlib';
 import { hasEvents } from '../../../log/client/indexing/clientIndex';
 import { bytesAt, type SizedBytes } from '../byteChunks';
+import { unpackedHead } from '../fileHead';
 import { isGzip } from '../gunzip';
 
 /** Enough to unpack the first header of a tar file. */
@@ -21,12 +21,4 @@ export function archiveForm(path: string, bytes: SizedBytes): 'zip' | 'tar' | un
   if (hasEvents(text) && !bytesAt(bytes, Math.max(0, bytes.size - sample), sample).includes(0))
     return undefined;
   return extension.toLowerCase() === 'zip' ? 'zip' : 'tar';
-}
-
-function unpackedHead(head: Buffer): Buffer {
-  try {
-    return gunzipSync(head, { finishFlush: constants.Z_SYNC_FLUSH });
-  } catch {
-    return head; // reading it as a log reports the damage
-  }
 }
