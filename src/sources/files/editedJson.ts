@@ -17,7 +17,9 @@ export function editedJson(bytes: Uint8Array, change: (text: string) => string):
   const { name, mark } = textEncoding(bytes);
   const encode = encoders[name].find((one) => one(text).equals(bytes.subarray(mark)));
   if (encode === undefined)
-    throw new HumanError(l10n.t('it mixes text encodings. Save it as UTF-8, and try again.'));
+    throw new HumanError(
+      l10n.t('The rules file mixes text encodings. Save it as UTF-8, and try again.'),
+    );
   return Buffer.concat([bytes.subarray(0, mark), encode(change(text))]);
 }
 

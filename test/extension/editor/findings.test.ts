@@ -192,6 +192,33 @@ describe('the audit of open logs', () => {
     return editor.document;
   }
 
+  const western = '// \x93ok\x94 \x80\r\n';
+  for (const [name, head, encoding, written] of [
+    ['a byte order mark', '\xef\xbb\xbf', undefined, '"\xc5\x81"'],
+    ['Windows-1252', western, undefined, '"\\u0141"'],
+    ['Windows-1252 with unsaved changes', western, 'windows1252', '"\\u0141"'],
+    ['characters that the editor has misread', western, 'utf8', 'wrong encoding'],
+  ] as const)
+    it(`keeps ${name} in the rules file`, async () => {
+      const rules = await file(`findings/${name}.json`, '');
+      await vscode.workspace.fs.writeFile(rules, Buffer.from(`${head}{}`, 'latin1'));
+      await set('cloudhsm.rulesFile', rules.fsPath);
+      if (encoding !== undefined) {
+        const document = await vscode.workspace.openTextDocument(rules, { encoding });
+        const editor = await vscode.window.showTextDocument(document);
+        await editor.edit((edit) => edit.insert(new vscode.Position(1, 0), ' '));
+      }
+      let error = '';
+      answer('showErrorMessage', (message: string) => void (error = message));
+      answer('showQuickPick', async (items: Promise<readonly unknown[]>) => (await items)[0]);
+      const rule = bundledRules.find(({ id }) => id === 'key-deleted');
+      const narrow = { rule, where: { by: 'Ł' }, since: 0 };
+      await executeCommand('cloudhsm.addException', { findings: [{ headline: '', narrow }] });
+      await executeCommand('workbench.action.files.revert');
+      const outcome = (await readFile(rules.fsPath, 'latin1')) + error;
+      assert.ok(outcome.startsWith(head) && outcome.includes(written), outcome);
+    });
+
   it('undoes an exception, and keeps what was typed since', async () => {
     const document = await undoAfter('undone', (text) => `// ours\n${text}`);
     await until('it is saved', () => !document.isDirty);

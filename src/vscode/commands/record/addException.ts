@@ -13,6 +13,7 @@ import type { DescribedFinding } from '../../../cluster/findings/words/described
 import type { Incident } from '../../../cluster/findings/words/incident';
 import { proposalFor } from '../../../cluster/findings/words/proposedExceptions';
 import { formatUtcDay } from '../../../log/time/moments';
+import { escapedJson } from '../../../sources/files/editedJson';
 import { HumanError } from '../../../sources/humanError';
 import { withoutLinks } from '../../../log/text/withoutLinks';
 import { openDocument } from '../../openTexts';
@@ -77,8 +78,11 @@ async function editRules(teamRules: TeamRules, edit: RulesEdit, isShown = false)
   const uri = teamRules.uri ?? (await askForFile(teamRules));
   if (uri === undefined) return false;
   try {
-    if (isShown || openDocument(uri)?.isDirty === true) await editFile(uri, edit);
-    else await teamRules.edit(uri, edit);
+    const document = openDocument(uri);
+    const isDirty = document?.isDirty === true;
+    await (isDirty ? editDocument(document, edit) : teamRules.edit(uri, edit));
+    const beside = { viewColumn: vscode.ViewColumn.Beside, preserveFocus: true };
+    if (isShown || isDirty) await vscode.window.showTextDocument(uri, beside);
     return true;
   } catch (error) {
     throw error instanceof RulesError ? unusableRules(uri, error) : error;
@@ -135,18 +139,18 @@ async function askForFile(teamRules: TeamRules): Promise<vscode.Uri | undefined>
   return uri;
 }
 
-/** Edits through the editor, which keeps unsaved changes and undo. Creates a missing file. */
-async function editFile(uri: vscode.Uri, change: RulesEdit): Promise<void> {
-  const creation = new vscode.WorkspaceEdit();
-  creation.createFile(uri, { ignoreIfExists: true, contents: new TextEncoder().encode('{}\n') });
-  const unwritten = unwrittenRules(uri);
-  if (!(await vscode.workspace.applyEdit(creation))) throw unwritten;
-  const document = await vscode.workspace.openTextDocument(uri);
-  await vscode.window.showTextDocument(document, {
-    viewColumn: vscode.ViewColumn.Beside,
-    preserveFocus: true,
-  });
+/** Edits through the editor, which keeps unsaved changes. */
+async function editDocument(document: vscode.TextDocument, change: RulesEdit): Promise<void> {
+  const { uri, encoding, lineCount } = document;
+  const text = document.getText();
+  if (text.includes('\ufffd')) {
+    const sentence =
+      'The rules file is open in the wrong encoding, so saving would damage it. Revert it, and try again.';
+    throw new HumanError(vscode.l10n.t(sentence));
+  }
+  const changed = encoding.startsWith('utf') ? change(text) : escapedJson(change(text), text);
   const edit = new vscode.WorkspaceEdit();
-  edit.replace(uri, new vscode.Range(0, 0, document.lineCount, 0), change(document.getText()));
-  if (!(await vscode.workspace.applyEdit(edit)) || !(await document.save())) throw unwritten;
+  edit.replace(uri, new vscode.Range(0, 0, lineCount, 0), changed);
+  if (!(await vscode.workspace.applyEdit(edit)) || !(await document.save()))
+    throw unwrittenRules(uri);
 }

@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { editedJson } from '../../../sources/files/editedJson';
 import { textOf } from '../../../sources/files/textEncoding';
 import { type LoadedRules, type RuleSet, defaultRules } from '../../../cluster/findings/rules/rule';
 import { RulesError } from '../../../cluster/findings/rules/ruleReader';
@@ -72,9 +73,9 @@ export class TeamRules implements vscode.Disposable {
    * @throws RulesError, or HumanError if the file cannot be written
    */
   async edit(uri: vscode.Uri, change: (text: string) => string): Promise<void> {
-    const text = change(await rulesText(uri));
+    const bytes = editedJson(await rulesBytes(uri), change);
     try {
-      await vscode.workspace.fs.writeFile(uri, new TextEncoder().encode(text));
+      await vscode.workspace.fs.writeFile(uri, bytes);
     } catch (cause) {
       throw unwrittenRules(uri, cause);
     }
@@ -136,7 +137,11 @@ export class TeamRules implements vscode.Disposable {
 
 /** Empty for a missing file. */
 export async function rulesText(uri: vscode.Uri | undefined): Promise<string> {
-  return uri && (await exists(uri)) ? textOf(await vscode.workspace.fs.readFile(uri)) : '';
+  return textOf(await rulesBytes(uri));
+}
+
+async function rulesBytes(uri: vscode.Uri | undefined): Promise<Uint8Array> {
+  return uri && (await exists(uri)) ? vscode.workspace.fs.readFile(uri) : new Uint8Array(0);
 }
 
 export function unwrittenRules(uri: vscode.Uri, cause?: unknown): HumanError {
