@@ -1,4 +1,4 @@
-import { existsSync, statSync } from 'node:fs';
+import { existsSync, realpathSync, statSync, type BigIntStats } from 'node:fs';
 import { beginsClientLog } from '../../log/client/indexing/clientIndex';
 import type { LineMatchers } from '../../log/client/indexing/lineMatcher';
 import type { Listing } from '../../log/listings/listing';
@@ -122,7 +122,7 @@ function identifyOnDisk(file: string): FileIdentity | undefined {
     const one = statSync(file, { bigint: true });
     const isFile = one.isFile();
     return {
-      id: isFile ? `${one.dev}:${one.ino}` : undefined,
+      id: isFile ? fileId(file, one) : undefined,
       // For example `<(zcat log.gz)` or `/dev/stdin`.
       isPipe: !isFile && !one.isDirectory(),
       size: Number(one.size),
@@ -131,5 +131,15 @@ function identifyOnDisk(file: string): FileIdentity | undefined {
     };
   } catch {
     return undefined; // reading the file reports the error
+  }
+}
+
+/** Some drives on Windows, such as WebDAV and SSHFS, give every file the number 0. */
+function fileId(file: string, { dev, ino }: BigIntStats): string {
+  if (ino !== 0n) return `${dev}:${ino}`;
+  try {
+    return realpathSync.native(file);
+  } catch {
+    return realpathSync(file); // works on more drives, but keeps the case as it was typed
   }
 }

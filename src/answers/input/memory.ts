@@ -10,7 +10,9 @@ const youngBytes = 48 << 20;
 const mostUsed = 0.8;
 
 /** Ends the whole command, not just the current file. */
-export class OutOfMemory extends Error {}
+export class OutOfMemory extends Error {
+  override readonly name = 'OutOfMemory';
+}
 
 /**
  * Fails while there is still room to explain why, since heap exhaustion cannot be caught.
@@ -22,10 +24,11 @@ export function assertMemory(): void {
   throw new OutOfMemory(heapLimitMessage());
 }
 
+/** Names the command line, because the editor ignores NODE_OPTIONS. */
 export function heapLimitMessage(): string {
   const megabytes = Math.round((getHeapStatistics().heap_size_limit - youngBytes) / 2 ** 20);
   return l10n.t(
-    'these logs need more than the {0} MB of memory that Node.js may use. Read fewer at a time, or set NODE_OPTIONS=--max-old-space-size={1}.',
+    'these logs need more than the {0} MB of memory that Node.js may use. Read fewer at a time, or run cloudhsm-logs in a terminal with NODE_OPTIONS=--max-old-space-size={1}.',
     megabytes,
     2 * megabytes,
   );

@@ -137,9 +137,18 @@ export class ReopenedBytes extends FileBytes {
     const { size, ino, mtimeMs } = fstatSync(this.descriptor);
     // Rotation changes the inode. Appending is fine, and changes the size.
     const isOverwritten = size === this.size && mtimeMs !== this.written;
-    if (ino === this.inode && size >= minSize && !isOverwritten) return;
+    const isSame = ino === this.inode && (ino !== 0 || this.beginsAsBefore());
+    if (isSame && size >= minSize && !isOverwritten) return;
     this.close();
     throw replacedFileError(this.path);
+  }
+
+  /** Recognises the file on a drive without inodes. */
+  private beginsAsBefore(): boolean {
+    const before = this.begin.subarray(0, 1024);
+    const now = Buffer.alloc(before.length);
+    super.read(now, 0);
+    return now.equals(before);
   }
 
   private reopened(): number {
