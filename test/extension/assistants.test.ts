@@ -7,6 +7,7 @@ import { shareWithAssistants } from '../../src/vscode/commands/shareWithAssistan
 import {
   canRegisterServers,
   registerServers,
+  usesRegisteredServers,
   type ServerLaunch,
 } from '../../src/vscode/serverProvider';
 import { Assistant } from '../fixtures/assistant';
@@ -126,5 +127,12 @@ describe('logs that are shared with assistants', () => {
     assert.deepEqual(await servers(), [['CloudHSM sample', '--sample']]);
     await assistants.setShared([]);
     assert.deepEqual(await servers(), []);
+  });
+
+  it('are left to mcp.json in editors that only pretend to register a server', () => {
+    for (const scheme of ['cursor', 'kiro', 'windsurf'])
+      assert.equal(usesRegisteredServers(scheme), false, scheme);
+    for (const scheme of ['vscode', 'vscode-insiders', vscode.env.uriScheme])
+      assert.equal(usesRegisteredServers(scheme), canRegisterServers(), scheme);
   });
 });

@@ -3,7 +3,7 @@ import { HumanError } from '../../sources/humanError';
 import { printable } from '../../log/text/printable';
 import type { SharedLogs } from '../assistants';
 import { mergedName } from '../documents/files/tabName';
-import { canRegisterServers } from '../serverProvider';
+import { usesRegisteredServers } from '../serverProvider';
 import { connectionOf } from '../sidebar/nodes';
 import type { CommandFactory, Context } from './context';
 import { askForLogs, type Chosen } from './views/explorerTarget';
@@ -18,7 +18,7 @@ export const shareWithAssistants: CommandFactory = (context) => async (chosen?: 
   }
   const logs = sharedLogs(chosen ? [chosen] : await askForLogs(context, { offersActive: false }));
   if (logs === undefined || !(await isAgreed(context))) return;
-  if (!canRegisterServers()) {
+  if (!usesRegisteredServers()) {
     await offerConfiguration(context, logs);
     return;
   }
@@ -39,7 +39,7 @@ export const stopSharing: CommandFactory =
       logs,
     }));
     if (items.length === 0) {
-      const message = canRegisterServers()
+      const message = usesRegisteredServers()
         ? vscode.l10n.t('No logs are shared with assistants in this workspace.')
         : vscode.l10n.t('To stop sharing, remove the server from your mcp.json.');
       await vscode.window.showInformationMessage(message);

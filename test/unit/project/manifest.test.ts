@@ -132,6 +132,18 @@ describe('the commands of the extension', () => {
     }
   });
 
+  it('leave Toggle Regex to a Mac, and Announce Cursor Position to screen readers', () => {
+    const conditions = new Map([
+      ['ctrl+alt+r', ' && !(isMac && findWidgetVisible)'],
+      ['ctrl+alt+shift+g', ' && (isMac || !accessibilityModeEnabled)'],
+    ]);
+    for (const { key = '', when = '', command } of keybindings) {
+      const condition = conditions.get(key);
+      if (condition !== undefined)
+        assert.equal(when.split(condition).length, when.split('editorTextFocus').length, command);
+    }
+  });
+
   it('have keys only where they do something', () => {
     for (const { command, when } of keybindings) {
       assert.match(

@@ -19,7 +19,8 @@ export async function offerReport(
   checkpoint: vscode.Uri | undefined,
   incidents: readonly Incident[],
 ): Promise<void> {
-  const [open, print] = [vscode.l10n.t('Open'), vscode.l10n.t('Open in Browser to Print')];
+  const open = vscode.l10n.t('Open');
+  const print = printButton(target);
   // Only a browser prints, and it can only open local files.
   const isLocal =
     vscode.env.uiKind === vscode.UIKind.Desktop && vscode.env.remoteName === undefined;
@@ -39,9 +40,13 @@ export async function offerReport(
   ];
   const unreviewed = incidents.filter(({ review }) => review === undefined);
   const mark = vscode.l10n.t('Review Incidents…');
-  const buttons = [open, ...(isLocal ? [print] : []), ...(unreviewed.length > 0 ? [mark] : [])];
+  const buttons = [
+    open,
+    ...(isLocal ? [print.title] : []),
+    ...(unreviewed.length > 0 ? [mark] : []),
+  ];
   const chosen = await showResult(result ?? 'unchanged', sentences.join(' '), ...buttons);
-  if (chosen === print) await vscode.env.openExternal(target);
+  if (chosen === print.title) await print.run();
   if (chosen === mark) await askForReviews(unreviewed);
   if (chosen !== open) return;
   const { webview } = vscode.window.createWebviewPanel(
@@ -51,6 +56,16 @@ export async function offerReport(
     { enableScripts: false, enableFindWidget: true, localResourceRoots: [] },
   );
   webview.html = new TextDecoder().decode(html);
+}
+
+/** On Windows, VS Code cannot open a path outside ASCII: https://github.com/microsoft/vscode/issues/88273 */
+export function printButton(report: vscode.Uri, platform = process.platform) {
+  if (platform === 'win32' && /[^ -~]/.test(report.fsPath)) {
+    const run = () => vscode.commands.executeCommand('revealFileInOS', report);
+    return { title: vscode.l10n.t('Reveal in File Explorer to Print'), run };
+  }
+  const run = () => vscode.env.openExternal(report);
+  return { title: vscode.l10n.t('Open in Browser to Print'), run };
 }
 
 /** A period can have incidents that the Findings tab lacks, because later events make them part of a habit. */
