@@ -100,7 +100,7 @@ export async function activate({
     });
     subscriptions.push(
       opened,
-      overrideSaveAs((uri) => opened.run('saveAs', [uri]), report),
+      overrideSaveAs((uri) => opened.run('cloudhsm.saveAs', [uri]), report),
     );
     onDeactivate = () => opened.shutDown();
     return opened;
@@ -232,18 +232,19 @@ export async function activate({
     }),
     vscode.commands.registerCommand(exploreSelected, async () => {
       const row = await selectedRow(view);
-      return row === undefined ? warnOfLostRow() : (await workbench()).run('explore', [row]);
+      return row === undefined
+        ? warnOfLostRow()
+        : (await workbench()).run('cloudhsm.explore', [row]);
     }),
   );
   const { contributes } = extension.packageJSON as Manifest;
   for (const { command } of contributes.commands) {
-    const name = command.replace('cloudhsm.', '');
     const isAboveTree = contributes.menus['view/title'].some((one) => one.command === command);
     const run = async (...given: unknown[]): Promise<unknown> => {
       // A button above the tree passes null if no row has the focus.
       const args = given.map((one) => one ?? undefined);
       if (!isAboveTree && lacksItsRow(args)) return warnOfLostRow();
-      return (await workbench()).run(name, args);
+      return (await workbench()).run(command, args);
     };
     subscriptions.push(vscode.commands.registerCommand(command, run));
   }

@@ -76,7 +76,7 @@ export interface Workbench extends Context {
   readonly report: (error: unknown) => void;
   /**
    * Runs a command and shows any error.
-   * @param name without `cloudhsm.`
+   * @param name its key in `commandTable.ts`
    */
   run(name: string, args: readonly unknown[]): Promise<unknown>;
   /** Stops running queries, which AWS would keep charging for. */
@@ -113,7 +113,9 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     const { openSpool } = await import(
       /* webpackChunkName: "fetch" */ '../sources/fetch/openSpool.js'
     );
-    return openSpool(storage.fsPath, () => Math.max(1, sizeLimit.value) * 1_000_000);
+    // The desktop uses another scheme, for which `fsPath` drops the server of a network share.
+    const folder = storage.with({ scheme: 'file' }).fsPath;
+    return openSpool(folder, () => Math.max(1, sizeLimit.value) * 1_000_000);
   });
   const placeOf = (name: string): string => storageKey(connections.byName(name), version);
   const keyOf = (name: string, { cluster, name: stream }: StreamName): readonly string[] => [

@@ -1,6 +1,9 @@
 import * as assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
+import { commands } from '../../src/vscode/commands/commandTable';
+import { projectRoot } from '../host/projectPaths';
 import { activated, opened } from './openDocuments';
 
 interface Manifest {
@@ -32,7 +35,7 @@ describe('the extension', () => {
     }
   });
 
-  it('registers every command that it contributes, and no other one', async () => {
+  it('registers and handles every command that it contributes, and no other one', async () => {
     const { contributes } = (await activated()).packageJSON as Manifest;
     const contributed = contributes.commands.map(({ command }) => command);
     const registered = await vscode.commands.getCommands(true);
@@ -41,5 +44,16 @@ describe('the extension', () => {
       (command) => command.startsWith('cloudhsm.') && !command.startsWith('cloudhsm.clusters.'),
     );
     assert.deepEqual(own.sort(), contributed.sort());
+    const handled = Object.keys(commands).filter((id) => id.startsWith('cloudhsm.'));
+    assert.deepEqual(handled.sort(), contributed);
+  });
+
+  it('still handles every command of a released version', () => {
+    const file = path.join(projectRoot, 'test/fixtures/released/commands.json');
+    const released = JSON.parse(readFileSync(file, 'utf8')) as readonly string[];
+    assert.deepEqual(
+      released.filter((id) => commands[id] === undefined),
+      [],
+    );
   });
 });

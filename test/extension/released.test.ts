@@ -49,6 +49,12 @@ function memento(values: Record<string, unknown>): vscode.Memento {
   };
 }
 
+/** As the desktop names a profile on a network share. Outside Windows, `//tmp/a` is `/tmp/a`. */
+function onShare(folder: string): vscode.Uri {
+  const shared = process.platform === 'win32' ? folder : `/${folder}`;
+  return vscode.Uri.file(shared).with({ scheme: 'vscode-userdata' });
+}
+
 const sequences = (text = ''): readonly number[] =>
   Array.from(text.matchAll(/ 0x(\d)$/gm), ([, digit]) => Number(digit));
 
@@ -71,7 +77,7 @@ describe('what version 0.1.0 stored', () => {
       id: 'later.version',
       state: memento(state.workspaceState),
       globalState: memento(state.globalState),
-      storage: vscode.Uri.file(storage.path),
+      storage: onShare(storage.path),
       showTreeMessage: () => undefined,
       onSharingChanged: () => undefined,
     });
@@ -171,9 +177,7 @@ describe('what version 0.1.0 stored', () => {
       };
     };
     const known = [
-      ...(await vscode.commands.getCommands()).filter(
-        (id) => id.replace('cloudhsm.', '') in commands,
-      ),
+      ...(await vscode.commands.getCommands()).filter((id) => id in commands),
       ...contributes.keybindings.map(({ key, command }) => `${key} ${command}`),
       ...Object.keys(contributes.configuration.properties),
     ];
