@@ -39,11 +39,6 @@ export function canRegisterServers(): boolean {
   return hasFunction && !vscode.version.startsWith('1.100.');
 }
 
-/** Other editors, such as Cursor and Kiro, accept a server and then ignore it. */
-export function usesRegisteredServers(uriScheme = vscode.env.uriScheme): boolean {
-  return canRegisterServers() && /^(?:vscode|vscodium|code)(?:-|$)/.test(uriScheme);
-}
-
 /**
  * Tells VS Code of the servers for shared logs. There are none in Restricted Mode.
  * @param launches called only if something is shared

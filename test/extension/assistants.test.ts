@@ -3,11 +3,13 @@ import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import * as vscode from 'vscode';
 import { Assistants } from '../../src/vscode/assistants';
 import type { Context } from '../../src/vscode/commands/context';
-import { shareWithAssistants } from '../../src/vscode/commands/shareWithAssistants';
+import {
+  shareWithAssistants,
+  usesRegisteredServers,
+} from '../../src/vscode/commands/shareWithAssistants';
 import {
   canRegisterServers,
   registerServers,
-  usesRegisteredServers,
   type ServerLaunch,
 } from '../../src/vscode/serverProvider';
 import { Assistant } from '../fixtures/assistant';

@@ -3,7 +3,7 @@ import { HumanError } from '../../sources/humanError';
 import { printable } from '../../log/text/printable';
 import type { SharedLogs } from '../assistants';
 import { mergedName } from '../documents/files/tabName';
-import { usesRegisteredServers } from '../serverProvider';
+import { canRegisterServers } from '../serverProvider';
 import { connectionOf } from '../sidebar/nodes';
 import type { CommandFactory, Context } from './context';
 import { askForLogs, type Chosen } from './views/explorerTarget';
@@ -50,6 +50,11 @@ export const stopSharing: CommandFactory =
     if (picked !== undefined)
       await assistants.setShared(assistants.shared.filter((one) => !isSame(one, picked.logs)));
   };
+
+/** Other editors, such as Cursor and Kiro, accept a server and then ignore it. */
+export function usesRegisteredServers(uriScheme = vscode.env.uriScheme): boolean {
+  return canRegisterServers() && /^(?:vscode|vscodium|code)(?:-|$)/.test(uriScheme);
+}
 
 function sharedLogs(chosen: readonly Chosen[]): SharedLogs | undefined {
   const [first] = chosen;
