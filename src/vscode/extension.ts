@@ -100,7 +100,7 @@ export async function activate({
     });
     subscriptions.push(
       opened,
-      overrideSaveAs((uri) => opened.run('cloudhsm.saveAs', [uri]), report),
+      overrideSaveAs((uri) => opened.run('saveAs', [uri]), report),
     );
     onDeactivate = () => opened.shutDown();
     return opened;

@@ -31,7 +31,7 @@ import { openAsText } from './views/openAsText';
 import { openLink } from './views/openLink';
 import { rowMenuCommands } from './views/rowMenu';
 
-/** The handlers of the commands in package.json, and of two that only `extension.ts` runs. */
+/** The handlers of the commands in package.json, and of those that only `extension.ts` runs. */
 export const commands: Readonly<Record<string, CommandFactory>> = {
   ...rowMenuCommands,
   'cloudhsm.addConnection': connections.addConnection,
@@ -103,7 +103,6 @@ export const commands: Readonly<Record<string, CommandFactory>> = {
   'cloudhsm.resumeTail': explorer.resumeTail,
   'cloudhsm.retry': tree.refreshRow,
   'cloudhsm.runQuery': queries.runQuery,
-  'cloudhsm.saveAs': saveAs,
   'cloudhsm.searchAgain': explorer.searchAgain,
   'cloudhsm.searchEvents': explorer.searchEvents,
   'cloudhsm.shareWithAssistants': assistants.shareWithAssistants,
@@ -126,4 +125,5 @@ export const commands: Readonly<Record<string, CommandFactory>> = {
   'cloudhsm.writeSearchAlarm': alarms.writeSearchAlarm,
   offerExplorer: explorer.offerExplorer,
   openLink,
+  saveAs,
 };
