@@ -2,9 +2,10 @@ import * as l10n from '@vscode/l10n';
 import { amount } from '../../cluster/findings/rules/values';
 import { printable, quoted } from '../../log/text/printable';
 import { CloudWatchSource } from '../../sources/cloudwatch/cloudWatchSource';
+import type { ProcessInput } from '../../sources/cloudwatch/credentials/credentialProcess';
 import { noSuchProfile } from '../../sources/cloudwatch/errors/credentialsAdvice';
-import { mfaCode, MfaSessions } from '../../sources/cloudwatch/mfaSessions';
-import { defaultRegion, profileInUse } from '../../sources/cloudwatch/profiles';
+import { loadSignIn, mfaCode, MfaSessions } from '../../sources/cloudwatch/mfaSessions';
+import { type AwsProfile, defaultRegion, profileInUse } from '../../sources/cloudwatch/profiles';
 import {
   environmentProxy,
   hasProxy,
@@ -82,7 +83,8 @@ export async function connectionOf(words: CommandArgs): Promise<AwsConnection> {
     ...(endpoint !== undefined && { endpoint }),
     ...(words.values['linked-accounts'] === true && { linkedAccounts: true as const }),
   } as const;
-  const inUse = await profileInUse(profile).catch(explainMissingChunk);
+  await loadSignIn().catch(explainMissingChunk);
+  const inUse = await profileInUse(profile);
   const region = stringValue(words, 'region') ?? (await impliedRegion(words.words, profile));
   if (region === undefined) {
     // A misspelt profile has no region either, so report the real cause.
@@ -144,9 +146,12 @@ export async function sourceOf(
 ): Promise<LogSource> {
   const connection = await connectionOf(words);
   const arns = arnsAmong(words.words);
-  const theirs = awsCliChoice(connection, arns.length > 0 || words.values.region !== undefined);
+  const { name: profile, signIn, found } = await profileInUse(connection.profile);
+  const theirs =
+    awsCliChoice(connection, arns.length > 0 || words.values.region !== undefined) ??
+    (signIn === 'environment' ? undefined : skippedWebIdentity(connection, found));
   if (theirs !== undefined) {
-    const used = [(await profileInUse(connection.profile)).name, connection.region];
+    const used = [printable(profile), connection.region];
     tellOnce(io, l10n.t('Using profile "{0}" in {1}. The AWS CLI would use {2}.', ...used, theirs));
   }
   // Silences the SDK's warning about future Node.js support.
@@ -159,12 +164,39 @@ export async function sourceOf(
       tellOnce(io, l10n.t(sentence, name, account, printable(others.join(' '), Infinity)));
     },
     ...(io.rates && { rates: io.rates }),
-    mfa: new MfaSessions((name, device) => askForMfaCode(io, name, device, signal)),
+    mfa: sessionsOf(io, signal),
     proxy: () => {
       const settings = environmentProxy();
       return hasProxy(settings) ? proxyChoice(() => settings) : undefined;
     },
   });
+}
+
+/** Without `--profile`, the AWS CLI prefers a web identity to a profile's own credentials. */
+function skippedWebIdentity({ profile }: AwsConnection, found: AwsProfile | undefined) {
+  const variable = 'AWS_WEB_IDENTITY_TOKEN_FILE';
+  const hasOwn = ['keys', 'sso', 'login', 'process'].includes(found?.signIn ?? '');
+  return process.env[variable] && !profile && hasOwn && !found?.signInProfile
+    ? variable
+    : undefined;
+}
+
+/** One sign-in serves all groups of a run. The signal is that of the latest group. */
+const signIns = new WeakMap<object, { sessions?: MfaSessions; signal?: AbortSignal | undefined }>();
+
+function sessionsOf(io: Pick<Io, 'ask' | 'complain'>, signal: AbortSignal | undefined) {
+  const run = { ...signIns.get(io), signal };
+  signIns.set(io, run);
+  return (run.sessions ??= new MfaSessions(
+    (name, device) => askForMfaCode(io, name, device, signIns.get(io)?.signal),
+    processInput(io),
+  ));
+}
+
+/** A credential process must not swallow a piped log or an assistant's messages. */
+function processInput({ ask }: Pick<Io, 'ask'>): ProcessInput {
+  if (ask !== undefined) return 'terminal';
+  return process.argv.some((word) => /^mcp$|(^|=)(-|\/dev\/stdin)$/.test(word)) ? 'none' : 'pipe';
 }
 
 /** Attempts at entering a well-formed MFA code. */

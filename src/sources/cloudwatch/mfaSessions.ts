@@ -1,10 +1,10 @@
 import * as l10n from '@vscode/l10n';
 import type { AwsCredentialIdentityProvider } from '@smithy/types';
-import { getOrAdd } from '../../log/maps';
 import { printable } from '../../log/text/printable';
 import type { AwsConnection } from '../connections/connection';
 import { HumanError } from '../humanError';
-import { credentialChain } from './calls/credentialChain';
+import type { ProcessInput } from './credentials/credentialProcess';
+import type { Transport } from './credentials/profileCredentials';
 import { profileInUse, profileKey } from './profiles';
 
 /**
@@ -19,32 +19,41 @@ export function mfaCode(typed: string): string | undefined {
   return /^\d{6}$/.exec(typed.replace(/\s/g, ''))?.[0];
 }
 
+export const loadSignIn = () =>
+  import(/* webpackChunkName: "aws-logs" */ './credentials/profileCredentials.js');
+
 /**
- * Sessions of profiles that assume a role with MFA. A code works only once, so all clients of a
- * profile share one session across regions. The SDK caches it in memory until shortly before it
- * expires. An edited profile gets a new session.
+ * Sessions of profiles that may ask for a code, for a role or in a credential process. A code works
+ * only once, so all clients of a profile share one session across regions. It stays in memory until
+ * shortly before it expires. An edited profile gets a new session.
  */
 export class MfaSessions {
-  private readonly sessions = new Map<string, Promise<AwsCredentialIdentityProvider>>();
+  /** By profile, each with what it was made from. */
+  private readonly sessions = new Map<
+    string,
+    { key: string; provider: AwsCredentialIdentityProvider }
+  >();
   /** Number of ended sessions, by profile. */
   private readonly ended = new Map<string | undefined, number>();
 
-  constructor(private readonly ask: AskForMfaCode) {}
+  constructor(
+    private readonly ask?: AskForMfaCode,
+    private readonly input?: ProcessInput,
+  ) {}
 
-  /**
-   * Returns credentials if the profile requires MFA. Otherwise each client runs the SDK's default
-   * chain.
-   * @param requestHandler used to reach the credential services
-   */
-  async credentials(
-    { profile }: AwsConnection,
-    requestHandler: object,
-  ): Promise<AwsCredentialIdentityProvider | undefined> {
-    const { name, found } = await profileInUse(profile);
-    if (found?.asksForMfa !== true) return undefined;
-    return getOrAdd(this.sessions, await profileKey(name), () =>
-      credentialChain(profile, requestHandler, (device) => this.code(name, device)),
-    );
+  /** @param renewals when it changes, a credential process runs again, unless it leads to MFA */
+  async credentials(connection: AwsConnection, transport: Transport, renewals = 0) {
+    const { name, found, signIn } = await profileInUse(connection.profile);
+    const { profileCredentials } = await loadSignIn();
+    const code = this.ask && ((device: string) => this.code(name, device));
+    const provider = await profileCredentials(connection, transport, this.input, code);
+    // Keys in the environment may have replaced the default profile.
+    if (signIn !== found?.signIn || (!found?.asksForMfa && signIn !== 'process')) return provider;
+    const key = `${await profileKey(name)} ${found?.asksForMfa ?? renewals}`;
+    const known = this.sessions.get(name);
+    if (known?.key === key) return known.provider;
+    this.sessions.set(name, { key, provider });
+    return provider;
   }
 
   /** Identifies the connection's current session. Increments when the session ends. */
@@ -58,14 +67,14 @@ export class MfaSessions {
    */
   async forget(connection: AwsConnection, generation: number): Promise<void> {
     const { profile } = connection;
-    const key = await profileKey((await profileInUse(profile)).name);
+    const { name } = await profileInUse(profile);
     if (generation !== this.generation(connection)) return;
     this.ended.set(profile, generation + 1);
-    this.sessions.delete(key);
+    this.sessions.delete(name);
   }
 
   private async code(profile: string, device: string): Promise<string> {
-    const code = await this.ask(profile, device);
+    const code = await this.ask?.(profile, device);
     if (code !== undefined) return code;
     throw new HumanError(
       l10n.t(

@@ -1,4 +1,6 @@
-/** Where the SDK gets credentials. Determines the advice when they are missing. */
+import { type Configuration, type Profile, readConfiguration } from './credentials/configuration';
+
+/** Where credentials come from. Determines the advice when they are missing. */
 export type SignIn =
   | 'keys'
   | 'webIdentity'
@@ -24,28 +26,17 @@ export interface AwsProfile {
 /** Environment variables or profile settings. */
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-/**
- * Lists the profiles, sorted by name. Rereads the files each time, as users edit them while the
- * editor runs. This also refreshes the SDK's cache.
- */
+/** Lists the profiles, sorted by name. */
 export async function profiles(): Promise<readonly AwsProfile[]> {
-  const { configFile, credentialsFile, settingsOf } = await configurationFiles();
-  // The loader also returns other sections, with their prefix (`sso-session.x`, `services.x`).
-  const inConfig = Object.keys(configFile).filter(
-    (name) => !/^(sso-session|services)\./.test(name),
-  );
-  const names = new Set([...inConfig, ...Object.keys(credentialsFile)]);
-  return [...names].sort().map((name) => {
-    const chain = sourceProfiles(name, settingsOf);
-    const asksForMfa = chain.some((one) => {
-      const { role_arn, mfa_serial } = settingsOf(one);
-      return Boolean(role_arn && mfa_serial);
-    });
-    const last = chain.at(-1) ?? name;
+  const files = await readConfiguration();
+  return [...files.profiles.keys()].sort().map((name) => {
+    const { roles, source } = roleChain(name, files);
+    const asksForMfa = roles.some(({ values }) => values.mfa_serial);
+    const last = source?.name ?? name;
     return {
       name,
-      region: settingsOf(name).region,
-      signIn: signInOf(settingsOf(last)),
+      region: files.profiles.get(name)?.values.region,
+      signIn: source && signInOf(source),
       ...(last !== name && { signInProfile: last }),
       ...(asksForMfa && { asksForMfa }),
     };
@@ -70,7 +61,7 @@ export function hasKeys(environment: Environment = process.env): boolean {
   return Boolean(environment.AWS_ACCESS_KEY_ID && environment.AWS_SECRET_ACCESS_KEY);
 }
 
-/** The profile that the SDK uses for a connection. */
+/** The profile that a connection uses. */
 export interface ProfileInUse {
   readonly name: string;
   /** False for the implicit `default`, which need not exist. */
@@ -106,40 +97,23 @@ function environmentSignIn(environment: Environment): SignIn | undefined {
   return container === undefined ? undefined : 'container';
 }
 
-/** A profile's raw settings. May contain secrets: never store or display them. */
-export interface ProfileSettings {
-  readonly name: string;
-  readonly own: Environment;
-  /** Returns another section of the configuration file, such as `services.local`. */
-  section(name: string): Environment | undefined;
-}
-
-/** @param profileName defaults to `AWS_PROFILE`, then `default` */
+/**
+ * A profile's raw settings. May contain secrets: never store or display them.
+ * @param profileName defaults to `AWS_PROFILE`, then `default`
+ */
 export async function profileSettings(
   profileName?: string,
   environment: Environment = process.env,
-): Promise<ProfileSettings> {
-  const { configFile, settingsOf } = await configurationFiles();
+) {
+  const files = await readConfiguration();
   const name = profileName ?? nonEmpty(environment.AWS_PROFILE) ?? 'default';
-  return { name, own: settingsOf(name), section: (one) => configFile[one] };
+  return { name, own: files.profiles.get(name)?.values ?? {}, services: files.services };
 }
 
 /** Changes whenever a profile or one of its source profiles does. Contains secrets. */
 export async function profileKey(name: string): Promise<string> {
-  const { settingsOf } = await configurationFiles();
-  return JSON.stringify([name, ...sourceProfiles(name, settingsOf).map(settingsOf)]);
-}
-
-async function configurationFiles() {
-  const { loadSharedConfigFiles } = await import(
-    /* webpackChunkName: "aws-logs" */ '@smithy/core/config'
-  );
-  const { configFile, credentialsFile } = await loadSharedConfigFiles({ ignoreCache: true });
-  const settingsOf = (one: string): Environment => ({
-    ...configFile[one],
-    ...credentialsFile[one],
-  });
-  return { configFile, credentialsFile, settingsOf };
+  const { roles, source } = roleChain(name, await readConfiguration());
+  return JSON.stringify([name, ...[...roles, source].map((one) => one?.values)]);
 }
 
 /** Treats an empty variable as unset, as the SDK does. */
@@ -147,19 +121,22 @@ export function nonEmpty(variable: string | undefined): string | undefined {
   return variable === '' ? undefined : variable;
 }
 
-/** Follows `source_profile` to the profile that has credentials. Stops at a cycle. */
-function sourceProfiles(
-  name: string,
-  settingsOf: (profile: string) => Environment,
-): readonly string[] {
-  const chain = new Set<string>();
-  let next: string | undefined = name;
-  while (next !== undefined && !chain.has(next)) {
-    chain.add(next);
-    const { role_arn, source_profile }: Environment = settingsOf(next);
-    next = role_arn === undefined ? undefined : source_profile;
+/**
+ * Follows `source_profile` through the roles to assume, to the profile that has credentials. There
+ * is no such source if the chain is broken, ambiguous or circular.
+ */
+export function roleChain(name: string, files: Configuration) {
+  const roles: Profile[] = [];
+  let source = files.profiles.get(name);
+  while (source?.values.role_arn && !source.values.web_identity_token_file) {
+    const { aws_access_key_id, credential_source, source_profile = '' } = source.values;
+    if (roles.length > 0 && aws_access_key_id) break;
+    if (roles.includes(source)) return { roles };
+    roles.push(source);
+    if (credential_source) return source_profile ? { roles } : { roles, source };
+    source = files.profiles.get(source_profile);
   }
-  return [...chain];
+  return { roles, source };
 }
 
 /** Values of `credential_source`. */
@@ -169,13 +146,16 @@ const credentialSources: Readonly<Record<string, SignIn>> = {
   Ec2InstanceMetadata: 'instance',
 };
 
-/** Follows the SDK's precedence: keys in a profile win over its SSO session. */
-function signInOf(settings: Environment): SignIn | undefined {
-  const { role_arn, credential_source } = settings;
+/** Follows the AWS CLI's precedence. Source: botocore, `ProfileProviderBuilder`. */
+export function signInOf({ values, hasKeysInCredentials }: Profile): SignIn | undefined {
+  const { role_arn, credential_source = '' } = values;
+  if (role_arn && values.web_identity_token_file) return 'webIdentity';
   if (role_arn && credential_source) return credentialSources[credential_source];
-  if (settings.aws_access_key_id && settings.aws_secret_access_key) return 'keys';
-  if (role_arn && settings.web_identity_token_file) return 'webIdentity';
-  if (settings.credential_process) return 'process';
-  if (settings.sso_session ?? settings.sso_start_url) return 'sso';
-  return settings.login_session ? 'login' : undefined;
+  if (values.sso_account_id && values.sso_role_name) return 'sso';
+  if (hasKeysInCredentials) return 'keys';
+  if (values.login_session) return 'login';
+  if (values.credential_process) return 'process';
+  if (values.aws_access_key_id) return 'keys';
+  const isPartOfSso = Object.keys(values).some((name) => name.startsWith('sso_'));
+  return isPartOfSso ? 'sso' : credentialSources[credential_source];
 }

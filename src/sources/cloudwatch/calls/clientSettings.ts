@@ -1,13 +1,13 @@
+import { readFile } from 'node:fs/promises';
 import type { MetadataBearer, MiddlewareStack } from '@smithy/types';
-import type { MfaSessions } from '../mfaSessions';
+import { MfaSessions } from '../mfaSessions';
 import type { ProxyChoice } from './proxyChoice';
 import type { ServiceConnection } from './serviceConnection';
 import { quietLogger } from './quietLogger';
-import { credentialChain } from './credentialChain';
+import { nonEmpty, profileSettings } from '../profiles';
 
 /** In ms. A page is at most 1 MB, so a healthy connection finishes long before. */
 const timeouts = {
-  connectionTimeout: 4_000,
   requestTimeout: 20_000,
   socketTimeout: 20_000,
   throwOnRequestTimeout: true,
@@ -15,7 +15,9 @@ const timeouts = {
 
 /** Options shared by the clients of all connections. */
 export interface ClientOptions {
-  /** Omit if there is no way to prompt for an MFA code. */
+  /** How often the user has asked for the credentials to be read again. A client caches them. */
+  readonly renewals?: () => number;
+  /** Omit if there is no way to prompt for a code. */
   readonly mfa?: MfaSessions | undefined;
   /**
    * Called when a client is created. Without a result the SDK's default agents are used, which VS
@@ -30,21 +32,29 @@ export interface ClientOptions {
  */
 export async function clientSettings(
   connection: ServiceConnection,
-  { mfa, proxy }: ClientOptions = {},
+  { mfa = new MfaSessions(), proxy, renewals }: ClientOptions = {},
 ) {
   const { region, profile, endpoint } = connection;
-  const requestHandler = { ...timeouts, ...(await proxyAgents(proxy?.())) };
-  const credentials =
-    (await mfa?.credentials(connection, requestHandler)) ??
-    (requestHandler.httpsAgent && (await credentialChain(profile, requestHandler)));
+  const { own } = await profileSettings(profile);
+  const setting = (name: string) => nonEmpty(process.env[`AWS_${name.toUpperCase()}`]) ?? own[name];
+  const transport = {
+    requestHandler: {
+      ...timeouts,
+      // This timer also runs while VS Code finds the proxy, loads certificates and authenticates.
+      connectionTimeout: connection.byOptions === true ? 4_000 : 15_000,
+      ...(await agents(proxy?.(), await trusted(setting('ca_bundle')))),
+    },
+    useFipsEndpoint: setting('use_fips_endpoint')?.toLowerCase() === 'true',
+    useDualstackEndpoint: setting('use_dualstack_endpoint')?.toLowerCase() === 'true',
+  };
   return {
     region,
     maxAttempts: 4,
     retryMode: 'standard',
-    requestHandler,
+    ...transport,
     logger: quietLogger,
     ...(profile !== undefined && { profile }),
-    ...(credentials !== undefined && { credentials }),
+    credentials: await mfa.credentials(connection, transport, renewals?.()),
     ...(endpoint !== undefined && { endpoint }),
     ignoreConfiguredEndpointUrls: true, // `serviceConnection` resolved them
   };
@@ -81,10 +91,19 @@ export function operationOf<Request, Answer>(
   return (request, signal) => send(client, new Command(request), signal);
 }
 
-async function proxyAgents(choice: ProxyChoice | undefined) {
-  if (choice === undefined) return {};
+/** The usual certificates and the AWS CLI's bundle. Undefined leaves the choice to Node.js. */
+async function trusted(bundle: string | undefined): Promise<string[] | undefined> {
+  if (bundle === undefined || process.env.NODE_EXTRA_CA_CERTS) return undefined;
+  const { rootCertificates } = process.getBuiltinModule('node:tls');
+  // If it is missing but needed, the request reports the certificate.
+  const own = await readFile(bundle, 'utf8').catch(() => undefined);
+  return own === undefined ? undefined : [...rootCertificates, own];
+}
+
+async function agents(choice: ProxyChoice | undefined, ca: string[] | undefined) {
+  if (choice === undefined) return ca && { httpsAgent: { ca } };
   const { ProxyAgent } = await import(/* webpackChunkName: "proxy" */ './proxyAgents.js');
-  const agent = new ProxyAgent(choice);
+  const agent = new ProxyAgent(choice, ca);
   return { httpAgent: agent, httpsAgent: agent };
 }
 

@@ -19,11 +19,15 @@ export class ProxyAgent extends Agent {
   private readonly direct = { http: new http.Agent(options), https: new https.Agent(options) };
   private readonly proxies = new Map<string, http.Agent>();
 
-  constructor(private readonly proxyFor: ProxyChoice) {
+  constructor(
+    private readonly proxyFor: ProxyChoice,
+    private readonly ca?: string[],
+  ) {
     super(); // only routes: the delegate agents pool the connections
   }
 
   override connect(_request: http.ClientRequest, to: AgentConnectOpts): http.Agent {
+    if (to.secureEndpoint && this.ca) to.ca = this.ca;
     const scheme = to.secureEndpoint ? 'https' : 'http';
     const host = to.host ?? 'localhost';
     const name = host.includes(':') ? `[${host}]` : host;

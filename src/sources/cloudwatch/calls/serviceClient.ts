@@ -21,8 +21,6 @@ export interface CallTarget<Name = AwsOperation> extends Pick<AwsCall, 'logGroup
 export interface ServiceClientOptions extends ClientOptions {
   /** Looks up the active profile, to explain credential errors. */
   readonly findProfile?: (name?: string) => Promise<ProfileInUse>;
-  /** How often the user has asked for the credentials to be read again. A client caches them. */
-  readonly renewals?: () => number;
 }
 
 interface RateLimiter {

@@ -24,27 +24,25 @@ export interface ServiceConnection extends AwsConnection {
  */
 export async function serviceConnection(
   given: AwsConnection,
-  service: AwsServicePrefix,
+  service: AwsServicePrefix | 'sts',
   environment: Environment = process.env,
 ): Promise<ServiceConnection> {
-  // Always reload the files: the SDK caches them forever, and a new client often means that the
-  // user has just signed in.
-  const settings = await profileSettings(given.profile, environment);
   const { endpoint, ...connection } = given;
   if (endpoint !== undefined && (service === 'logs' || !isLogsEndpoint(endpoint))) return given;
+  const settings = await profileSettings(given.profile, environment);
   const ignored =
     nonEmpty(environment.AWS_IGNORE_CONFIGURED_ENDPOINT_URLS) ??
     settings.own.ignore_configured_endpoint_urls;
   if (ignored?.toLowerCase() === 'true') return connection;
 
-  const id = serviceIds[service].replaceAll(' ', '_');
+  const id = service === 'sts' ? service : serviceIds[service].replaceAll(' ', '_');
   for (const name of [`AWS_ENDPOINT_URL_${id.toUpperCase()}`, 'AWS_ENDPOINT_URL']) {
     const url = nonEmpty(environment[name]);
     if (url !== undefined) return withEndpoint(connection, url, name);
   }
   const { services, endpoint_url: ofProfile } = settings.own;
   if (services !== undefined) {
-    const section = settings.section(`services.${services}`);
+    const section = settings.services.get(services)?.values;
     if (section === undefined) {
       throw new HumanError(
         l10n.t(

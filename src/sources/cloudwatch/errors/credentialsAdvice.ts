@@ -47,11 +47,6 @@ export function missingCredentials(
         ),
         remedy: 'editConnection',
       };
-    case 'process':
-      return l10n.t(
-        'The credential process of profile "{0}" returned no credentials. Run it in a terminal to see why, then try again.',
-        named,
-      );
     case 'webIdentity':
       return l10n.t(
         'The web identity provides no credentials. Check the file that AWS_WEB_IDENTITY_TOKEN_FILE or web_identity_token_file names, then try again.',
@@ -64,6 +59,7 @@ export function missingCredentials(
       return l10n.t(
         'The instance provides no credentials. Check that it has a role and that its metadata service is on, then try again.',
       );
+    case 'process': // reports its own failures
     case 'keys':
     case 'environment':
     case undefined:

@@ -31,6 +31,8 @@ export async function startCredentialServices(): Promise<CredentialServices> {
         response.statusCode = 403;
         response.setHeader('x-amzn-errortype', 'AccessDeniedException');
         response.end('{"error":"TOKEN_EXPIRED","message":"The token has expired."}');
+      } else if (url === '/token') {
+        response.end('{"accessToken":"token","expiresIn":3600}');
       } else if (key === undefined) {
         response.statusCode = 403;
         response.end(

@@ -150,12 +150,8 @@ describe('a profile that asks for MFA', () => {
   });
 
   it('does not affect a profile without MFA', async () => {
-    assert.equal(
-      await sessions('123456').credentials(
-        { name: 'x', region: 'us-east-1', profile: 'default' },
-        {},
-      ),
-      undefined,
-    );
+    const plain = { name: 'x', region: 'us-east-1', profile: 'default', endpoint: endpoint.url };
+    await listedItems(new CloudWatchSource(plain, { mfa: sessions('123456') }).clusters());
+    assert.deepEqual([codes, asked], [[], []]);
   });
 });

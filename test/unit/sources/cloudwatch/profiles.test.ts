@@ -69,7 +69,7 @@ describe('AWS profiles', () => {
     ]);
   });
 
-  it('follow the SDK’s order: keys come before an SSO session, and a role uses its source', async () => {
+  it('follow the AWS CLI’s order: keys beat SSO without a role, and a role uses its source', async () => {
     await files.writeConfig(`
 [profile both]
 sso_session = corp
@@ -146,6 +146,18 @@ source_profile = one
       asking.map(({ name }) => name),
       ['admin', 'chained'],
     );
+  });
+
+  it('are listed under the names that the AWS CLI gives them', async () => {
+    await files.writeConfig(
+      "[profile 'Payments Prod']# new\nREGION: eu-west-1\n[profile empty]\n[plugins]\n[profile a b]",
+    );
+    await files.writeCredentials('[my team]\n[services.prod]\n[__proto__]\n');
+    assert.deepEqual(
+      (await profiles()).map(({ name }) => name),
+      ['Payments Prod', '__proto__', 'empty', 'my team', 'services.prod'],
+    );
+    assert.equal(await defaultRegion('Payments Prod'), 'eu-west-1');
   });
 
   it('hold no secret', async () => {

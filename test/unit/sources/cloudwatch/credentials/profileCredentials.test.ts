@@ -1,0 +1,185 @@
+import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import * as path from 'node:path';
+import { promisify } from 'node:util';
+import { clientSettings } from '../../../../../src/sources/cloudwatch/calls/clientSettings';
+import { CloudWatchSource } from '../../../../../src/sources/cloudwatch/cloudWatchSource';
+import { MfaSessions } from '../../../../../src/sources/cloudwatch/mfaSessions';
+import { HumanError } from '../../../../../src/sources/humanError';
+import { auditLogText } from '../../../../bench/fixtures/auditLog';
+import { type Endpoint, startEndpoint } from '../../../../endpoint/server';
+import { listedItems } from '../../../../fixtures/listedItems';
+import { temporaryFolder, type TemporaryFolder } from '../../../../host/temporaryFolder';
+import { type AwsFiles, makeAwsFiles } from '../awsFiles';
+import { type CredentialServices, startCredentialServices } from '../credentialServices';
+import { awsCliForms, forgivenForms, keys, refusedForms, role } from './profileForms';
+
+const helper = `
+const fs = require('node:fs');
+fs.appendFileSync(__dirname + '/runs', 'x');
+let key = process.argv.slice(2).join('');
+if (key === 'ask') { console.error('Code:'); key = fs.readFileSync(0, 'utf8'); }
+const Expiration = new Date(Date.now() + (key === 'BRIEF' ? 1e3 : 36e5));
+console.log(JSON.stringify({ Version: 1, AccessKeyId: key.replace(/\\W/g, ''), SecretAccessKey: 'not-shown', Expiration }));
+process.exitCode = key === '' ? 1 : 0;
+`;
+
+describe('a profile', () => {
+  const connection = { name: 'a', region: 'us-east-1', profile: 'p' };
+  const groups = ['/aws/cloudhsm/cluster-a', '/aws/cloudhsm/cluster-b'];
+  let files: AwsFiles;
+  let home: TemporaryFolder;
+  let services: CredentialServices;
+  let endpoint: Endpoint;
+  const atHome = (name: string): string => path.join(home.path, name);
+  const runs = async (): Promise<number> => (await readFile(atHome('runs'))).length;
+
+  beforeEach(async () => {
+    files = await makeAwsFiles();
+    home = await temporaryFolder('cloudhsm-home');
+    services = await startCredentialServices();
+    services.key = 'ISSUED';
+    endpoint = await startEndpoint();
+    for (const group of groups)
+      endpoint.store.seed(group, 'hsm-a', [
+        { timestamp: Date.now() - 1000, message: auditLogText(1, 1) },
+      ]);
+    files.setEnvironment({
+      HOME: home.path,
+      USERPROFILE: home.path,
+      AWS_CONFIG_FILE: '~/config',
+      AWS_SHARED_CREDENTIALS_FILE: '${HOME}/credentials',
+      AWS_ENDPOINT_URL: services.url,
+      // Neither may stand in for a profile that fails.
+      AWS_CONTAINER_CREDENTIALS_FULL_URI: `${services.url}/container`,
+      AWS_ACCESS_KEY_ID: 'ENVIRONMENT',
+      AWS_SECRET_ACCESS_KEY: 'not-shown',
+    });
+    await writeFile(atHome('helper.js'), helper);
+    await writeFile(atHome('token'), 'token');
+    await mkdir(atHome('.aws/sso/cache'), { recursive: true });
+    const [expiresAt, registrationExpiresAt] = [new Date(0), new Date(Date.now() + 3_600_000)];
+    const client = { clientId: 'a', clientSecret: 'b', refreshToken: 'c', registrationExpiresAt };
+    for (const session of ['corp', 'Example Bank']) {
+      const file = `.aws/sso/cache/${createHash('sha1').update(session).digest('hex')}.json`;
+      await writeFile(atHome(file), JSON.stringify({ accessToken: 'old', expiresAt, ...client }));
+    }
+  });
+  afterEach(async () => {
+    await Promise.all([endpoint.stop(), services.stop(), files.remove(), home.remove()]);
+  });
+
+  async function write(config = '', credentials: string | Buffer = ''): Promise<void> {
+    const program = `"${process.execPath}" "${atHome('helper.js')}"`;
+    await writeFile(
+      atHome('config'),
+      config.replace('HELPER', program).replace('TOKEN', atHome('token')),
+    );
+    await writeFile(atHome('credentials'), credentials);
+  }
+
+  async function keyOf(profile = 'p', options = {}): Promise<string | undefined> {
+    const source = new CloudWatchSource(
+      { ...connection, profile, endpoint: endpoint.url },
+      options,
+    );
+    await listedItems(source.clusters());
+    return endpoint.requests.at(-1)?.accessKeyId;
+  }
+
+  function run(input: string, ...words: readonly string[]) {
+    const main = require.resolve('../../../../../src/cli/main');
+    const where = ['--region', 'us-east-1', '--endpoint', endpoint.url];
+    const running = promisify(execFile)(process.execPath, [main, ...words, ...where]);
+    running.child.stdin?.end(input);
+    return running;
+  }
+
+  for (const form of [...awsCliForms, ...forgivenForms]) {
+    it(`with ${form.with} signs with the right key`, async () => {
+      await write(form.config, form.credentials);
+      assert.equal(await keyOf(form.profile), form.gives);
+    });
+  }
+
+  for (const form of refusedForms) {
+    it(`with ${form.with} is reported, and no other key is used`, async () => {
+      await write(form.config, form.credentials);
+      await assert.rejects(keyOf(form.profile), (error) => {
+        assert.ok(error instanceof HumanError);
+        assert.match(error.message, new RegExp(form.gives));
+        assert.doesNotMatch(error.message, /not-shown/);
+        return true;
+      });
+      assert.deepEqual([endpoint.requests, services.asked], [[], []]);
+    });
+  }
+
+  it('takes its session token from the file that has its key', async () => {
+    await write(
+      '[profile p]\naws_session_token = old',
+      `[p]\n${keys('A')}aws_security_token = new`,
+    );
+    assert.equal((await (await clientSettings(connection)).credentials()).sessionToken, 'new');
+  });
+
+  it('assumes its role at its own endpoint for STS', async () => {
+    files.setEnvironment({ AWS_ENDPOINT_URL: '' });
+    const own = `services = a b\n[services 'a b']\nsts =\n  endpoint_url = ${services.url}\n`;
+    const usual = `[default]\nendpoint_url = ${endpoint.url}\n${keys('A')}`;
+    await write(`${usual}[profile p]\n${role}source_profile = default\n${own}`);
+    assert.equal(await keyOf(), 'ISSUED');
+  });
+
+  it('adds its ca_bundle to the trusted certificates', async () => {
+    files.setEnvironment({ NODE_EXTRA_CA_CERTS: '', AWS_CA_BUNDLE: '' });
+    await write('[profile p]\nca_bundle = TOKEN');
+    const { requestHandler } = await clientSettings(connection);
+    assert.match(JSON.stringify(requestHandler), /END CERTIFICATE-+","token"\]/);
+  });
+
+  it('has longer to connect in the editor, which first looks for the proxy', async () => {
+    await write('[profile p]');
+    const inEditor = await clientSettings(connection);
+    const inTerminal = await clientSettings({ ...connection, byOptions: true });
+    assert.ok(
+      inEditor.requestHandler.connectionTimeout > inTerminal.requestHandler.connectionTimeout,
+    );
+  });
+
+  it('runs its process once for all sources, and again on Refresh or expiry @slow', async () => {
+    await write('[profile p]\ncredential_process = HELPER OWN');
+    const mfa = new MfaSessions();
+    await Promise.all([keyOf('p', { mfa }), keyOf('p', { mfa })]);
+    await keyOf('p', { mfa });
+    assert.equal(await runs(), 1);
+    await keyOf('p', { mfa, renewals: () => 1 });
+    assert.equal(await runs(), 2);
+    await write('[profile p]\ncredential_process = HELPER BRIEF');
+    const { credentials } = await clientSettings(connection, { mfa });
+    assert.notEqual(await credentials(), await credentials());
+  });
+
+  it('lets its process read one code for two clusters @slow', async () => {
+    await write('[profile p]\ncredential_process = HELPER ask');
+    await run('123456\n', 'summary', ...groups, '--profile', 'p');
+    assert.deepEqual([...new Set(endpoint.requests.map((one) => one.accessKeyId))], ['123456']);
+    assert.equal(await runs(), 1);
+  });
+
+  it('keeps a piped log from its process @slow', async () => {
+    await write('[profile p]\ncredential_process = HELPER ask');
+    await assert.rejects(
+      run(auditLogText(1, 1), 'summary', groups[0]!, '-', '--profile', 'p'),
+      /returned no credentials/,
+    );
+  });
+
+  it('is named if the AWS CLI would prefer a web identity to it @slow', async () => {
+    files.setEnvironment({ AWS_ACCESS_KEY_ID: '', AWS_WEB_IDENTITY_TOKEN_FILE: atHome('token') });
+    await write(`[default]\n${keys('A')}`);
+    assert.match((await run('', 'clusters')).stderr, /CLI would use AWS_WEB_IDENTITY_TOKEN_FILE/);
+  });
+});

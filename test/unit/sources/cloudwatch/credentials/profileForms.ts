@@ -1,0 +1,170 @@
+export interface ProfileForm {
+  readonly with: string;
+  /** `p` by default. */
+  readonly profile?: string;
+  readonly config?: string;
+  readonly credentials?: string | Buffer;
+  /** The access key that signs, or the error. STS and IAM Identity Center issue `ISSUED`. */
+  readonly gives: string | RegExp;
+}
+
+export const keys = (id: string): string =>
+  `aws_access_key_id = ${id}\naws_secret_access_key = not-shown\n`;
+export const role = 'role_arn = arn:aws:iam::111122223333:role/Auditor\n';
+const [own, other] = [keys('OWN'), keys('OTHER')];
+const account = 'sso_account_id = 111122223333\nsso_role_name = Reader\n';
+const sso = (name: string): string =>
+  `[profile p]\nsso_session = ${name}\n${account}[sso-session '${name}']\nsso_start_url = http://127.0.0.1/start#/\nsso_region = eu-west-1\n`;
+/** HELPER stands for a program that returns its arguments as the access key. */
+const helper = (words: string): string => `[profile p]\ncredential_process = HELPER ${words}\n`;
+
+export const awsCliForms: readonly ProfileForm[] = [
+  {
+    with: 'a comment on the next header',
+    credentials: `[p]\n${own}[q]# test\n${other}`,
+    gives: 'OWN',
+  },
+  { with: 'text after its header', credentials: `[q]\n${other}[p] (audit)\n${own}`, gives: 'OWN' },
+  { with: 'names in upper case', credentials: `[p]\n${own.toUpperCase()}`, gives: 'OWN' },
+  { with: 'colons', credentials: `[p]\n${own.replaceAll(' =', ':')}`, gives: 'OWN' },
+  { with: 'CR as the line end', credentials: `[p]\r${own.replaceAll('\n', '\r')}`, gives: 'OWN' },
+  {
+    with: 'indented lines after an empty value',
+    credentials: `[p]\n  output =\n${own.replace(/^/gm, '  ')}`,
+    gives: 'OWN',
+  },
+  { with: 'nested settings', config: `[profile p]\ns3 =\n  ${role}${own}`, gives: 'OWN' },
+  { with: 'inherited keys', credentials: `[p]\n[DEFAULT]\n${own}`, gives: 'OWN' },
+  { with: 'a space in its name', profile: 'a b', credentials: `[a b]\n${own}`, gives: 'OWN' },
+  {
+    with: 'an apostrophe',
+    profile: "Zoë's",
+    config: `[profile 'Zoë'"'"'s']\n${own}`,
+    gives: 'OWN',
+  },
+  { with: 'an escaped space', profile: 'a b', config: `[profile  a\\ b ]\n${own}`, gives: 'OWN' },
+  {
+    with: 'both spellings of default',
+    profile: 'default',
+    config: `[profile default]\n${other}[default]\n${own}`,
+    gives: 'OWN',
+  },
+  {
+    with: 'keys in both files',
+    config: `[profile p]\n${other}`,
+    credentials: `[p]\n${own}`,
+    gives: 'OWN',
+  },
+  {
+    with: 'a # in its source',
+    credentials: `[p]\n${role}source_profile = a #2\n[a #2]\n${own}`,
+    gives: 'ISSUED',
+  },
+  {
+    with: 'itself as its source',
+    credentials: `[p]\n${role}source_profile = p\n${own}`,
+    gives: 'ISSUED',
+  },
+  {
+    with: 'two roles',
+    credentials: `[p]\n${role}source_profile = q\n[q]\n${role}source_profile = r\n[r]\n${own}`,
+    gives: 'ISSUED',
+  },
+  {
+    with: 'the environment as its source',
+    config: `[profile p]\n${role}credential_source = Environment`,
+    gives: 'ISSUED',
+  },
+  {
+    with: 'the container as its source',
+    config: `[profile p]\n${role}credential_source = EcsContainer`,
+    gives: 'ISSUED',
+  },
+  {
+    with: 'a web identity',
+    config: `[profile p]\n${role}web_identity_token_file = TOKEN`,
+    gives: 'ISSUED',
+  },
+  {
+    with: 'only a region, in a container',
+    config: '[profile p]\nregion = eu-west-1',
+    gives: 'ISSUED',
+  },
+  { with: 'a quoted session that needs renewal', config: sso('Example Bank'), gives: 'ISSUED' },
+  {
+    with: 'a session and old keys',
+    config: sso('corp'),
+    credentials: `[p]\n${other}`,
+    gives: 'ISSUED',
+  },
+  { with: 'a process and old keys', config: helper('OWN') + other, gives: 'OWN' },
+  { with: 'a process on two lines', config: helper('OW\n  N'), gives: 'OWN' },
+  { with: 'punctuation in its process', config: helper('O&W "N #;"'), gives: 'OWN' },
+];
+
+/** The AWS CLI refuses or misreads these, but what they mean is clear. */
+export const forgivenForms: readonly ProfileForm[] = [
+  { with: 'a BOM', credentials: `\ufeff[p]\n${own}`, gives: 'OWN' },
+  { with: 'UTF-16', credentials: Buffer.from(`\ufeff[p]\n${own}`, 'utf16le'), gives: 'OWN' },
+  {
+    with: 'Windows-1252',
+    profile: 'ü',
+    credentials: Buffer.from(`[ü]\n${own}`, 'latin1'),
+    gives: 'OWN',
+  },
+  { with: 'a comment after a value', credentials: `[p]\n${keys('OWN ; new')}`, gives: 'OWN' },
+  { with: 'a stray line', credentials: `[p]\nask Ann\n${own}[p]\n${own}`, gives: 'OWN' },
+  { with: 'an ambiguous neighbour', credentials: `[p]\n${own}[q]\n${own}${other}`, gives: 'OWN' },
+];
+
+export const refusedForms: readonly ProfileForm[] = [
+  { with: 'no section', gives: /have no profile "p"/ },
+  {
+    with: 'an open header below it',
+    credentials: `[p]\n${own}[q\n${other}`,
+    gives: /credentials, line 4: A header/,
+  },
+  {
+    with: 'a disabled header below it',
+    credentials: `[p]\n${own}#[q]\n${other}`,
+    gives: /credentials, line 5: aws_access_key_id is set twice/,
+  },
+  {
+    with: 'half a key',
+    config: `[profile p]\n${other}`,
+    credentials: '[p]\naws_access_key_id = OWN',
+    gives: /credentials, line 1: .* needs aws_secret_access_key/,
+  },
+  {
+    with: 'a role without a source',
+    config: `\n[profile p]\n${role}${own}`,
+    gives: /config, line 2: .*source_profile/,
+  },
+  {
+    with: 'a missing source',
+    config: `[profile p]\n${role}source_profile = q`,
+    gives: /config, line 1: .*source_profile/,
+  },
+  {
+    with: 'a circle of roles',
+    config: `[profile p]\n${role}source_profile = p`,
+    gives: /config, line 1: .*source_profile/,
+  },
+  {
+    with: 'a missing session',
+    config: `[profile p]\nsso_session = x\n${account}`,
+    gives: /config, line 1: There is no sso-session "x"/,
+  },
+  { with: 'a # in its session', config: sso('Bank #2'), gives: /config, line 5: .*Rename/ },
+  {
+    with: 'a process that gets no code',
+    config: helper('ask'),
+    gives: /profile "p" returned no credentials.*config, line 1\. The process said: Code:$/,
+  },
+  {
+    with: 'a failing process behind its role',
+    profile: 'q',
+    config: `${helper('ask')}[profile q]\n${role}source_profile = p`,
+    gives: /process of profile "p" returned no credentials/,
+  },
+];
