@@ -183,7 +183,8 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
 
   it('runs from a git address', async function () {
     const hasGit = spawnSync('git', ['--version']).status === 0;
-    if (!hasGit || !existsSync(path.join(projectRoot, '.git'))) this.skip();
+    if (!hasGit || !existsSync(path.join(projectRoot, '.git')))
+      skip(this, 'it needs git and a clone');
     await assertWorks(await installed('git', `git+${pathToFileURL(projectRoot).href}`));
   });
 
@@ -198,7 +199,7 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
   });
 
   it('has no dead link or anchor in any page of the installed extension', async function () {
-    if (extension === '') this.skip();
+    if (extension === '') skip(this, 'the extension was not installed');
     await assertLinksLead(extension);
     // VS Code shows these two on the details page, from which it opens no file.
     for (const page of ['readme.md', 'changelog.md']) {

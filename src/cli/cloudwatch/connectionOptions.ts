@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { amount } from '../../cluster/findings/rules/values';
 import { printable, quoted } from '../../log/text/printable';
+import { clientSettings } from '../../sources/cloudwatch/calls/clientSettings';
 import { CloudWatchSource } from '../../sources/cloudwatch/cloudWatchSource';
 import type { ProcessInput } from '../../sources/cloudwatch/credentials/credentialProcess';
 import { noSuchProfile } from '../../sources/cloudwatch/errors/credentialsAdvice';
@@ -156,6 +157,16 @@ export async function sourceOf(
   }
   // Silences the SDK's warning about future Node.js support.
   process.env.AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED = 'true';
+  const settings = environmentProxy();
+  const proxy = () => (hasProxy(settings) ? proxyChoice(() => settings) : undefined);
+  const options = { mfa: sessionsOf(io, signal), proxy };
+  if (io.ask && signIn === 'process' && !found?.asksForMfa) {
+    // Later, the progress line would erase the process's prompt.
+    const { credentials } = await clientSettings(connection, options);
+    await credentials().catch((error: unknown) => {
+      if (error instanceof HumanError) throw error; // the first call explains any other
+    });
+  }
   return new CloudWatchSource(connection, {
     arns,
     onSharedName: (name, account, others) => {
@@ -164,11 +175,7 @@ export async function sourceOf(
       tellOnce(io, l10n.t(sentence, name, account, printable(others.join(' '), Infinity)));
     },
     ...(io.rates && { rates: io.rates }),
-    mfa: sessionsOf(io, signal),
-    proxy: () => {
-      const settings = environmentProxy();
-      return hasProxy(settings) ? proxyChoice(() => settings) : undefined;
-    },
+    ...options,
   });
 }
 

@@ -155,7 +155,7 @@ export function signInOf({ values, hasKeysInCredentials }: Profile): SignIn | un
   if (hasKeysInCredentials) return 'keys';
   if (values.login_session) return 'login';
   if (values.credential_process) return 'process';
-  if (values.aws_access_key_id) return 'keys';
+  if (values.aws_access_key_id ?? values.aws_secret_access_key) return 'keys';
   const isPartOfSso = Object.keys(values).some((name) => name.startsWith('sso_'));
   return isPartOfSso ? 'sso' : credentialSources[credential_source];
 }

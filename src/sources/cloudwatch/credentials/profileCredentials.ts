@@ -87,8 +87,9 @@ function sourceCredentials(
     case 'keys': {
       const { aws_access_key_id: accessKeyId, aws_secret_access_key: secretAccessKey } =
         keys.values;
-      if (!accessKeyId || !secretAccessKey) {
-        const sentence = 'Profile "{0}" needs aws_secret_access_key beside its aws_access_key_id.';
+      if (!accessKeyId || !secretAccessKey || /["']|[^ -~]/.test(accessKeyId)) {
+        const sentence =
+          'Profile "{0}" has an incomplete or damaged key. Set aws_access_key_id and aws_secret_access_key, without quotes.';
         throw mistakeAt(keys.place, l10n.t(sentence, name));
       }
       const sessionToken = keys.values.aws_session_token ?? keys.values.aws_security_token ?? '';

@@ -4,6 +4,7 @@ import { createHash } from 'node:crypto';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import { promisify } from 'node:util';
+import { sourceOf } from '../../../../../src/cli/cloudwatch/connectionOptions';
 import { clientSettings } from '../../../../../src/sources/cloudwatch/calls/clientSettings';
 import { CloudWatchSource } from '../../../../../src/sources/cloudwatch/cloudWatchSource';
 import { MfaSessions } from '../../../../../src/sources/cloudwatch/mfaSessions';
@@ -12,6 +13,7 @@ import { auditLogText } from '../../../../bench/fixtures/auditLog';
 import { type Endpoint, startEndpoint } from '../../../../endpoint/server';
 import { listedItems } from '../../../../fixtures/listedItems';
 import { temporaryFolder, type TemporaryFolder } from '../../../../host/temporaryFolder';
+import { program } from '../../../cli/program';
 import { type AwsFiles, makeAwsFiles } from '../awsFiles';
 import { type CredentialServices, startCredentialServices } from '../credentialServices';
 import { awsCliForms, forgivenForms, keys, refusedForms, role } from './profileForms';
@@ -72,10 +74,10 @@ describe('a profile', () => {
   });
 
   async function write(config = '', credentials: string | Buffer = ''): Promise<void> {
-    const program = `"${process.execPath}" "${atHome('helper.js')}"`;
+    const command = `"${process.execPath}" "${atHome('helper.js')}"`;
     await writeFile(
       atHome('config'),
-      config.replace('HELPER', program).replace('TOKEN', atHome('token')),
+      config.replace('HELPER', command).replace('TOKEN', atHome('token')),
     );
     await writeFile(atHome('credentials'), credentials);
   }
@@ -90,9 +92,8 @@ describe('a profile', () => {
   }
 
   function run(input: string, ...words: readonly string[]) {
-    const main = require.resolve('../../../../../src/cli/main');
     const where = ['--region', 'us-east-1', '--endpoint', endpoint.url];
-    const running = promisify(execFile)(process.execPath, [main, ...words, ...where]);
+    const running = promisify(execFile)(process.execPath, [program, ...words, ...where]);
     running.child.stdin?.end(input);
     return running;
   }
@@ -166,6 +167,13 @@ describe('a profile', () => {
     await write('[profile p]\ncredential_process = HELPER ask');
     await run('123456\n', 'summary', ...groups, '--profile', 'p');
     assert.deepEqual([...new Set(endpoint.requests.map((one) => one.accessKeyId))], ['123456']);
+    assert.equal(await runs(), 1);
+  });
+
+  it('runs its process on a terminal before any progress is shown', async () => {
+    await write('[profile p]\nregion = us-east-1\ncredential_process = HELPER OWN');
+    const terminal = { ask: () => Promise.resolve(''), complain: () => undefined };
+    await sourceOf({ words: [], values: { profile: 'p' } }, terminal);
     assert.equal(await runs(), 1);
   });
 

@@ -133,8 +133,10 @@ export const refusedForms: readonly ProfileForm[] = [
     with: 'half a key',
     config: `[profile p]\n${other}`,
     credentials: '[p]\naws_access_key_id = OWN',
-    gives: /credentials, line 1: .* needs aws_secret_access_key/,
+    gives: /credentials, line 1: .* incomplete/,
   },
+  { with: 'an empty key', credentials: `[p]\n${keys('')}`, gives: /line 1: .* incomplete/ },
+  { with: 'a quoted key', credentials: `[p]\n${keys('“A”')}`, gives: /line 1: .* without quotes/ },
   {
     with: 'a role without a source',
     config: `\n[profile p]\n${role}${own}`,
