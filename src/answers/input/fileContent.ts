@@ -26,7 +26,7 @@ function isNoise(bytes: string): boolean {
 }
 
 /** Looks into base64 too. */
-function holdsEvents(text: string): boolean {
+function mayHoldEvents(text: string): boolean {
   for (const [run] of text.matchAll(/(?<![\w+/])[\w+/]{40}[\w+/\r\n]*/g)) {
     const bytes = Buffer.from(run, 'base64').toString('latin1');
     // By chance, one of many checksums begins like a packed file.
@@ -51,7 +51,7 @@ export async function contentOf(file: string, disk: Pick<Disk, 'open' | 'read'>)
     let text = '';
     for await (const chunk of opened.text()) {
       text = text.slice(-2048) + Buffer.from(chunk).toString('latin1');
-      if (holdsEvents(text)) return 'events';
+      if (mayHoldEvents(text)) return 'events';
       if (head.startsWith('\xd0\xcf\x11\xe0') && packedPart.test(text)) return 'events';
     }
     if (head.trimStart().search(awsCliError) === 0 || head.startsWith('version https://git-lfs'))
@@ -69,7 +69,7 @@ async function documentContent(file: string, disk: Pick<Disk, 'read'>): Promise<
   let text = '';
   try {
     for await (const piece of documentText(disk.read(file)))
-      if (holdsEvents((text = text.slice(-2048) + piece))) return 'events';
+      if (mayHoldEvents((text = text.slice(-2048) + piece))) return 'events';
     return 'other';
   } catch {
     return 'events'; // it cannot be looked into
