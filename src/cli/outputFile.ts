@@ -75,9 +75,8 @@ async function checkTarget(file: string, inputs: readonly string[], io: Io): Pro
     throw writeError(error);
   }
   if (target === undefined) return;
-  const isTarget = (path: string): boolean =>
-    io.identify?.(path === '-' ? '/dev/stdin' : path)?.id === target.id;
-  if (inputs.some(isTarget))
+  const isTarget = (path: string): boolean => io.identify?.(path)?.id === target.id;
+  if ([...inputs, '/dev/stdin'].some(isTarget))
     throw new HumanError(l10n.t('this command reads it. Choose another file for --output.'));
   if (await isOurDocument(file, io)) return;
   for (const input of inputs) {
