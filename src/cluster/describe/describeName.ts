@@ -64,7 +64,7 @@ export function codeWarning(known: Opcode, code: bigint | undefined): string[] {
 function describeUnknownOpcode(name: string, code: bigint | undefined): Words {
   const relative = relativeOf(name);
   if (relative !== undefined) {
-    const like = l10n.t('AWS does not document this name. It is read as {0}.', relative.name);
+    const like = l10n.t('AWS does not list this opcode. It is read as {0}.', relative.name);
     const words = describeOpcode({ name: relative.name, code: undefined });
     return { ...words, sentences: [like, ...words.sentences] };
   }

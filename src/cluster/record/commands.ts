@@ -23,10 +23,7 @@ export function documentedName(opcode: string): string {
 const byDocumentedName = indexBy(opcodes, ({ name }) => documentedName(name));
 
 function entryOf(opcode: string): Opcode | undefined {
-  // The user guide has this spelling too.
-  return byDocumentedName.get(
-    opcode === 'CN_SESSION_CLOSE' ? 'CN_CLOSE_SESSION' : documentedName(opcode),
-  );
+  return byDocumentedName.get(documentedName(opcode));
 }
 
 export function commandOf({ opcode = '' }: Pick<ShapeFacts, 'opcode'>): Command {

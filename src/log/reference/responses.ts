@@ -286,7 +286,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     short: 'another user logged in',
     login: 'already logged in',
     meaning: 'The login failed, probably as another type of user is already logged in.',
-    provenance: "AWS's SIEM sample filters it out as noise.",
+    provenance: "AWS's SIEM sample shows this text, but not its code.",
     usualCause: 'A client switched users without logging out.',
     whatToDo: 'If the client fails, make it log out before it logs in as another user.',
     seenIn: ['audit log'],

@@ -60,6 +60,7 @@ export const userOpcodes: readonly Opcode[] = table<Opcode>([
   },
   {
     name: 'CN_CLOSE_SESSION',
+    stem: 'CN_SESSION_CLOSE',
     category: 'session',
     command: 'close-session',
     short: 'Close session',
@@ -68,6 +69,7 @@ export const userOpcodes: readonly Opcode[] = table<Opcode>([
       'Closes one session with the HSM and deletes the session keys and quorum tokens of that session.',
     happened: 'A client closed one session, which deleted that session’s keys and quorum tokens.',
     note: 'It takes the place of a logout if the user did not log out.',
+    provenance: 'The page on interpreting audit logs calls it CN_SESSION_CLOSE.',
     users: 'actor',
     ...listed,
   },

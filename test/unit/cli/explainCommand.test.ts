@@ -17,6 +17,12 @@ describe('the explain command', () => {
     assert.match(output, /“returning”.*“Internal error code”/);
   });
 
+  it('reads the user guide’s other spelling of an opcode', async () => {
+    const { code, output } = await explain(['cn_session_close']);
+    assert.equal(code, 0);
+    assert.match(output, /It is read as CN_CLOSE_SESSION\.\s+Closes one session/);
+  });
+
   it('explains a rule by its id', async () => {
     const { code, output } = await explain(['few-hsms']);
     assert.equal(code, 0);

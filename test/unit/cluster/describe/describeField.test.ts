@@ -32,7 +32,7 @@ describe('the description of', () => {
 
   it('an undocumented form of an opcode says how it is read', () => {
     const text = words(describeFirst(`${time}\nOpcode : CN_EXTRACT_MASKED_KEY (0xe1)`, 'opcode'));
-    assert.match(text, /does not document this name\. It is read as CN_EXTRACT_MASKED_OBJECT_USER/);
+    assert.match(text, /does not list this opcode\. It is read as CN_EXTRACT_MASKED_OBJECT_USER/);
   });
 
   it('a time gives UTC, the local clock and how long ago', () => {
