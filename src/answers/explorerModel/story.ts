@@ -93,7 +93,9 @@ function* exploredOf(set: LogSet, clock: Clock) {
 }
 
 function* linesOf(
-  explored: Pick<LineContext, 'logs' | 'names' | 'clock' | 'locked'> & { events: EventColumns },
+  explored: Pick<LineContext, 'logs' | 'record' | 'names' | 'clock' | 'locked'> & {
+    events: EventColumns;
+  },
   found: EventMarks,
   incidentMarks: IncidentMarks,
 ): Steps<readonly StoryLine[]> {

@@ -16,7 +16,7 @@ export interface StoryLine {
   readonly line: Line;
   readonly incident?: Incident | undefined;
   /** For what spans several of the explorer's lines: how often, and until when. */
-  readonly recurs?: { readonly actions: number; readonly until: number };
+  readonly recurs?: { readonly rounds: number; readonly until: number };
 }
 
 /** Folds that say the same. `kind` is one whose sender is inferred, if any is. */
@@ -25,7 +25,7 @@ interface Repeats {
   readonly what: Words;
   readonly incident: Incident | undefined;
   kind: EventKind;
-  actions: number;
+  rounds: number;
   until: number;
 }
 
@@ -52,7 +52,7 @@ export function storyLines(context: LineContext): readonly StoryLine[] {
     const words = whatHappenedIn(context, events);
     const what = isOnSessionKey ? withoutKey(words) : words;
     const key = JSON.stringify([kind.who, textOf(what), incident?.id]);
-    const fresh: Repeats = { members: [], what, kind, incident, actions: 0, until: -Infinity };
+    const fresh: Repeats = { members: [], what, kind, incident, rounds: 0, until: -Infinity };
     const isApart =
       !kind.isTimed ||
       (isFailed &&
@@ -60,7 +60,7 @@ export function storyLines(context: LineContext): readonly StoryLine[] {
     const group = mayFold && !isApart ? getOrAdd(open, key, () => fresh) : fresh;
     if (group === fresh) groups.push(group);
     group.members.push(fold);
-    group.actions += events.actions;
+    group.rounds += events.rounds;
     if (events.to > group.until) group.until = events.to;
     if (kind.isInferred) group.kind = kind;
   }

@@ -76,7 +76,7 @@ function sentenceOf(
   const often = recurs
     ? l10n.t(
         '{0}× until {1}',
-        formatInteger(recurs.actions),
+        formatInteger(recurs.rounds),
         dateOf(recurs.until).replace(' ', noBreak),
       )
     : repeated && `${repeated.times} ${repeated.words}`.trimEnd();

@@ -1,10 +1,14 @@
 /** The users and keys at a time, with what their exports, refused logins and HSMs say about them. */
+import * as l10n from '@vscode/l10n';
+import { addTo } from '../../log/maps';
+import type { Verb } from '../../log/reference/opcode';
 import type { Steps } from '../../log/slices';
 import { exactOf, type ExactNumber } from '../../log/text/exactNumber';
 import type { RecordFacts } from '../findings/activity/recordFacts';
 import { eachInSteps, visitInSteps } from '../findings/series';
 import { verbOf } from '../record/commands';
 import type { Place, TimedEvent } from '../record/recordLog';
+import { sharingOf, unnamedUser } from '../record/sharing';
 import type { NamedKey } from './clusterNames';
 import { firstSeen } from './listedLives';
 import { lockoutsAt } from './lockedUsers';
@@ -31,6 +35,8 @@ export interface InventoryKey extends NamedKeyState, Spread {
   readonly match: NamedKey['match'] | null;
   /** Its creator, unless a listing gives the owner. */
   readonly inferredOwner: string | null;
+  /** Whom it is shared with, if the log has shares that no listing has caught up with. */
+  readonly inferredSharedWith: readonly string[] | null;
   readonly lastExport: number | null;
   readonly exportEvent: Place | undefined;
   /** Whether that event names another key too, which may be the one that left. */
@@ -67,19 +73,28 @@ export function* inventoryOf(facts: RecordFacts, state: NamedState): Steps<Inven
     return { notOn: isMixed ? null : others.map(({ name }) => name), isMissing };
   };
   const completeSince = completeBefore(facts, at);
-  const exports = yield* lastExports(facts, state);
+  const exports = new Map<ExactNumber, TimedEvent>();
+  yield* visitCommands(facts, state, 'export', (handle, event) => exports.set(handle, event));
+  const shares = new Map<ExactNumber, TimedEvent[]>();
+  yield* visitCommands(facts, state, 'share', (handle, event) => addTo(shares, handle, event));
   const keys: InventoryKey[] = [];
   yield* visitInSteps(state.keys, (key) => {
     const handle = exactOf(BigInt(key.handle));
     const listed = names.key(handle, at);
     const last = exports.get(handle);
-    const own = last && last.time >= beginOf(facts, key, listed, at) ? last : undefined;
+    const isOwn = ({ time }: TimedEvent): boolean => time >= beginOf(facts, key, listed, at);
+    const own = last && isOwn(last) ? last : undefined;
+    const listedAt = listed?.sharedWith ? Math.min(listed.listing.time.at, facts.record.last) : NaN;
+    const unlisted = shares
+      .get(handle)
+      ?.filter((one) => isOwn(one) && !(one.time <= listedAt && listedAt <= at));
     // A spread with further members is several times slower.
     keys.push(
       Object.assign({}, key, spreadOf(key), {
         coverage: coverageOf(listed),
         match: listed?.match ?? null,
         inferredOwner: key.owner === null ? key.madeBy : null,
+        inferredSharedWith: unlisted ? sharedAfter(unlisted, key, facts, state) : null,
         lastExport: own?.time ?? null,
         exportEvent: own?.place,
         isExportUnsure: own !== undefined && facts.otherKeyOf(own.place) !== undefined,
@@ -124,19 +139,46 @@ function coverageOf(key: NamedKey | undefined): Spread['coverage'] {
   return key.owner === undefined ? null : 'full';
 }
 
-function* lastExports(
+/** Applies shares to what is listed; null if none of them names a user. */
+function sharedAfter(
+  shares: readonly TimedEvent[],
+  { sharedWith }: NamedKeyState,
+  { record }: RecordFacts,
+  state: NamedState,
+): readonly string[] | null {
+  let shown: Map<string, string> | undefined;
+  for (const { place, time } of shares) {
+    const { operation, users } = sharingOf(record, place);
+    for (const { id, name } of users) {
+      shown ??= new Map(sharedWith?.map((one) => [record.userName(one), one]));
+      const user = name ?? unnamedUser(id);
+      const isGone =
+        name !== undefined &&
+        !state.users.some((one) => one.name === name && (one.made ?? 0) <= time);
+      // An earlier share may have had only the id.
+      shown.delete(unnamedUser(id));
+      if (operation === 'unshare' || isGone) shown.delete(user);
+      else shown.set(user, operation === 'share' ? user : l10n.t('possibly {0}', user));
+    }
+  }
+  return shown ? [...shown.values()] : null;
+}
+
+/** Visits the commands with a verb on the handles of a state's keys, oldest first. */
+function* visitCommands(
   facts: RecordFacts,
   { keys, at }: NamedState,
-): Steps<ReadonlyMap<ExactNumber, TimedEvent>> {
+  verb: Verb,
+  visit: (handle: ExactNumber, event: TimedEvent) => void,
+): Steps<void> {
+  const { places, times } = yield* facts.events.commands((opcode) => verbOf(opcode) === verb);
+  if (places.length === 0) return;
   const handles = new Set(keys.map(({ handle }) => exactOf(BigInt(handle))));
-  const { places, times } = yield* facts.events.commands((opcode) => verbOf(opcode) === 'export');
-  const found = new Map<ExactNumber, TimedEvent>();
   yield* eachInSteps(places.length, (index) => {
     const [place = 0, time = NaN] = [places[index], times[index]];
     for (const handle of [facts.keysOf(place)[0] ?? -1, facts.otherKeyOf(place) ?? -1])
-      if (time <= at && handles.has(handle)) found.set(handle, { place, time });
+      if (time <= at && handles.has(handle)) visit(handle, { place, time });
   });
-  return found;
 }
 
 /** What names its handle before this time is about an earlier key. */

@@ -68,7 +68,7 @@ export function keyColumns() {
       infer: ownerByCreation,
       word: ({ owner }) => named(owner),
     },
-    sharedWith: { title: l10n.t('Shared with'), version: 2 },
+    sharedWith: { title: l10n.t('Shared with'), version: 2, infer: sharedByLog },
     type: { title: l10n.t('Type'), version: 2 },
     extractable: { title: l10n.t('Extractable'), version: 2, infer: extractableByExport },
     labelInferred: { title: l10n.t('Label inferred'), version: 2, isDetail: true },
@@ -148,6 +148,14 @@ function origin({ origin: value }: InventoryKey): InventoryCell | undefined {
 function ownerByCreation({ inferredOwner }: InventoryKey): InventoryCell | undefined {
   const owner = named(inferredOwner, true);
   return owner && { ...owner, why: l10n.t('The user who creates a key owns it.') };
+}
+
+function sharedByLog(key: InventoryKey): InventoryCell | undefined {
+  if (key.inferredSharedWith === null) return undefined;
+  const none = key.isFullyLogged || key.sharedWith ? l10n.t('nobody') : l10n.t('nobody in the log');
+  const value = key.inferredSharedWith.join(', ') || none;
+  const why = l10n.t('According to the shares in the log, which give user ids.');
+  return { value, text: printable(value), look: 'inferred', why };
 }
 
 function extractableByExport(key: InventoryKey): InventoryCell | undefined {

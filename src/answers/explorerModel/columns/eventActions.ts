@@ -31,6 +31,20 @@ const beginnings: Readonly<Partial<Record<Command, Command>>> = {
   'restore-end': 'restore-begin',
 };
 
+/** Whether an event copied a key out, and no HSM received it. The search does not matter. */
+export function isUnreceived({ columns, kinds, length }: EventColumns, place: number): boolean {
+  const { rootDistance, times, keys } = columns;
+  const commandAt = (at: number) => kinds.all[columns.kinds[at] ?? 0]?.command;
+  if (commandAt(place) !== 'extract-key') return false;
+  const root = place - (rootDistance[place] ?? 0);
+  const end = Math.min(length, root + maxRootDistance);
+  for (let at = root; at < end && (times[at] ?? 0) <= (times[place] ?? 0) + maxDelay; at++) {
+    const isOfCopy = keys[at] === keys[place] && at - (rootDistance[at] ?? 0) === root;
+    if (isOfCopy && commandAt(at) === 'insert-key') return false;
+  }
+  return true;
+}
+
 /**
  * Annotates events from the record: who sent each command, and which events form one _action_. An
  * action is a command with its copies on other HSMs, a login with its connection, a client's
@@ -161,7 +175,7 @@ export class EventActions {
       case 'generate-key':
       case 'import-key':
         if (command === 'import-key') this.joinRow(number, wrappingStepOf(log.table, row), place);
-        this.made[this.events.columns.keys[place] ?? 0] = place + 1;
+        this.created(place);
         return;
       case 'extract-key':
         this.copiedOut(place);
@@ -194,6 +208,15 @@ export class EventActions {
     const first = this.disconnections.get(login);
     if (first === undefined) this.disconnections.set(login, place);
     else this.join(first, place, place);
+  }
+
+  private created(place: number): void {
+    const { columns, named } = this.events;
+    const keys = columns.keys[place] ?? 0;
+    this.made[keys] = place + 1;
+    // The halves of a pair are copied one by one.
+    const handles = named.handles(keys);
+    if (handles.length > 1) for (const one of handles) this.made[named.numberOf(one)] = place + 1;
   }
 
   private copiedOut(place: number): void {

@@ -38,7 +38,7 @@ export function* keyInventory(known: InventoryFacts): Steps<Inventory<KeyItem>> 
   const items: KeyItem[] = [];
   yield* visitInSteps(known.state.keys.filter(isLasting), (key) => {
     const { handle, label, owner, madeBy, made, sharedWith, type, origin, lastExport } = key;
-    const users = [owner ?? [], madeBy ?? [], sharedWith ?? []].flat();
+    const users = [owner ?? [], madeBy ?? [], key.inferredSharedWith ?? sharedWith ?? []].flat();
     const isExport = ({ finding }: { finding: { time: number; last: number } }): boolean =>
       lastExport !== null && finding.time <= lastExport && lastExport <= finding.last;
     items.push({

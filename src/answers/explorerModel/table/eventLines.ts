@@ -32,9 +32,7 @@ export function foldLine(context: LineContext, fold: number, isOpen: boolean): E
   const line = folds.summaryOf(fold);
   const what = whatHappenedIn(context, line);
   const repeated =
-    line.actions === 1
-      ? undefined
-      : repetition(line, medianPause(folds, ...folds.eventsOf(fold)), order, clock);
+    line.actions === 1 ? undefined : repetition(line, regularPause(folds, line), order, clock);
   const fold_ = line.count === 1 ? 'none' : isOpen ? 'open' : 'closed';
   const shown = eventLine(context, line.face, line.kind, what, line.hsms, repeated);
   return marked({ ...shown, fold: fold_ }, context.incidentMarks.inFold(folds, fold));
@@ -128,29 +126,27 @@ export function whoWords({ who, isInferred }: EventKind): readonly Part[] {
 const maxUnevenness = 0.25;
 
 /**
- * `79×`, `since 03:05:07, every 7 s`. Counts actions, not their copies on other HSMs.
- * @param pause the typical time between two actions, in seconds
+ * `79×`, `since 03:05:07, every 7 s`. Counts rounds, not their copies on other HSMs.
+ * @param pause the time between two rounds in seconds, if it is regular
  */
 export function repetition(
-  { actions, from, to }: Pick<LineEvents, 'actions' | 'from' | 'to'>,
-  pause: number,
+  { rounds, from, to }: Pick<LineEvents, 'rounds' | 'from' | 'to'>,
+  pause: number | undefined,
   order: 'newest' | 'oldest',
   clock: Clock,
 ): NonNullable<EventLine['repeated']> {
-  const times = l10n.t('{0}×', clock.count(actions));
+  const times = l10n.t('{0}×', clock.count(rounds));
   const end = clock.time(order === 'newest' ? from : to);
   if (end === '') return { times, words: '' };
   const other = order === 'newest' ? l10n.t('since {0}', end) : l10n.t('until {0}', end);
-  const mean = (to - from) / 1e6 / (actions - 1);
-  const isRegular = actions > 2 && pause >= 1 && Math.abs(pause - mean) <= maxUnevenness * mean;
-  const words = isRegular ? l10n.t('{0}, every {1}', other, formatPause(mean)) : other;
+  const words = pause ? l10n.t('{0}, every {1}', other, formatPause(pause)) : other;
   return { times, words };
 }
 
-/** The median time between the last actions of a line, in seconds. */
-function medianPause({ events, shown }: EventFolds, from: number, to: number): number {
+/** The mean time between the rounds of a line, in seconds, if the last ones keep to it. */
+function regularPause({ events }: EventFolds, { counted, rounds }: LineEvents): number | undefined {
   const { rootDistance } = events.columns;
-  const last = shown.subarray(Math.max(from, to - 64), to);
+  const last = counted.subarray(-64);
   const starts = Array.from(
     new Set(last.map((place) => place - (rootDistance[place] ?? 0))),
     (place) => events.timeAt(place),
@@ -159,7 +155,11 @@ function medianPause({ events, shown }: EventFolds, from: number, to: number): n
     starts.slice(1),
     (time, before) => time - (starts[before] ?? 0),
   ).sort();
-  return (pauses[(pauses.length - 1) >> 1] ?? 0) / 1e6;
+  const median = (pauses[(pauses.length - 1) >> 1] ?? 0) / 1e6;
+  const span = events.timeAt(counted.at(-1) ?? 0) - events.timeAt(counted[0] ?? 0);
+  const mean = span / 1e6 / (rounds - 1);
+  const isRegular = rounds > 2 && median >= 1 && Math.abs(median - mean) <= maxUnevenness * mean;
+  return isRegular ? mean : undefined;
 }
 
 function formatPause(seconds: number): string {

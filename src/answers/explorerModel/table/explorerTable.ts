@@ -41,13 +41,13 @@ export class ExplorerTable {
     readonly open: ReadonlySet<number>,
     locked: ReadonlySet<number>,
   ) {
-    const { logs, names, clock, state, incidentMarks } = explored;
+    const { clock, state } = explored;
     const { folds, clientFolds, search } = selection;
     const isByLast = order === 'newest' && clientFolds.length > 0;
     this.merged = new MergedFolds(isByLast ? byLastEvent(folds) : folds, clientFolds);
     const missing = missingWithin(explored.missing, search);
     const { columns = [] } = state;
-    this.context = { logs, names, folds, clock, order, locked, missing, columns, incidentMarks };
+    this.context = { ...explored, folds, order, locked, missing, columns };
     const edges: InsertedLine[] =
       missing.length > maxGaps || this.merged.length === 0
         ? []
@@ -115,7 +115,12 @@ export class ExplorerTable {
     if (inner !== undefined) return clientLine(explored, place, 'inner');
     if (count === 1) return clientLine(explored, place, 'none');
     const time = explored.clients.rows.times[end] ?? NaN;
-    const repeated = repetition({ actions: count, from: time, to: time }, 0, order, explored.clock);
+    const repeated = repetition(
+      { rounds: count, from: time, to: time },
+      undefined,
+      order,
+      explored.clock,
+    );
     const state = this.openClientFolds.has(fold) ? 'open' : 'closed';
     return clientLine(explored, place, state, repeated);
   }

@@ -1,6 +1,7 @@
 import { getOrAdd } from '../../../log/maps';
 import { OutcomeCode } from '../../../log/event/outcome';
 import type { Command } from '../../../log/reference/opcode';
+import { verbOf } from '../../../cluster/record/commands';
 import type { EventColumns } from '../columns/eventColumns';
 import type { EventKind } from '../columns/eventKinds';
 import type { MovedEvents } from './gatheredLines';
@@ -53,7 +54,7 @@ const equalMask = (one: number, other: number): number => ((one ^ other) - 1) >>
 /**
  * Finds where each table line starts, in batches. A line is one action, consecutive equal actions,
  * a failure that recurs between other events, or one user's routine work. The wrong password that
- * locks a user gets its own line.
+ * locks a user gets its own line, and so does each share of a key, which may be with other users.
  */
 export class Folding {
   firsts = new Uint32Array(0);
@@ -75,6 +76,7 @@ export class Folding {
   private readonly ofSessions: Uint8Array;
   /** By kind: 1 if it joins an earlier line even across other events. */
   private readonly joins: Uint8Array;
+  private readonly isShare: Uint8Array;
   /** By `alike`: the latest such line, its keys and the time of its last event. */
   private readonly openLine: Uint32Array;
   private readonly openKey: Uint32Array;
@@ -96,6 +98,9 @@ export class Folding {
     this.ofSessions.set(events.named.isSessionKey);
     this.joins = Uint8Array.from(all, ({ facts, command }) =>
       Number(facts.ended === OutcomeCode.failure || command === 'connect'),
+    );
+    this.isShare = Uint8Array.from(all, ({ facts }) =>
+      Number(facts.ended === OutcomeCode.success && verbOf(facts.opcode ?? '') === 'share'),
     );
     const room = all.reduce((most, kind) => Math.max(most, kind.alike), 0) + 1;
     this.openLine = new Uint32Array(room);
@@ -149,6 +154,7 @@ export class Folding {
     }
     const kind = kinds[face] ?? 0;
     const key = keys[face] ?? 0;
+    isAlone ||= this.isShare[kind] === 1 && key !== 0;
     const time = times[first] ?? 0;
     const own = this.alike[kind] ?? 0;
     const isLater = this.beginsDay(time) || time - this.lastTime > maxPause;
@@ -196,7 +202,7 @@ export class Folding {
    * masks (-1 for true, 0 for false) because branches on the next event's user are unpredictable.
    */
   private addPlainEvents(end: number): void {
-    const { shown, firsts, alike, joins, users, ofSessions } = this;
+    const { shown, firsts, alike, joins, isShare, users, ofSessions } = this;
     const { rootDistance, keys, times, kinds } = this.events.columns;
     const latest = Math.min(this.midnight, this.lastTime + maxPause);
     let { index, length, lastAlike, lastKey, runUser, runLine, runActions } = this;
@@ -204,7 +210,7 @@ export class Folding {
       const place = shown[index] ?? 0;
       const kind = kinds[place] ?? 0;
       if (joins[kind] === 1 || rootDistance[shown[index + 1] ?? 0] !== 0) break;
-      if ((times[place] ?? 0) >= latest) break;
+      if (isShare[kind] === 1 || (times[place] ?? 0) >= latest) break;
       const key = (keys[place] ?? 0) | 0;
       const own = alike[kind] ?? 0;
       const user = users[(kind << 1) | (ofSessions[key] ?? 0)] ?? 0;

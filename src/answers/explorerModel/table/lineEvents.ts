@@ -3,6 +3,15 @@ import { isWrappingStep } from '../../../cluster/record/commands';
 import type { EventColumns } from '../columns/eventColumns';
 import type { EventKind } from '../columns/eventKinds';
 
+/** A line of mixed work counts the first of these that it has. */
+const countedCommands: readonly (readonly Command[])[] = [
+  ['login'],
+  ['generate-key', 'import-key'],
+  ['destroy-key'],
+  ['logout'],
+  ['finalize'],
+];
+
 /** A summary of a line's events. */
 export interface LineEvents {
   /** The place of the event that represents the line. */
@@ -13,6 +22,9 @@ export interface LineEvents {
   /** The number of events. */
   readonly count: number;
   readonly actions: number;
+  /** How often its work was done, and the events that show it. A login and its logout count once. */
+  readonly rounds: number;
+  readonly counted: Uint32Array;
   readonly hsms: readonly string[];
   /** All commands in the line, if its actions differ. */
   readonly mixed: ReadonlySet<Command> | undefined;
@@ -48,15 +60,20 @@ export function lineEvents(
   const hsms = all.filter(({ command }) => command !== 'connect').map(({ hsm }) => hsm);
   const kind = kinds.all[columns.kinds[face] ?? 0];
   if (kind === undefined) throw new RangeError(`no event ${from}`);
+  const mixed = isMixed ? new Set(all.map(({ command }) => command)) : undefined;
+  const leading = countedCommands.find((some) => some.some((command) => mixed?.has(command)));
+  const counted = leading ? placesWith(events, places, leading) : places;
   return {
     face,
     kind,
     commands,
     count: to - from,
     actions,
+    rounds: leading ? countActions(events, counted, []) : actions,
+    counted,
     // The HSM that executed the command comes first.
     hsms: [...new Set([kind.hsm, ...hsms])],
-    mixed: isMixed ? new Set(all.map(({ command }) => command)) : undefined,
+    mixed,
     from: events.timeAt(shown[from] ?? 0),
     to: events.timeAt(shown[to - 1] ?? 0),
   };
@@ -86,6 +103,15 @@ function countActions(
     last = root;
   }
   return actions;
+}
+
+function placesWith(
+  { columns, kinds }: EventColumns,
+  places: Uint32Array,
+  commands: readonly Command[],
+): Uint32Array {
+  const isWanted = kinds.all.map(({ command }) => commands.includes(command));
+  return places.filter((place) => isWanted[columns.kinds[place] ?? 0]);
 }
 
 /** The index of the first (-1) or last (1) event of the action at `index`. */

@@ -3,7 +3,7 @@ import { shortHsm } from '../../../log/event/hsmId';
 import { OutcomeCode } from '../../../log/event/outcome';
 import { isSameUser } from '../../../log/event/who';
 import type { Command } from '../../../log/reference/opcode';
-import { documentedName, otherKeyOf } from '../../../cluster/record/commands';
+import { documentedName, otherKeyOf, verbOf } from '../../../cluster/record/commands';
 import type { ShapeFacts } from '../../../log/scan/shape';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import type { Citation } from '../../../log/reference/description';
@@ -20,6 +20,10 @@ import type { ClusterNames } from '../../../cluster/names/clusterNames';
 import { labelledHandle } from '../../../log/listings/keyLabel';
 import type { EventColumns } from '../columns/eventColumns';
 import type { ExploredLog } from '../exploredLog';
+import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
+import { placeOf } from '../../../cluster/record/recordLog';
+import { type Sharing, sharingOf, unnamedUser } from '../../../cluster/record/sharing';
+import { isUnreceived } from '../columns/eventActions';
 import type { EventFolds } from './eventFolds';
 
 /**
@@ -79,19 +83,20 @@ const doneToSessionKey: Readonly<Record<string, string>> = {
 
 export interface SentenceContext {
   readonly logs: readonly ExploredLog[];
+  readonly record: ClusterRecord | undefined;
   readonly names: ClusterNames | undefined;
   readonly folds: EventFolds;
 }
 
 /**
  * The sentence for the event at a place, with what the record knows of its key.
- * @param namesWrappingKey false for a line of several actions, which may have used different ones
+ * @param hasDetails false for a line of several actions, whose details may differ
  */
 export function whatHappenedAt(
-  { logs, names, folds }: SentenceContext,
+  { logs, record, names, folds }: SentenceContext,
   place: number,
   kind: EventKind,
-  namesWrappingKey = true,
+  hasDetails = true,
 ): Words {
   const { columns, named } = folds.events;
   const keys = columns.keys[place] ?? 0;
@@ -104,20 +109,43 @@ export function whatHappenedAt(
   const other = table && otherKeyOf(table, row) && table.exactHandle(row, 'key');
   const subject = other ? filledWords(l10n.t('{0} or {1}'), first, part(other)) : first;
   const words = whatHappened(kind, subject, life, table?.detail(row, 'targetUserType'));
-  if (table === undefined || !namesWrappingKey) return words;
+  if (table === undefined || !hasDetails) return words;
+  const isDone = kind.facts.ended === OutcomeCode.success;
+  if (isDone && kind.command === 'extract-key' && !isUnreceived(folds.events, place))
+    return done(l10n.t('Synchronised key {0}'), subject);
   const wrapping = wrappingKeyOf(table, row);
   const ids = table.detail(row, 'userIds');
+  if (record && isDone && /\w/.test(ids ?? '') && verbOf(kind.facts.opcode ?? '') === 'share')
+    return sharingWords(sharingOf(record, placeOf(kind.log, row)), subject);
   if (ids !== undefined)
     return [...words, ...about([{ text: l10n.t('user IDs {0}', printable(ids, 64)) }])];
   if (wrapping === undefined) return words;
   return [...words, ...about(filledWords(l10n.t('wrapping key {0}'), part(wrapping)))];
 }
 
+function sharingWords({ operation, users }: Sharing, key: Words): Words {
+  const whom = users.flatMap(({ id, name }) => [
+    { text: ', ' },
+    name === undefined ? { text: unnamedUser(id) } : userPart(name),
+  ]);
+  const sentence = {
+    share: l10n.t('Shared {0} with {1}'),
+    unshare: l10n.t('Stopped sharing {0} with {1}'),
+    either: l10n.t('Shared or unshared {0} with {1}'),
+  }[operation ?? 'either'];
+  const what = key.length > 0 ? filledWords(l10n.t('key {0}'), key) : l10n.t('a key');
+  return filledWords(sentence, what, whom.slice(1));
+}
+
 /** The sentence for a whole fold. */
 export function whatHappenedIn(context: SentenceContext, line: LineEvents): Words {
   const { kind, commands, mixed } = line;
   if (mixed !== undefined) return [{ text: routineMessage(mixed) }];
-  const words = whatHappenedAt(context, line.face, kind, line.actions === 1);
+  const isSynchronised =
+    commands.has('extract-key') &&
+    !line.counted.some((place) => isUnreceived(context.folds.events, place));
+  const isAlike = line.actions === 1 || (isSynchronised && kind.command === 'extract-key');
+  const words = whatHappenedAt(context, line.face, kind, isAlike);
   const quiet = (text: string): Words => [{ text: ` · ${text}`, look: 'quiet' }];
   const took = line.actions > 1 ? [] : lasted(line.from, line.to).flatMap(quiet);
   if (commands.has('backup-begin') && commands.has('backup-end')) {
@@ -126,21 +154,27 @@ export function whatHappenedIn(context: SentenceContext, line: LineEvents): Word
   if (commands.has('restore-begin') && commands.has('restore-end')) {
     return [{ text: l10n.t('Restored from a backup') }, ...took];
   }
-  if (line.actions > 1) return words;
-  if (!commands.has('extract-key')) return words;
-  // Only an insertion shows that a copy arrived, and a search may hide it.
+  if (line.actions > 1 || !commands.has('extract-key')) return words;
+  if (!isSynchronised)
+    return kind.command === 'extract-key' ? words : [...words, ...quiet(l10n.t('copied out'))];
+  // A search may hide the HSMs that received it.
   const others = line.hsms.filter((name) => name !== kind.hsm).map(shortHsm);
-  if (others.length > 0) return [...words, ...quiet(l10n.t('copied to {0}', others.join(', ')))];
-  return kind.command === 'extract-key' ? words : [...words, ...quiet(l10n.t('copied out'))];
+  if (others.length === 0) return words;
+  return [...words, ...quiet(l10n.t('copied to {0}', others.join(', ')))];
 }
 
+/** Begins with what the line counts: see `LineEvents.rounds`. */
 function routineMessage(commands: ReadonlySet<Command>): string {
   const makes = commands.has('generate-key') || commands.has('import-key');
   const deletes = commands.has('destroy-key');
-  if (!makes && !deletes) return l10n.t('Logged in and out');
-  if (commands.has('login') || commands.has('logout') || commands.has('finalize')) {
-    return l10n.t('Logged in and out, used session keys');
+  if (commands.has('login')) {
+    const ends =
+      commands.has('logout') || commands.has('finalize') || commands.has('close-session');
+    const logins = ends ? l10n.t('Logged in and out') : l10n.t('Logged in');
+    return makes || deletes ? l10n.t('{0}, used session keys', logins) : logins;
   }
+  if (!makes && !deletes)
+    return commands.has('logout') ? l10n.t('Logged out') : l10n.t('Disconnected');
   if (makes && deletes) return l10n.t('Created and deleted session keys');
   return makes ? l10n.t('Created session keys') : l10n.t('Deleted session keys');
 }

@@ -1,5 +1,6 @@
 /** Describes a run of commands of one kind. Names from the log are quoted where needed. */
 import * as l10n from '@vscode/l10n';
+import { type Sharing, unnamedUser } from '../../record/sharing';
 import { opcodeByName } from '../../../log/reference/opcodes';
 import { formatList } from '../../../log/text/lists';
 import { formatInteger } from '../../../log/text/quantities';
@@ -15,9 +16,7 @@ export interface Action extends Timed {
   readonly opcode: string;
   readonly createsAdmin: boolean;
   readonly isActivation: boolean;
-  /** What newer firmware prints about a share. */
-  readonly operation: string;
-  readonly sharedWith: readonly { readonly id: string; readonly name: string | undefined }[];
+  readonly sharing: Sharing;
   readonly hsm: string;
   readonly sender?: Sender;
   readonly by: string | undefined;
@@ -130,18 +129,15 @@ function formatHsms(rows: readonly Action[]): string {
   return hsms.length === 1 ? formatNames(hsms) : l10n.t('{0} HSMs', hsms.length);
 }
 
-/** No sample shows `Operation`, so only AWS's own verbs are understood. */
 function formatSharing(rows: readonly Action[], keys: string, isShort: boolean): string {
-  if (rows.some(({ sharedWith }) => sharedWith.length === 0))
+  if (rows.some(({ sharing }) => sharing.users.length === 0))
     return l10n.t(isShort ? 'changed who can use {0}' : 'shared or unshared {0}', keys);
-  const all = rows.flatMap(({ sharedWith }) => sharedWith);
-  const users = distinct(
-    all.map(({ id, name }) => (name ? formatName(name) : l10n.t('user id {0}', id))),
-  );
+  const all = rows.flatMap(({ sharing }) => sharing.users);
+  const users = distinct(all.map(({ id, name }) => (name ? formatName(name) : unnamedUser(id))));
   const whom = users.length > maxInHeadline ? formatSome(users, String) : formatList(users);
-  const areAll = (verb: RegExp): boolean => rows.every(({ operation }) => verb.test(operation));
-  if (areAll(/^shar/i)) return l10n.t('shared {0} with {1}', keys, whom);
-  const did = areAll(/^un.?shar/i)
+  const areAll = (verb: string): boolean => rows.every(({ sharing }) => sharing.operation === verb);
+  if (areAll('share')) return l10n.t('shared {0} with {1}', keys, whom);
+  const did = areAll('unshare')
     ? 'stopped sharing {0} with {1}'
     : 'shared or unshared {0} with {1}';
   return l10n.t(did, keys, whom);

@@ -227,9 +227,9 @@ function keyTable(known: DocumentFacts, keys: readonly KeyRow[]): readonly Block
   ];
   const owners = (row: KeyRow): Text | undefined => {
     const owner = cell('owner', row);
-    const { sharedWith } = row;
-    if (owner === undefined || sharedWith === null || sharedWith.length === 0) return owner;
-    return [owner, ' ', muted(l10n.t('shared with {0}', formatNames(sharedWith)))];
+    if (!(row.inferredSharedWith ?? row.sharedWith)?.length) return owner;
+    const { text = '' } = inventoryCell(all, 'sharedWith', row);
+    return [owner ?? '–', ' ', muted(l10n.t('shared with {0}', text))];
   };
   const maker = (row: KeyRow): Inline | undefined =>
     row.owner === null || row.madeBy === row.owner ? undefined : cell('madeBy', row);

@@ -81,8 +81,7 @@ describe('a sentence about commands', () => {
       given.map(({ handles = [], ...more }, index) => ({
         time: at(index),
         isActivation: false,
-        operation: '',
-        sharedWith: [],
+        sharing: { operation: undefined, users: [] },
         createsAdmin: more.opcode === 'CN_CREATE_CO',
         opcode: 'CN_WRAP_KEY',
         hsm: 'hsm-a',

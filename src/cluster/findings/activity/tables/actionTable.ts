@@ -6,12 +6,13 @@ import { formatInteger } from '../../../../log/text/quantities';
 import type { Actor } from '../../../record/actors';
 import { documentedName, verbOf } from '../../../record/commands';
 import { logOf, placeOf, rowOf, type Place } from '../../../record/recordLog';
+import { type Sharing, sharingOf } from '../../../record/sharing';
 import type { KeyLife } from '../../../record/tables/keys';
 import { moveToWrappingStep } from '../../../record/wrappingKeys';
 import type { ColumnOf } from '../../rules/tableSchemas';
 import { testOf, type Value, type Where } from '../../rules/values';
 import { distinct } from '../../series';
-import { actionSentence, type Action } from '../actionWords';
+import { actionSentence } from '../actionWords';
 import type { MentionedKey } from '../keyWords';
 import type { RecordFacts } from '../recordFacts';
 import type { Sender } from '../senders';
@@ -61,14 +62,8 @@ export class ActionRow implements FactRow<Columns> {
     return this.facts.userAt(this.user ?? '', this.time)?.activated?.event === this.event;
   }
 
-  get operation(): string {
-    return this.facts.record.tableOf(this.event).detail(rowOf(this.event), 'operation') ?? '';
-  }
-
-  get sharedWith(): Action['sharedWith'] {
-    const { record } = this.facts;
-    const ids = record.tableOf(this.event).detail(rowOf(this.event), 'userIds')?.match(/\w+/g);
-    return ids?.map((id) => ({ id, name: record.userWithId(id, this.event) })) ?? [];
+  get sharing(): Sharing {
+    return sharingOf(this.facts.record, this.event);
   }
 
   private get actor(): Actor {

@@ -36,7 +36,7 @@ describe("the explorer's rows", () => {
         '9 a 1.3 WRAP_KEY 7 | Key Handle : 6',
         '19 a 1.3 SHARE_OBJECT 6 | UserIDs : 4',
       ),
-      ['Activated the cluster', 'Exported key 7 or 6', 'Shared or unshared key 6 · user IDs 4'],
+      ['Activated the cluster', 'Exported key 7 or 6', 'Shared or unshared key 6 with user id 4'],
     );
   });
 
@@ -87,7 +87,7 @@ describe("the explorer's rows", () => {
       ),
       [
         'Copied key 7 out of the HSM',
-        'Copied key 8 out of the HSM · copied to bbbb',
+        'Synchronised key 8 · copied to bbbb',
         'Copied key 9 into the HSM',
       ],
     );

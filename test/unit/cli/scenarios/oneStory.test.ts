@@ -1,0 +1,140 @@
+import assert from 'node:assert/strict';
+import { scriptedLogs, scriptedTexts } from '../../../fixtures/cluster/scriptedLog';
+import { eventLinesOf, sentenceOf } from '../../../fixtures/exploredCluster';
+import { keyList, verboseKey } from '../../../fixtures/listings';
+import { listedExplorer, shownInventory } from '../../../fixtures/shownInventory';
+import { atOnce } from '../../../../src/log/slices';
+import { runCommand } from '../fakeIo';
+
+type Script = readonly string[];
+
+async function printed(script: Script, ...words: string[]): Promise<string> {
+  const logs = Array.from(
+    scriptedTexts(script),
+    ([hsm, text]) => [`logs/${hsm}.log`, text] as const,
+  );
+  return (await runCommand([...words, 'logs'], Object.fromEntries(logs))).output;
+}
+
+function rows(script: Script, search = ''): readonly string[] {
+  const model = listedExplorer(scriptedLogs(...script));
+  model.sort('oldest');
+  atOnce(model.search(search));
+  return eventLinesOf(model).map(sentenceOf);
+}
+
+describe('sessions in one line', () => {
+  const sessions = (work: (second: number) => Script = () => [], begin = 0): Script =>
+    [0, 600, 1200, 1800, 2400]
+      .map((second) => begin + second)
+      .flatMap((second) => [
+        `${second} a 1.3 LOGIN app`,
+        `${second}.02 b 1.3 LOGIN app`,
+        ...work(second),
+        `${second + 300} a 1.3 LOGOUT app`,
+      ]);
+  const keys = (second: number): Script => [
+    `${second + 1} a 1.3 GENERATE_KEY 7`,
+    `${second + 2} a 1.3 DESTROY_OBJECT 7`,
+  ];
+
+  it('count once each, at the interval of their logins', async () => {
+    assert.deepEqual(rows(sessions()), ['app: Logged in and out 5× until 08:45:00, every 10 min']);
+    assert.match(await printed(sessions(), 'life', '--user', 'app'), /out · 5× .* every 10 min/);
+  });
+
+  it('count once each whatever is done in them', () => {
+    assert.match(
+      rows(sessions(keys)).join(),
+      /^app: Logged in and out, used session keys 5× .* 10 min$/,
+    );
+  });
+
+  it('add up over days', async () => {
+    const script = [0, 1, 2].flatMap((day) => sessions(undefined, day * 86_400));
+    assert.match(await printed(script, 'life', '--user', 'app'), /out · 15× until/);
+  });
+
+  it('give way to the number of keys if no login is shown', () => {
+    assert.match(
+      rows(sessions(keys), '-opcode:CN_LOGIN').join(),
+      /^app: Created and deleted session keys 5× /,
+    );
+  });
+});
+
+describe('a synchronised key', () => {
+  const copy = (second: number, key: number): Script => [
+    `${second} a 1.3 EXTRACT_MASKED_OBJECT_USER ${key}`,
+    `${second + 0.02} b 1.3 INSERT_MASKED_OBJECT_USER ${key}`,
+  ];
+  const pair = '0 a 1.3 GENERATE_KEY_PAIR | Priv/Secret Key Handle : 7 | Public Key Handle : 6';
+
+  it('is part of the creation of its pair, unless one half reached no HSM', () => {
+    assert.deepEqual(rows([pair, ...copy(1, 7), ...copy(2, 6)]), [
+      'nobody: Created key pair 7, 6 · copied to bbbb',
+    ]);
+    assert.deepEqual(rows([pair, copy(1, 7)[0]!, ...copy(2, 6)]), [
+      'nobody: Created key pair 7, 6 · copied out',
+    ]);
+  });
+
+  it('is not copied out if the search hides the other HSM', () => {
+    assert.deepEqual(rows(copy(0, 7), 'hsm:aaaa'), ['nobody: Synchronised key 7']);
+  });
+
+  it('does not hide a repeat that reached no HSM', () => {
+    assert.match(rows([...copy(0, 7), ...copy(60, 7)]).join(), /Synchronised key 7 2×/);
+    assert.match(rows([...copy(0, 7), copy(60, 7)[0]!]).join(), /out of the HSM 2×/);
+  });
+});
+
+describe('a shared key', () => {
+  const share = (second: number, operation: string, ids: string, error = ''): string =>
+    `${second} a 1.3 SHARE_OBJECT 9${error} | Operation : ${operation} (1) | UserIDs : ${ids}`;
+  const shared: Script = [
+    '0 a 2.3 LOGIN bob | User id : 4',
+    '10 a 3.3 LOGIN eve | User id : 5',
+    '20 a 1.3 LOGIN app | User id : 3',
+    '30 a 1.3 GENERATE_KEY 9',
+    '30.1 a 1.3 EXTRACT_MASKED_OBJECT_USER 9',
+    share(60, 'share', '4 5'),
+  ];
+  const whom = (later: Script, listings = {}) =>
+    shownInventory(listedExplorer(scriptedLogs(...shared, ...later), listings), 'keys').rows[0]!
+      .sharedWith;
+
+  it('has its users named in every view @slow', async () => {
+    const script = [...shared, share(120, 'unshare', '5')];
+    assert.match(
+      await printed(script, 'life', '--key', '9'),
+      /Shared key 9 with bob, eve.*\n.*Stopped sharing key 9 with eve/,
+    );
+    assert.match(await printed(script, 'state'), /^ {2}9 .* bob \(inferred\)$/m);
+    assert.match(await printed(script, 'state', '--at', '08:01:30'), /bob, eve \(inferred\)/);
+    assert.match(await printed(script, 'audit', '--format', 'md'), /^\| 9 .*shared with bob \|/m);
+  });
+
+  it('keeps its users after a failure, and loses those who are deleted', () => {
+    assert.equal(whom([share(120, 'unshare', '5', ' !1')]), 'bob, eve');
+    assert.equal(whom(['120 a 4.3 DELETE_USER eve', '180 a 4.3 CREATE_USER eve']), 'bob');
+  });
+
+  it('does not pass its users on with its handle', () => {
+    assert.equal(whom(['120 a 1.3 TOMBSTONE_OBJECT 9', '180 a 1.3 GENERATE_KEY 9']), undefined);
+  });
+
+  it('says what the log leaves open', () => {
+    assert.equal(
+      whom([share(120, 'other', '5'), share(180, 'share', '8')]),
+      'bob, possibly eve, user id 8',
+    );
+  });
+
+  it('follows a list, and the shares after it', () => {
+    const list = keyList([verboseKey(9, 'tls', 'app')]);
+    const later = [share(3 * 86_400, 'share', '5')];
+    assert.equal(whom(later, { 'keys-2026-03-03.json': list }), 'eve');
+    assert.equal(whom(later, { 'keys-2026-03-07.json': list }), '–');
+  });
+});
