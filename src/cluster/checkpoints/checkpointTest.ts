@@ -136,6 +136,8 @@ export function checkpointNotes(test: CheckpointTest): readonly string[] {
     changed: [l10n.t('Changed: the log differs from {0}.', checkpoint)],
     incomplete: [l10n.t('Not verified: the log could not be fully compared with {0}.', checkpoint)],
   }[test.result];
+  if (test.result === 'unchanged' && isTooNew(test))
+    notes.push(l10n.t('The checkpoint is too new to prove anything.'));
   if (test.events.expired > 0)
     notes.push(l10n.t('Expired events are not verified: {0}.', formatInteger(test.events.expired)));
   return notes.concat(lackedSentence(test.ranges) ?? []);

@@ -80,7 +80,8 @@ function quietSentence(known: DocumentFacts): Text {
   if (eventsInPeriod(known) === 0)
     return statement(lead, l10n.t('no HSM logged an event in this period.'));
   const tested = testedRules(verdict).length;
-  const untested = verdict.rules.rules.length + verdict.rulesWithoutInput.length - tested;
+  const untested = verdict.notTested.length;
+  const unfed = verdict.rulesWithoutInput.length;
   const off = rulesTurnedOff(verdict).length;
   const found = verdict.findings.some(({ level }) => isSerious(level))
     ? l10n.t('all that the {0} tested rules found is minor or has been accepted', tested)
@@ -88,6 +89,7 @@ function quietSentence(known: DocumentFacts): Text {
   const others = formatList(
     [
       untested > 0 ? l10n.t('{0} more could not be tested', untested) : [],
+      unfed > 0 ? l10n.t('{0} had no input', unfed) : [],
       off > 0 ? l10n.t('the rules file turns off {0} more', off) : [],
     ].flat(),
   );

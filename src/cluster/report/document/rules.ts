@@ -1,7 +1,7 @@
 /** What was and was not tested, and which requirements that answers. */
 import * as l10n from '@vscode/l10n';
 import { groupedBy } from '../../../log/maps';
-import { formatInteger } from '../../../log/text/quantities';
+import { counted, formatInteger } from '../../../log/text/quantities';
 import { formatUtcDay } from '../../../log/time/moments';
 import { checkpointNotes } from '../../checkpoints/checkpointTest';
 import { bundledRules, type Rule } from '../../findings/rules/rule';
@@ -35,18 +35,20 @@ function lackingInput({ id }: Rule): string {
 
 export function notTestedSection({ verdict, checkpoint }: DocumentFacts): Section {
   const off = l10n.t('Turned off in the rules file.');
-  const untested = [
-    ...verdict.notTested,
+  const unapplied = [
     ...verdict.rulesWithoutInput.map((rule) => ({ rule, reason: lackingInput(rule) })),
     ...rulesTurnedOff(verdict).map((rule) => ({ rule, reason: off })),
-  ].map(({ rule, reason }) => [l10n.t(rule.title), reason]);
+  ];
+  const table = (title: string, rules: readonly { rule: Rule; reason: string }[]) =>
+    tableOf([column(title), column(l10n.t('Why'))], rules, (one) => [l10n.t(one.rule.title), one.reason]);
   const onFirstPage = checkpoint === undefined ? [] : checkpointNotes(checkpoint).slice(0, 1);
   return {
     id: 'not-tested',
     title: l10n.t('Not tested'),
-    aside: l10n.t('These rules neither passed nor failed'),
+    aside: counted(verdict.notTested.length, '1 rule neither passed nor failed', '{0} rules neither passed nor failed'),
     blocks: [
-      ...tableOf([column(l10n.t('Rule')), column(l10n.t('Why'))], untested, (row) => row),
+      ...table(l10n.t('Rule'), verdict.notTested),
+...table(l10n.t('Other rules, which were not applied'), unapplied),
       ...verdict.notes.filter((one) => !onFirstPage.includes(one)).map(note),
       heading(l10n.t('What no audit log of CloudHSM records')),
       ...tableOf(
@@ -120,7 +122,8 @@ function ruleTable(verdict: Verdict): readonly Block[] {
     columns,
     [...verdict.rules.rules, ...verdict.rulesWithoutInput, ...off],
     (rule) => {
-      const untested = off.includes(rule) ? l10n.t('Turned off') : l10n.t('Not tested');
+      const unapplied = off.includes(rule) ? l10n.t('Turned off') : l10n.t('No input');
+      const untested = verdict.rules.rules.includes(rule) ? l10n.t('Not tested') : unapplied;
       const { length } = found.get(rule.id) ?? [];
       const count = length > 0 || tested.has(rule) ? formatInteger(length) : muted(untested);
       return [l10n.t(rule.title), muted(rule.id), levelOf(rule.level), count];

@@ -30,6 +30,7 @@ describe('audit --checkpoint', () => {
       const { code, output } = await audit(logs, '--format', format, '--fail-on', 'critical');
       assert.equal(code, 0);
       assert.match(output, /Verified: [\d,]+ events are unchanged .* if somebody else keeps that/);
+      assert.match(output, /The checkpoint is too new to prove anything/);
     }
   });
 
