@@ -6,7 +6,7 @@ import { reportWriter, type ReportFormat } from '../../cluster/report/reportWrit
 import type { StepRunner, Steps } from '../../log/slices';
 import type { LogSet } from '../logSet';
 import { placeIn } from '../namedLog';
-import { eventCountsOf, filesOf, subjectOf } from './reportInputs';
+import { eventCountsOf, filesOf, subjectOf, uncountedOf } from './reportInputs';
 import { rulesHashOf } from './rulesHash';
 
 export interface ReportOptions extends Pick<
@@ -39,11 +39,12 @@ export async function* reportOf(
   const task = l10n.t('Preparing the report');
   const listed = files ?? (await filesOf(set, nameOf, run));
   const eventCounts = await run(eventCountsOf(set, record, request.verdict), task);
+  const uncounted = await run(uncountedOf(set), task);
   const subject = subjectOf(set, paths);
   const rulesHash = rulesHashOf(request.verdict);
   const skipped = [...new Set(set.logs.map(({ input }) => input?.skipped ?? []))].flat();
   const whole = { ...request, subject, rulesHash, files: listed, skipped, eventCounts };
-  const writer = await run(reportWriter(whole, format), task);
+  const writer = await run(reportWriter({ ...whole, uncounted }, format), task);
   const { evidence } = writer;
   await set.assertUnchanged();
   yield* writer.head();

@@ -5,7 +5,7 @@ import { eachInSteps } from '../../cluster/findings/series';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import type { RecordLog } from '../../cluster/record/recordLog';
 import { hsmOf } from '../../cluster/record/replay/startEvents';
-import type { ReportFile, ReportSubject } from '../../cluster/report/report';
+import type { ReportFile, ReportRequest, ReportSubject } from '../../cluster/report/report';
 import { inBatches } from '../../log/batches';
 import type { StepRunner, Steps } from '../../log/slices';
 import type { AuditLog } from '../../log/table/auditLog';
@@ -61,6 +61,16 @@ function* eventsChecksum(log: AuditLog): Steps<Checksum> {
   };
   yield* inBatches(0, log.length, add, 512);
   return { bytes, sha256: hash.digest('hex') };
+}
+
+/** The events that `eventCountsOf` leaves out in any period. */
+export function* uncountedOf(set: LogSet): Steps<ReportRequest['uncounted']> {
+  const parts = set.logs.flatMap(({ log }) => [...log.table.parts()]);
+  const untimed = parts.reduce(
+    (sum, one) => sum + tallyOf(one.piece, one.rows).times.withoutTime,
+    0,
+  );
+  return { duplicates: yield* set.repeats(), untimed };
 }
 
 /** By HSM, the number of its distinct events in [from, to), Unix µs. */

@@ -35,6 +35,7 @@ export interface ReportRequest extends Pick<LoadedRules, 'rulesFile'> {
   readonly skipped?: readonly string[];
   /** By HSM, the number of its events in the audited period. */
   readonly eventCounts: ReadonlyMap<string, number>;
+  readonly uncounted: { readonly duplicates: number; readonly untimed: number };
   /** Undefined if the logs were not verified. */
   readonly checkpoint?: CheckpointTest | undefined;
   /** The product version. */

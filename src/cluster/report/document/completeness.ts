@@ -1,8 +1,9 @@
 /** The first page's timeline of the HSMs' logs. */
 import * as l10n from '@vscode/l10n';
 import { nameInPath } from '../../../log/containers/streamNames';
+import { formatList } from '../../../log/text/lists';
 import { printable } from '../../../log/text/printable';
-import { counted, eventCount, formatInteger } from '../../../log/text/quantities';
+import { counted, countedOrNone, eventCount, formatInteger } from '../../../log/text/quantities';
 import { differs } from '../../checkpoints/checkpointTest';
 import { rangeRuns } from '../../checkpoints/ranges';
 import { formatAssumptions } from '../../findings/detect/assumptions/assumptions';
@@ -25,6 +26,21 @@ export function eventsInPeriod({ facts, eventCounts }: DocumentFacts): number {
   return hsmsOf(facts).reduce((sum, { name }) => sum + (eventCounts.get(name) ?? 0), 0);
 }
 
+/** Why the files, or another view, have more events than `eventsInPeriod`. */
+function uncountedEvents({ facts, eventCounts, uncounted }: DocumentFacts): string | false {
+  const hsms = new Set(facts.record.hsms.map(({ name }) => name));
+  const others = [...eventCounts].reduce(
+    (sum, [log, count]) => sum + (hsms.has(log) ? 0 : count),
+    0,
+  );
+  const parts = [
+    countedOrNone(others, '', '1 certificate event', '{0} certificate events'),
+    countedOrNone(uncounted.duplicates, '', '1 duplicate', '{0} duplicates'),
+    countedOrNone(uncounted.untimed, '', '1 event without a time', '{0} events without a time'),
+  ].filter((part) => part !== '');
+  return parts.length > 0 && l10n.t('Not counted: {0}.', formatList(parts));
+}
+
 export function completenessSection(known: DocumentFacts): Section {
   const { facts, checkpoint, verdict } = known;
   const hsms = hsmsOf(facts);
@@ -32,6 +48,7 @@ export function completenessSection(known: DocumentFacts): Section {
   const from = counted(hsms.length, '{1} from 1 HSM', '{1} from {0} HSMs', events);
   const left = facts.membersAt(facts.end).length;
   const remarks = [
+    uncountedEvents(known),
     l10n.t(
       'Each HSM numbers its events, so a lost event leaves a gap, unless it was among the last before a restart or the end.',
     ),

@@ -40,15 +40,22 @@ export function notTestedSection({ verdict, checkpoint }: DocumentFacts): Sectio
     ...rulesTurnedOff(verdict).map((rule) => ({ rule, reason: off })),
   ];
   const table = (title: string, rules: readonly { rule: Rule; reason: string }[]) =>
-    tableOf([column(title), column(l10n.t('Why'))], rules, (one) => [l10n.t(one.rule.title), one.reason]);
+    tableOf([column(title), column(l10n.t('Why'))], rules, (one) => [
+      l10n.t(one.rule.title),
+      one.reason,
+    ]);
   const onFirstPage = checkpoint === undefined ? [] : checkpointNotes(checkpoint).slice(0, 1);
   return {
     id: 'not-tested',
     title: l10n.t('Not tested'),
-    aside: counted(verdict.notTested.length, '1 rule neither passed nor failed', '{0} rules neither passed nor failed'),
+    aside: counted(
+      verdict.notTested.length,
+      '1 rule neither passed nor failed',
+      '{0} rules neither passed nor failed',
+    ),
     blocks: [
       ...table(l10n.t('Rule'), verdict.notTested),
-...table(l10n.t('Other rules, which were not applied'), unapplied),
+      ...table(l10n.t('Other rules, which were not applied'), unapplied),
       ...verdict.notes.filter((one) => !onFirstPage.includes(one)).map(note),
       heading(l10n.t('What no audit log of CloudHSM records')),
       ...tableOf(

@@ -246,12 +246,17 @@ describe('the first page of a report on the sample', () => {
     const rules = { 'rules.json': '{"levels":{"key-exported":"off"}}' };
     const text = await report(sample, [...quietDays, '--rules', 'rules.json'], rules);
     const untested = text.match(/\| Not tested \|\n/g)?.length;
+    const unfed = text.match(/\| No input \|\n/g)?.length;
+    assert.match(text, new RegExp(`${untested} rules neither passed nor failed`));
     assert.match(
       text,
-      new RegExp(`; ${untested} more could not be tested and the rules file turns off 1 more`),
+      new RegExp(
+        `; ${untested} more could not be tested, ${unfed} had no input and the rules file turns off 1 more`,
+      ),
     );
-    for (const id of ['key-gone', 'user-locked', 'log-changed', 'log-deleted', 'kms-material-left'])
-      assert.match(text, new RegExp(`\\| ${id} \\| \\w+ \\| Not tested \\|`));
+    for (const id of ['key-gone', 'user-locked', 'log-changed', 'kms-material-left'])
+      assert.match(text, new RegExp(`\\| ${id} \\| \\w+ \\| No input \\|`));
+    assert.match(text, /\| log-deleted \| High \| Not tested \|/);
     assert.match(text, /\| key-exported \| High \| Turned off \|/);
     assert.match(text, /\| A key was exported \| Turned off in the rules file\. \|/);
     assert.match(text, /An admin has no MFA.* \| No list of keys or users was given\. \|/);

@@ -4,7 +4,7 @@ import { eventLinesOf, sentenceOf } from '../../../fixtures/exploredCluster';
 import { keyList, verboseKey } from '../../../fixtures/listings';
 import { listedExplorer, shownInventory } from '../../../fixtures/shownInventory';
 import { atOnce } from '../../../../src/log/slices';
-import { runCommand } from '../fakeIo';
+import { runCommand, runOnDisk } from '../fakeIo';
 
 type Script = readonly string[];
 
@@ -60,6 +60,21 @@ describe('sessions in one line', () => {
       rows(sessions(keys), '-opcode:CN_LOGIN').join(),
       /^app: Created and deleted session keys 5× /,
     );
+  });
+});
+
+describe('the number of events in a report @slow', () => {
+  it('adds up to that of the summary with the certificate events', async () => {
+    const { output } = await runOnDisk(['audit', '--sample', '--format', 'md']);
+    assert.match(output, /889 events from 3 HSMs[^]*Not counted: 11 certificate events\./);
+  });
+
+  it('says that it leaves out duplicates and events without a time', async () => {
+    const script = ['0 a 1.3 LOGIN app', '0 b 1.3 LOGIN app', '9 b 1.3 LOGOUT app'];
+    const [one = '', other = ''] = scriptedTexts(script).values();
+    const files = { 'logs/a.log': one + one, 'logs/b.log': other.replace(/^Time.*\n/gm, '') };
+    const { output } = await runCommand(['audit', '--format', 'md', 'logs'], files);
+    assert.match(output, /Not counted: 1 duplicate and 2 events without a time\./);
   });
 });
 
