@@ -7,6 +7,7 @@ import type { LogFile } from './logFile';
 import { LogSet } from '../logSet';
 import type { NamedLog } from '../namedLog';
 import { AuditLog } from '../../log/table/auditLog';
+import type { SearchedLog } from '../../log/search/termPredicates';
 import type { Steps } from '../../log/slices';
 
 /** Runs steps before it returns, as the command line does. */
@@ -55,6 +56,10 @@ export class WhoLogs {
     return this.logs[log]?.log.table;
   }
 
+  hsmOf(log: number, row: number): string | undefined {
+    return row < this.lengthOf(log) ? (this.who ??= this.ask()).hsmOf(log, row) : undefined;
+  }
+
   private lengthOf(log: number): number {
     return this.tableOf(log)?.length ?? 0;
   }
@@ -72,6 +77,9 @@ export class WhoLogs {
   }
 }
 
+/** `hsmOf` takes the number of an event in the whole file. */
+export type ReplayedFile = LogFile & Pick<SearchedLog, 'hsmOf'>;
+
 /**
  * Wraps files so that events carry their sender, based on everything read so far. Later events can
  * reveal who sent earlier ones, so a second pass knows more.
@@ -81,7 +89,7 @@ export function whoFiles(
   files: readonly LogFile[],
   needsEvidence: boolean,
   run: RunAtOnce,
-): readonly LogFile[] {
+): readonly ReplayedFile[] {
   const logs = new WhoLogs(
     files.map(({ name }) => name),
     needsEvidence,
@@ -89,6 +97,7 @@ export function whoFiles(
   );
   return files.map((file, log) => ({
     ...file,
+    hsmOf: (row) => logs.hsmOf(log, row),
     async assertUnchanged() {
       const table = logs.tableOf(log);
       if (table !== undefined && table.length > 0) await file.version?.assertUnchanged(table);

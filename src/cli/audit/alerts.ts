@@ -15,6 +15,7 @@ import { withoutReported, type Verdict } from '../../cluster/findings/verdict';
 import type { DescribedFinding } from '../../cluster/findings/words/describedFinding';
 import { formerIncidentNotes } from '../../cluster/findings/words/formerIncidents';
 import { formatNews } from '../../cluster/findings/words/incidentFrame';
+import { formerNames } from '../../log/event/hsmId';
 import { groupedBy } from '../../log/maps';
 import { fingerprinter } from '../sarif/sarifLog';
 import { judgedBy, judgedTest } from './judgedEvents';
@@ -56,9 +57,12 @@ export function baselineRefusal(
  * event. A finding without a time, such as a locked user, has the same fingerprint in every cluster.
  */
 function isTied(baseline: Baseline, verdict: Verdict, clusters: readonly string[]): boolean {
+  const { hsms, logs } = verdict.facts.record;
+  const logNames = logs.map(({ name }) => name);
+  const names = hsms.flatMap(({ name }) => [name, ...formerNames(name, logNames)]);
   return (
     clusters.some((id) => baseline.clusters.includes(id)) ||
-    verdict.facts.record.hsms.some(({ name }) => baseline.hsms.includes(name)) ||
+    names.some((name) => baseline.hsms.includes(name)) ||
     verdict.findings.some(
       ({ isState, identity }) => !isState && baseline.results.has(fingerprinter()(identity)),
     )

@@ -3,12 +3,13 @@ import { matchingRows } from '../../log/search/matchingRows';
 import { NothingFound, withLogEnd } from '../../log/search/nothingFound';
 import { type Search, within, noSearch } from '../../log/search/search';
 import type { SearchedLog } from '../../log/search/termPredicates';
+import { namesPartition } from '../../log/search/valueMatching';
 import type { CommandArgs } from '../command';
 import type { Batch, EventBatch } from '../../answers/input/eventBatch';
 import type { LogFile } from '../../answers/input/logFile';
 import { BatchTimes } from '../../answers/input/batchTimes';
 import { tell, type Io } from '../io';
-import { whoFiles } from '../../answers/input/whoLogs';
+import { type ReplayedFile, whoFiles } from '../../answers/input/whoLogs';
 import { asksForNames, SearchedNames } from '../../answers/input/searchedNames';
 import { checkedSearch, parseWhere } from './whereOption';
 import { watching } from '../progress';
@@ -30,17 +31,23 @@ export class SearchedFiles {
 
   private constructor(
     private readonly search: Search,
-    files: readonly LogFile[],
+    files: readonly ReplayedFile[],
     private readonly io: Pick<Io, 'complain' | 'status'>,
     private readonly names: SearchedNames,
     private readonly showsWho: boolean,
   ) {
     this.nothing = new NothingFound(search);
-    const select = (batch: Batch): Batch => this.select(batch);
+    const select = this.select.bind(this);
+    const logNames = files.map(({ name }) => name);
     this.files = files.map((file) => ({
       ...file,
       async *batches() {
-        for await (const batch of file.batches()) yield select(batch);
+        let first = 0;
+        const hsmOf = (row: number) => file.hsmOf?.(first + row);
+        for await (const batch of file.batches()) {
+          yield select(batch, asksForGuess(search) ? { hsmOf, logNames } : {});
+          first += batch.length;
+        }
       },
     }));
   }
@@ -59,7 +66,7 @@ export class SearchedFiles {
     if ((where ?? since ?? until) === undefined) return undefined;
     const asked = parseWhere(words, Date.now()) ?? noSearch;
     const names = new SearchedNames(asked);
-    const asksWho = showsWho || asksForNames(asked);
+    const asksWho = showsWho || asksForNames(asked) || asksForGuess(asked);
     const needsTimes = dependsOnLog(words) && named.every(({ readAt }) => readAt === undefined);
     const attributed = asksWho ? whoFiles(named, showsWho, watching(io)) : named;
     const files = needsTimes ? attributed.map(heldFile) : attributed;
@@ -71,7 +78,7 @@ export class SearchedFiles {
     return new SearchedFiles(search, files, io, names, showsWho);
   }
 
-  private select(batch: Batch): Batch {
+  private select(batch: Batch, replayed: Partial<SearchedLog>): Batch {
     if (!this.hasFound) this.times.add(batch);
     if (batch.client !== undefined) {
       const selected = batch.select(this.search);
@@ -79,7 +86,7 @@ export class SearchedFiles {
       this.hasFound ||= selected.length > 0;
       return selected;
     }
-    const log = searchedLog(batch, this.names.areIn(batch.table));
+    const log = { ...searchedLog(batch, this.names.areIn(batch.table)), ...replayed };
     const rows = matchingRows(this.search, log);
     if (rows.length > 0) this.hasFound = true;
     else if (!this.hasFound) this.nothing.add(log);
@@ -100,6 +107,11 @@ export class SearchedFiles {
     const count = this.clientLines.toLocaleString('en-US');
     say(l10n.t('No client line matches. {0} were searched.', count));
   }
+}
+
+/** Only a replay knows the events of a guessed HSM. */
+function asksForGuess({ terms }: Search): boolean {
+  return terms.some(({ wanted }) => wanted.kind === 'hsm' && wanted.values.some(namesPartition));
 }
 
 /** @param asksWho whether the sender can affect the result */

@@ -1,7 +1,7 @@
 import { nobody, type Certainty, type EventName, type Who } from '../../log/event/who';
 import type { ClusterRecords } from './clusterRecords';
-import type { RecordLog } from './recordLog';
-import { logOf, rowOf, type Place } from './recordLog';
+import { hsmOf } from './replay/startEvents';
+import { logOf, rowOf, type Place, type RecordLog } from './recordLog';
 import { formatHex } from '../../log/text/exactNumber';
 
 export interface SenderLog extends Pick<RecordLog, 'table'> {
@@ -35,6 +35,11 @@ export class SenderLookup {
   withoutEvidence(log: number, row: number): Who {
     const { name, sure } = this.records.by(log, row, false);
     return name === undefined ? nobody : this.who(name, sure, undefined);
+  }
+
+  /** The HSM of an event, which may be a guess. */
+  hsmOf(log: number, row: number): string {
+    return hsmOf(this.records.logAt(log), row);
   }
 
   private who(name: string, sure: Certainty, login: Place | undefined): Who {

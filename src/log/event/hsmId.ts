@@ -21,6 +21,15 @@ export function isGuessedName(name: string): boolean {
   return /^hsm-0x[\da-f]{1,2}(?:$| \()/.test(name);
 }
 
+/**
+ * Up to version 0.3.0, a guessed HSM was named after its log: `all.log 0x7`.
+ * @param logs the names of all logs, for an HSM whose name does not say which it is from
+ */
+export function formerNames(hsm: string, logs: readonly string[]): readonly string[] {
+  const [, partition, own] = /^hsm-(0x[\da-f]{1,2})(?: \((.*)\))?$/s.exec(hsm) ?? [];
+  return partition ? (own ? [own] : logs).map((log) => `${log} ${partition}`) : [];
+}
+
 /** Abbreviates an HSM id to `a4tz`, and the name of a guessed HSM to `0x7`. */
 export function shortHsm(name: string): string {
   const short = isGuessedName(name)

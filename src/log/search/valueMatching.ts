@@ -1,4 +1,5 @@
 import { categoryOf } from '../event/category';
+import { formerNames } from '../event/hsmId';
 import type { Outcome } from '../event/outcome';
 import { userKey } from '../event/who';
 import { opcodeByCode } from '../reference/opcodes';
@@ -83,8 +84,25 @@ export function wordValue(word: string): Value {
   return { text: word, isQuoted: !/[^*]/.test(word) };
 }
 
+/** Whether a value of `hsm:` has a partition, as both names of a guessed HSM do. */
+export function namesPartition({ text }: Value): boolean {
+  return /0x/i.test(text);
+}
+
+/**
+ * Matches an HSM by its name, or a guessed one also by its former name.
+ * @param logs the names of the logs; by default, whichever the values name
+ */
+export function hsmTest(
+  values: readonly Value[],
+  logs: readonly string[] = values.map(({ text }) => text.replace(/ \w+$/, '')),
+): TextTest {
+  const [isNamed, wasNamed] = [hsmNameTest(values), hsmNameTest(values.filter(namesPartition))];
+  return (hsm) => isNamed(hsm) || formerNames(hsm, logs).some(wasNamed);
+}
+
 /** Matches an HSM name: exactly if quoted, otherwise by its start, with or without `hsm-`. */
-export function hsmTest(values: readonly Value[]): TextTest {
+function hsmNameTest(values: readonly Value[]): TextTest {
   const exact = values.flatMap(({ text, isQuoted }) => (isQuoted ? text : []));
   const startsWith = wholeNameTest(
     values.flatMap(({ text, isQuoted }) =>

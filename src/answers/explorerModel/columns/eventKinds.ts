@@ -58,15 +58,19 @@ export class EventKinds {
   private readonly alike = new Map<string, number>();
   /** By kind and actor: the variants that `explained` has derived. */
   private readonly withWho: (Map<string | undefined, number[]> | undefined)[] = [];
+  /** By log. */
+  readonly logNames: string[] = [];
   private readonly streams = new Set<string>();
   private lastSource = 0;
   private readonly sources = new Map<Vocabulary, Map<number, number>>();
 
   /** Tests whether the values of `hsm:` name an HSM, or a stream that has its events. */
   hsmTest(values: readonly TypedValue[]): TextTest {
-    const isNamed = hsmTest(values);
+    const isNamed = hsmTest(values, this.logNames);
     const inStreams = new Set(
-      this.all.flatMap(({ hsm, stream = hsm }) => (isNamed(stream) ? hsm : [])),
+      this.all.flatMap(({ hsm, log, stream = this.logNames[log] ?? hsm }) =>
+        isNamed(stream) ? hsm : [],
+      ),
     );
     return (hsm) => inStreams.has(hsm) || isNamed(hsm);
   }
@@ -116,6 +120,7 @@ export class EventKinds {
     const [user, target] = [table.user(row), table.targetUser(row)];
     const hsm = hsmOf(explored, row);
     const stream = explored.isFetched ? explored.name : (table.stream(row) ?? explored.stream);
+    this.logNames[log] = explored.name;
     this.streams.add(stream ?? hsm);
     const command = facts.isCertificate ? 'other' : commandOf(facts);
     const kind = { log, facts, command, stream, hsm, user, target, who, isInferred, isTimed };

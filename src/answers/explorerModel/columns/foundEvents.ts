@@ -87,7 +87,8 @@ function kindMarks(terms: readonly Term[], { kinds }: EventColumns): Uint8Array 
   const kindOf = (row: number) => kinds.all[numbers[row] ?? 0];
   const rows = matchingRows(searchOf(terms), {
     table,
-    streamOf: (row) => kindOf(row)?.stream,
+    streamOf: (row) => kindOf(row)?.stream ?? kinds.logNames[kindOf(row)?.log ?? 0],
+    logNames: kinds.logNames,
     hsmOf: (row) => kindOf(row)?.hsm,
     by: (row) => kindOf(row)?.who,
     skipsNumberFields: true,

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { opcodeName, opcodeNames } from '../../../log/cloudwatchSearch/opcodeInput';
-import { guessedHsm } from '../../../log/event/hsmId';
+import { formerNames } from '../../../log/event/hsmId';
 import { userTypes } from '../../../log/reference/userTypes';
 import { exactNumberOf, hsmTest } from '../../../log/search/valueMatching';
 import { editDistance } from '../../../log/text/editDistance';
@@ -85,20 +85,17 @@ function spellings(
       return [text];
     case 'hsm': {
       const names = facts.record.hsms.map(({ name }) => name);
-      if (text.includes('*') || text === '' || names.includes(text)) return undefined;
-      const meant = names.filter(hsmTest([{ text, isQuoted: false }]));
-      return [text, ...[...meant, ...renamedHsm(text, facts)].map(literal)];
+      if (text === '' || names.includes(text)) return undefined;
+      const logs = facts.record.logs.map(({ name }) => name);
+      const isMeant = text.includes('*') ? testOf(text) : hsmTest([{ text, isQuoted: false }], []);
+      const all = (name: string) => [name, ...formerNames(name, logs)];
+      const exact = names.filter((name) => all(name).includes(text));
+      const meant = exact.length > 0 ? exact : names.filter((name) => all(name).some(isMeant));
+      return [text, ...meant.map(literal)];
     }
     default:
       return undefined;
   }
-}
-
-/** Up to version 0.3.0, a guessed HSM was named after its log: `all.log 0x7`. */
-function renamedHsm(text: string, { record }: RecordFacts): readonly string[] {
-  const [, log, partition = ''] = /^(.+) (0x[\da-f]{1,2})$/.exec(text) ?? [];
-  const isGiven = record.logs.some(({ name }) => name === log);
-  return isGiven ? [guessedHsm(partition), guessedHsm(partition, log)] : [];
 }
 
 /** Every value that a column can have; undefined if there is no such list. */
