@@ -7,15 +7,22 @@ import type { Verdict } from '../../cluster/findings/verdict';
  * levels, the thresholds and the exceptions. It does not depend on the logs or on the layout of the
  * rules file. Reviews are left out, so that two audits by the same rules have the same hash.
  */
-export function rulesHashOf({ rules, rulesWithoutInput }: Verdict): string {
+export function rulesHashOf(verdict: Verdict): string {
+  return hashOfRules(rulesInEffect(verdict));
+}
+
+export function rulesInEffect({ rules, rulesWithoutInput }: Verdict) {
   const all = [...rules.rules, ...rulesWithoutInput];
-  const inEffect = {
+  return {
     rules: Object.fromEntries(all.map((rule) => [rule.id, rule])),
     // Not merged: setting a threshold has an effect even if the value is the default.
     defaults: bundledThresholds,
     thresholds: rules.thresholds ?? {},
     exceptions: rules.exceptions,
   };
+}
+
+export function hashOfRules(inEffect: unknown): string {
   return createHash('sha256').update(JSON.stringify(inEffect, sortedMembers)).digest('hex');
 }
 

@@ -2,11 +2,11 @@
  * As a log loses its beginning, old events look different: a repeat becomes the first occasion, and a
  * routine becomes rare. The baseline judged the same events with more history, so its verdict stands.
  */
-import { rulesHashOf } from '../../answers/questions/rulesHash';
 import type { ActionRow } from '../../cluster/findings/activity/tables/actionTable';
 import { actsOf, isState, timeOf, type Finding } from '../../cluster/findings/detect/finding';
 import { dayOf, endOf, hashOf } from '../../cluster/findings/series';
 import type { Verdict } from '../../cluster/findings/verdict';
+import { releasedHashes, unwordedHash } from './judgedRules';
 
 /** Which events an audit judged, and by which rules. */
 export interface Judged {
@@ -20,11 +20,7 @@ export interface Judged {
   readonly rules: string;
 }
 
-export function judgedBy(
-  verdict: Verdict,
-  end = verdict.facts.end,
-  reviews = verdict.rules.reviews?.length ?? 0,
-): Judged {
+export function judgedBy(verdict: Verdict, end = verdict.facts.end): Judged {
   const { record, from, first, expiredUntil } = verdict.facts;
   const events: Record<number, number> = {};
   for (const { table } of record.logs)
@@ -37,9 +33,13 @@ export function judgedBy(
   for (const { event, time = NaN, count = 1 } of verdict.facts.faults)
     if (event !== undefined && time >= from && time <= end)
       events[dayOf(time)] = (events[dayOf(time)] ?? 0) - count;
-  const reviewed = verdict.rules.reviews?.slice(0, reviews).map(({ incident }) => incident) ?? [];
-  const rules = hashOf([rulesHashOf(verdict), ...reviewed].join());
+  const reviews = verdict.rules.reviews?.length ?? 0;
+  const rules = withReviews(unwordedHash(verdict), verdict, reviews);
   return { firstUsecs: first, expiredUsecs: expiredUntil, events, reviews, rules };
+}
+
+function withReviews(hash: string, { rules: { reviews = [] } }: Verdict, count: number): string {
+  return hashOf([hash, ...reviews.slice(0, count).map(({ incident }) => incident)].join());
 }
 
 /**
@@ -54,7 +54,9 @@ export function judgedTest(
   const { facts, thresholds, isTooShort } = verdict.context;
   if (!then?.events || !(facts.first > then.firstUsecs || facts.expiredUntil > then.expiredUsecs))
     return () => false;
-  const now = judgedBy(verdict, end, then.reviews);
+  const hashes = [unwordedHash(verdict), ...releasedHashes(verdict)];
+  const isAlike = hashes.some((hash) => withReviews(hash, verdict, then.reviews) === then.rules);
+  const now = judgedBy(verdict, end);
   const edge = isTooShort ? NaN : dayOf(Math.max(facts.expiredUntil, facts.from));
   // Events have arrived late or were removed on these days. Only the first may lose some by expiry.
   const changed = Object.keys({ ...then.events, ...now.events })
@@ -73,7 +75,7 @@ export function judgedTest(
     key.marks.every(({ hsm, time }) => time > end || hsm === key.marks[0]?.hsm);
   return (finding) => {
     const { anchor, isOngoing, rows, question, measure } = finding;
-    if (now.rules !== then.rules || anchor || isOngoing === true || isState(finding)) return false;
+    if (!isAlike || anchor || isOngoing === true || isState(finding)) return false;
     if (actsOf(finding).some(wasUnsure)) return false;
     // A long login lasts beyond its event.
     const last = endOf(rows) + (question === 'longer' ? (measure?.measured ?? 0) : 0);

@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { gunzipSync } from 'node:zlib';
 import { once } from '../../../../src/cluster/findings/series';
 import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
 import { daily, exportKeys, play, visit } from '../../cluster/findings/scenarios/scenario';
@@ -124,6 +126,29 @@ describe('a routine that looks rare once its first day has expired @slow', () =>
     assert.equal(await codeWith(await sarif({ ...logs(0, 30), rules })), 1);
     assert.equal(await codeWith(await sarif(logs(0, 30), '--where', 'archive_app')), 1);
   });
+
+  const teamRules = (text: string, user = 'bob'): string =>
+    JSON.stringify({
+      rules: [{ id: 'own', level: 'low', title: text, table: 'actions', where: { user } }],
+      exceptions: [{ rule: 'key-imported', reason: text, until: '2026-12-31' }],
+      levels: { 'clock-jumped': 'off' },
+    });
+
+  it('is not new after a rule is reworded, but after its condition changes', async () => {
+    const baseline = await sarif({ ...logs(0, 30), rules: teamRules('Own') });
+    assert.equal(await codeWith(baseline, { ...logs(1, 31), rules: teamRules('Ours') }), 0);
+    assert.equal(await codeWith(baseline, { ...logs(1, 31), rules: teamRules('Own', 'eve') }), 1);
+  });
+
+  for (const version of ['0.3.0', '0.4.0']) {
+    it(`is not new to a baseline of ${version}, whose rules were worded differently`, async () => {
+      const file = `test/fixtures/released/rareRoutine-${version}.sarif.gz`;
+      const baseline = gunzipSync(readFileSync(file)).toString();
+      const code = await codeWith(baseline, { ...logs(1, 31), rules: teamRules('Own') });
+      assert.equal(code, 0, 'Keep the former text of a changed rule in releasedRules.json.');
+      assert.equal(await codeWith(baseline, { ...logs(1, 31), rules: teamRules('Own', 'eve') }), 1);
+    });
+  }
 
   it('is new if a review was withdrawn, but not if one was added', async () => {
     const rules = await reviewed(logs(1, 31));
