@@ -152,7 +152,10 @@ describe('Verify Logs…', () => {
       new RegExp(`<b>E1</b> ${stream}</p>|<td>${stream}</td><td class="number">2<`),
     );
     assert.doesNotMatch(unchanged, /\.hsmaudit/);
-    assert.match(said.at(-1)!, /^Information: The log is unchanged\..*2026-Q1-checkpoint\.json/);
+    assert.match(
+      said.at(-1)!,
+      /^Warning: The checkpoint is too new to prove anything\..*2026-Q1-checkpoint\.json/,
+    );
 
     endpoint.store.deleteStream(group, stream);
     endpoint.store.seed(group, stream, eventsOf('alice', 'eve'));

@@ -17,6 +17,8 @@ import type { DocumentFacts } from './documentFacts';
 /** The lead of a sentence, and the rest without its full stop. A fault unless it is marked sound. */
 type Claim = readonly [lead: string, clause: string, isSound?: boolean];
 
+type VerifiedFacts = Pick<DocumentFacts, 'checkpoint' | 'facts' | 'calendar'>;
+
 /** Whether the period's events could be audited, whether they are all there, and whether they are unchanged. */
 export function logSentences(known: DocumentFacts): readonly Text[] {
   const fault = missingNumbers(known) ?? partRead(known) ?? lackingLogs(known);
@@ -31,7 +33,7 @@ export function logSentences(known: DocumentFacts): readonly Text[] {
 
 function lackedByCheckpoint(
   ranges: readonly Range[],
-  { calendar }: DocumentFacts,
+  { calendar }: VerifiedFacts,
 ): string | undefined {
   const lacked = lackedEvents(ranges);
   if (lacked === undefined) return undefined;
@@ -148,7 +150,7 @@ function lackingLogs(known: DocumentFacts): Claim | undefined {
   return [doubt, l10n.t('it lacks the events of {0} before {1}', hsm, calendar.day(late.to))];
 }
 
-function verification(known: DocumentFacts): Claim {
+export function verification(known: VerifiedFacts): Claim {
   const { checkpoint: test, facts, calendar } = known;
   const unverified = l10n.t('This period was not verified:');
   if (test === undefined) {
@@ -196,7 +198,7 @@ function difference(ranges: readonly Range[], checkpoint: string): string {
 }
 
 /** A checkpoint counts whole days, so there is no number if the period cuts one. */
-function eventsOf(same: readonly Range[], { facts, calendar }: DocumentFacts): string {
+function eventsOf(same: readonly Range[], { facts, calendar }: VerifiedFacts): string {
   const starts = same.map((one) => one.day * day).sort((one, other) => one - other);
   const first = starts[0] ?? 0;
   const last = starts.at(-1) ?? 0;

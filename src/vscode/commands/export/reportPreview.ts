@@ -1,6 +1,9 @@
 import * as vscode from 'vscode';
 import type { CheckpointTest } from '../../../cluster/checkpoints/checkpointTest';
 import type { Incident } from '../../../cluster/findings/words/incident';
+import type { Verdict } from '../../../cluster/findings/verdict';
+import { verification } from '../../../cluster/report/document/logSentence';
+import { Calendar } from '../../../cluster/report/document/wording';
 import { formatUtc } from '../../../log/time/moments';
 import { baseName } from '../../documents/files/tabName';
 import { plainLabel } from '../../editor/plainLabel';
@@ -9,28 +12,25 @@ import { pickItem } from '../../prompts';
 
 /**
  * Says where a report and its checkpoint were saved, and offers to show the report rendered.
- * @param result of the verification, if there was one
- * @param incidents of the report
+ * It says of the verification what the report's first page does.
  */
 export async function offerReport(
   target: vscode.Uri,
   html: Uint8Array,
-  result: CheckpointTest['result'] | undefined,
+  test: CheckpointTest | undefined,
   checkpoint: vscode.Uri | undefined,
-  incidents: readonly Incident[],
+  { incidents, facts }: Verdict,
 ): Promise<void> {
   const open = vscode.l10n.t('Open');
   const print = printButton(target);
   // Only a browser prints, and it can only open local files.
   const isLocal =
     vscode.env.uiKind === vscode.UIKind.Desktop && vscode.env.remoteName === undefined;
-  const results = {
-    unchanged: vscode.l10n.t('The log is unchanged.'),
-    changed: vscode.l10n.t('The log has changed.'),
-    incomplete: vscode.l10n.t('The log could not be fully verified.'),
-  };
+  const calendar = new Calendar(facts.first, facts.end);
+  const [lead, , isSound] = verification({ checkpoint: test, facts, calendar });
+  const result = isSound ? 'unchanged' : test?.result === 'changed' ? 'changed' : 'incomplete';
   const sentences = [
-    ...(result === undefined ? [] : [results[result]]),
+    ...(test === undefined ? [] : [lead.replace(/:$/, '.')]),
     vscode.l10n.t('The report is in {0}.', baseName(target)),
     checkpoint === undefined
       ? vscode.l10n.t(
@@ -45,7 +45,7 @@ export async function offerReport(
     ...(isLocal ? [print.title] : []),
     ...(unreviewed.length > 0 ? [mark] : []),
   ];
-  const chosen = await showResult(result ?? 'unchanged', sentences.join(' '), ...buttons);
+  const chosen = await showResult(result, sentences.join(' '), ...buttons);
   if (chosen === print.title) await print.run();
   if (chosen === mark) await askForReviews(unreviewed);
   if (chosen !== open) return;

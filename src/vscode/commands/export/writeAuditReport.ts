@@ -46,7 +46,7 @@ export const writeAuditReport: CommandFactory = (context) => async (chosen?: Cho
   const checkpoint = renewal?.test;
   const isWhole = span.from === record.first && span.to === record.last;
   const period = isWhole ? allTimes : { from: span.from, to: span.to + 1 };
-  const [html, next, { incidents }] = await withCancellableProgress(
+  const [html, next, verdict] = await withCancellableProgress(
     vscode.l10n.t('Writing the report'),
     async (signal) => {
       const run: StepRunner = (steps) => inSlices(steps, hostSlicing, signal);
@@ -68,7 +68,7 @@ export const writeAuditReport: CommandFactory = (context) => async (chosen?: Cho
   );
   if (stored && next) await rememberReference(context, stored, 'written', next);
   if (stored) await rememberPeriod(context, stored, span.name, period);
-  await offerReport(target, html, checkpoint?.result, next, incidents);
+  await offerReport(target, html, checkpoint, next, verdict);
 };
 
 /**
