@@ -1,4 +1,3 @@
-import { actionsIn } from '../../../cluster/findings/activity/tables/actionTable';
 import { distinct, visitInSteps } from '../../../cluster/findings/series';
 import type { Incident } from '../../../cluster/findings/words/incident';
 import { logOf, rowOf, type Place } from '../../../cluster/record/recordLog';
@@ -42,8 +41,7 @@ export function* incidentEvents(
   /** The events on either side of a gap or a silence, whose copies say nothing about it. */
   const edges = new Set<number>();
   for (const finding of findings) {
-    const { joins, rows } = finding.plain;
-    const kept = joins === 'hsm' ? edges : own;
+    const kept = finding.plain.joins === 'hsm' ? edges : own;
     const cite = (event: Place | undefined): void => {
       const place = placeOf(event);
       if (place === undefined) return;
@@ -52,7 +50,6 @@ export function* incidentEvents(
       if (finding.isState || !(events.timeAt(place) < from)) kept.add(place);
     };
     yield* visitInSteps(finding.allEvents, cite, eventsPerStep);
-    yield* visitInSteps(actionsIn(rows), ({ wrappingEvent }) => cite(wrappingEvent), eventsPerStep);
   }
   yield* addCopies(own, events);
   return { places, events: distinct([...own, ...edges]), from };

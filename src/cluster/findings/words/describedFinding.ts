@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { actionsIn } from '../activity/tables/actionTable';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
 import { placeOf, type Place } from '../../record/recordLog';
@@ -146,10 +147,12 @@ export class DescribedFinding implements IncidentStep {
     return this.wording.events ?? evidenceOf(this.plain);
   }
 
-  /** That evidence, and every command in between. */
+  /** That evidence, and every command in between with the event of its wrapping key. */
   get allEvents(): readonly Place[] {
     const { evidence = [], rows } = this.plain;
-    return distinct([...this.events, ...[...evidence, ...rows].map(({ event }) => event)]);
+    const commands = [...evidence, ...rows].map(({ event }) => event);
+    const wrappings = actionsIn(rows).map(({ wrappingEvent }) => wrappingEvent);
+    return distinct([...this.events, ...commands, ...wrappings]);
   }
 
   /** The event at which it is shown. */

@@ -78,6 +78,13 @@ describe('the number of events in a report @slow', () => {
   });
 });
 
+describe('a search for a wrapping key', () => {
+  it('finds the export in the audit, as it does in the explorer', async () => {
+    const script = ['0 a 1.3 LOGIN app', '9 a 1.3 WRAP_KEY 7', '9.1 a 1.3 NIST_AES_WRAP 6'];
+    assert.match(await printed(script, 'audit', '--where', 'key:6'), /app exported key 7/);
+  });
+});
+
 describe('a synchronised key', () => {
   const copy = (second: number, key: number): Script => [
     `${second} a 1.3 EXTRACT_MASKED_OBJECT_USER ${key}`,
