@@ -77,7 +77,13 @@ describe('the first page of a report', () => {
 
   it('counts an event once, however often it was exported @slow', async () => {
     const twice = { ...story, [`copy/${first}`]: story[first]! };
-    assert.equal(firstPage(await report('md', twice)), firstPage(await report('md', story)));
+    assert.equal(
+      firstPage(await report('md', twice)),
+      firstPage(await report('md', story)).replace(
+        'Each HSM numbers',
+        'Not counted: 101 duplicates. $&',
+      ),
+    );
   });
 });
 

@@ -72,16 +72,22 @@ describe('the number of events in a report @slow', () => {
   it('says that it leaves out duplicates and events without a time', async () => {
     const script = ['0 a 1.3 LOGIN app', '0 b 1.3 LOGIN app', '9 b 1.3 LOGOUT app'];
     const [one = '', other = ''] = scriptedTexts(script).values();
-    const files = { 'logs/a.log': one + one, 'logs/b.log': other.replace(/^Time.*\n/gm, '') };
+    const files = {
+      'logs/a.log': one + one,
+      'logs/b.log': other.replace(/(?<=\n)Time.*/, 'Time: unknown'),
+    };
     const { output } = await runCommand(['audit', '--format', 'md', 'logs'], files);
-    assert.match(output, /Not counted: 1 duplicate and 2 events without a time\./);
+    assert.match(output, /Not counted: 1 duplicate and 1 event without a time\./);
   });
 });
 
 describe('a search for a wrapping key', () => {
-  it('finds the export in the audit, as it does in the explorer', async () => {
-    const script = ['0 a 1.3 LOGIN app', '9 a 1.3 WRAP_KEY 7', '9.1 a 1.3 NIST_AES_WRAP 6'];
-    assert.match(await printed(script, 'audit', '--where', 'key:6'), /app exported key 7/);
+  it('finds an export amid others in the audit, as it does in the explorer', async () => {
+    const script = [5, 6, 5].flatMap((key, at) => [
+      `${10 * at} a 1.3 WRAP_KEY 7`,
+      `${10 * at}.1 a 1.3 NIST_AES_WRAP ${key}`,
+    ]);
+    assert.match(await printed(script, 'audit', '--where', 'key:6'), /^high: .*\[key-exported/m);
   });
 });
 
