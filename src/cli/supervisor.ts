@@ -60,7 +60,8 @@ export async function supervise({ addressSpace, dataSize }: TightLimits): Promis
     bytes === undefined ? [] : `“ulimit -${option} ${bytes / 1024}”`,
   );
   // Where the system refuses memory, Node.js may end without a report.
-  const isOutOfMemory = limits.length > 0 || isTTY || /memory|OOM|alloc/i.test(report ?? '');
+  const isOutOfMemory =
+    limits.length > 0 || isTTY || /memory|OOM|alloc|thread_create/i.test(report ?? '');
   if (aborts.includes(signal ?? code) && isOutOfMemory) {
     const isHeap = limits.length === 0 || report?.includes('heap limit') === true;
     const sentence = isHeap ? heapLimitMessage() : systemLimitMessage(limits);

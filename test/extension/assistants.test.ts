@@ -14,6 +14,7 @@ import {
 } from '../../src/vscode/serverProvider';
 import { Assistant } from '../fixtures/assistant';
 import { hermeticAws } from '../host/hermeticAws';
+import { skip } from '../host/skips';
 import { answer, stopAnswering } from './answers';
 import { auditText } from './auditTexts';
 import { activated, file } from './openDocuments';
@@ -114,7 +115,7 @@ describe('logs that are shared with assistants', () => {
   });
 
   it('are known to VS Code only while they are shared', async function () {
-    if (!canRegisterServers()) this.skip();
+    if (!canRegisterServers()) skip(this, 'this VS Code has no API for MCP servers');
     let provider!: { provideMcpServerDefinitions(): Promise<readonly ServerLaunch[]> };
     const name = 'registerMcpServerDefinitionProvider';
     const own: unknown = Reflect.get(vscode.lm, name);
