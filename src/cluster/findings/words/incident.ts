@@ -33,6 +33,7 @@ export class Incident implements ReviewState {
   /** Whether it was still going on at the end of the period. */
   readonly isOngoing: boolean;
   private readonly topics = once(() => topicsOf(this.findings));
+  private readonly title = once(() => this.findHeadline());
   private readonly story = once(() => storyOf(this.topics(), this.context));
 
   constructor(
@@ -69,6 +70,10 @@ export class Incident implements ReviewState {
 
   /** Without a full stop. */
   get headline(): string {
+    return this.title();
+  }
+
+  private findHeadline(): string {
     const { length } = distinct(this.findings.map(({ plain }) => plain.occasion));
     const topics = this.topics().map(({ merged }) => merged);
     const { facts, thresholds } = this.context;
