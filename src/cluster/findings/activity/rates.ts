@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { firstAtLeast } from '../../../log/ordering/binarySearch';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatTimes } from '../phrases';
-import { day, dayOf, daysOf } from '../series';
+import { day, dayOf, daysOf, longestPause } from '../series';
 import type { Activity } from './activity';
 import type { AuditContext } from './auditContext';
 
@@ -27,7 +27,9 @@ export function formatRate(times: Float64Array): string {
   const span = last - first + 1;
   if (days < leastDays && interval > slack)
     return l10n.t('{0} in {1} days', formatTimes(times.length), formatInteger(span));
-  const perDay = times.length / span;
+  // Work that goes on around the clock fills only a part of its first and last day.
+  const covered = ((times.at(-1) ?? 0) - (times[0] ?? 0) + longestPause(times)) / day;
+  const perDay = times.length / Math.min(span, covered);
   const onWorkingDays = workingDayRate(times, first, last, days);
   if (onWorkingDays !== undefined)
     return onWorkingDays === 1
