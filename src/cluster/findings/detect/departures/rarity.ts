@@ -20,6 +20,8 @@ export function formatRarity(activity: Activity, count: number, context: AuditCo
       length,
     );
   }
+  if (activity.knownBy === 'connection')
+    return l10n.t('The log does not show who this was, so it cannot tell whether this is routine.');
   const days = daysOf(activity.times);
   const did = `${formatSubject(activity)} ${formatActivity(activity, 'past')}`;
   const rarity =

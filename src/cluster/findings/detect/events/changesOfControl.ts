@@ -1,3 +1,4 @@
+import * as l10n from '@vscode/l10n';
 import { describeActions } from '../../activity/actionWords';
 import type { Activity } from '../../activity/activity';
 import type { AuditContext } from '../../activity/auditContext';
@@ -19,12 +20,25 @@ export const changesOfControl: Detector<ActionRow> = {
           rule,
           activity,
           rows: activity.rows(range),
-          describe: describeActions,
-          why: (rows) => formatRarity(activity, rows.length, context),
+          describe: (rows) => ({
+            ...describeActions(rows),
+            ...(isActivation(rows) && { guidance: activationGuidance() }),
+          }),
+          why: (rows) =>
+            isActivation(rows)
+              ? l10n.t('Whoever activates a cluster sets the password of its first admin.')
+              : formatRarity(activity, rows.length, context),
         };
     }
   },
 };
+
+const isActivation = (rows: readonly ActionRow[]) => rows.every((row) => row.isActivation);
+
+const activationGuidance = () => ({
+  advice: l10n.t('Confirm that your team activated the cluster, and who has that password.'),
+  innocent: l10n.t('Every new cluster is activated once.'),
+});
 
 /**
  * Whether every occasion of an activity is a finding. That includes changes to other users if the rules

@@ -144,7 +144,7 @@ function describeShortage(
   hsm: Hsm,
   left: number,
   length: number | undefined,
-  { record }: RecordFacts,
+  facts: RecordFacts,
 ): Wording {
   const amount = [l10n.t('no HSM'), l10n.t('only one HSM')][left] ?? l10n.t('only {0} HSMs', left);
   const wording = describeClause(
@@ -154,12 +154,18 @@ function describeShortage(
       : l10n.t('had {0} for {1}', amount, formatLength(length)),
   );
   const name = formatName(hsm.name);
-  const deletion = record.names.calls?.on(hsm, 'DeleteHsm');
+  const deletion = facts.record.names.calls?.on(hsm, 'DeleteHsm');
   const sentence =
     deletion === undefined
       ? l10n.t('{0}, after {1} ended.', wording.headline, name)
       : l10n.t('{0}, after {1} deleted {2}.', wording.headline, formatCaller(deletion), name);
-  return { ...wording, sentence };
+  const now = facts.membersAt(facts.end).length;
+  if (now < 2) return { ...wording, sentence };
+  const advice = l10n.t(
+    'Check CloudTrail for who called DeleteHsm. The cluster now has {0} HSMs.',
+    now,
+  );
+  return { ...wording, sentence, guidance: { advice } };
 }
 
 function formatRisk(left: number, most: number): string {
