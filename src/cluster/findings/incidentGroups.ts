@@ -2,7 +2,8 @@
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../log/text/quantities';
 import type { Fault, FaultKind } from './activity/faults';
-import { joinSentences } from './phrases';
+import { formatLocked, lockedAtEnd, refusedAtEnd } from './activity/shutOutUsers';
+import { formatNames, joinSentences } from './phrases';
 import { groups, type Group } from './rules/rule';
 import { day } from './series';
 import type { Verdict } from './verdict';
@@ -32,23 +33,43 @@ export function inGroups<Item extends { readonly group: Group }>(
     if (members.length > 0)
       return { group, members, title: counted, ...(quiet && { note: quiet }) };
     if (verdict === undefined || group !== 'now') return [];
-    const rest = quiet && verdict.failing === undefined ? undefined : atEnd(verdict, clock);
-    return { group, members, title, note: joinSentences(quiet, rest) };
+    return { group, members, title, note: joinSentences(quiet, atEnd(verdict, clock)) };
   });
 }
 
 /** These have no time, but affect the latest events too. */
 const lasting: readonly FaultKind[] = ['masked', 'unknown-opcodes', 'next-page'];
 
-function atEnd({ failing, facts, isPart }: Verdict, clock: (usecs: number) => string): string {
+function atEnd(verdict: Verdict, clock: (usecs: number) => string): string | undefined {
+  const { failing, facts, isPart, quiet } = verdict;
   const whole = facts.end < facts.record.last ? l10n.t('the period') : l10n.t('the audit log');
   const end = `${isPart ? l10n.t('the loaded part') : whole}, ${clock(facts.end)}`;
+  if (failing !== undefined) {
+    const { review, exception, headline } = failing;
+    const why = review ? l10n.t('Reviewed') : exception ? l10n.t('Excepted') : l10n.t('Not listed');
+    return l10n.t('{0}, but unresolved at the end of {1}: {2}.', why, end, headline);
+  }
+  if (facts.looksFiltered(facts.end - day))
+    return l10n.t('Unknown, because the log looks filtered.');
+  const shutOut = shutOutClauses(verdict).join('; ');
+  if (shutOut !== '') return l10n.t('At the end of {0}, {1}.', end, shutOut);
+  if (quiet !== undefined) return undefined;
   const hides = ({ kind, time }: Fault): boolean =>
     time === undefined ? lasting.includes(kind) : kind !== 'renumbered';
-  if (failing === undefined && facts.faultsSince(facts.end - day).some(hides))
-    return l10n.t('Unknown, because some of the latest events could not be audited.');
-  if (failing === undefined) return l10n.t('Nothing is failing at the end of {0}.', end);
-  const { review, exception, headline } = failing;
-  const why = review ? l10n.t('Reviewed') : exception ? l10n.t('Excepted') : l10n.t('Not listed');
-  return l10n.t('{0}, but unresolved at the end of {1}: {2}.', why, end, headline);
+  return facts.faultsSince(facts.end - day).some(hides)
+    ? l10n.t('Unknown, because some of the latest events could not be audited.')
+    : l10n.t('Nothing is failing at the end of {0}.', end);
+}
+
+function shutOutClauses({ facts, context }: Verdict): readonly string[] {
+  const locked = lockedAtEnd(facts);
+  const refused = refusedAtEnd(context).filter((user) => !locked.some(({ name }) => name === user));
+  const form =
+    refused.length === 1
+      ? '{0} has not logged in since it was refused'
+      : '{0} have not logged in since they were refused';
+  return [
+    locked.length > 0 ? formatLocked(locked) : [],
+    refused.length > 0 ? l10n.t(form, formatNames(refused)) : [],
+  ].flat();
 }

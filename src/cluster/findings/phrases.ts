@@ -49,3 +49,7 @@ export function formatTimes(count: number): string {
 export function joinSentences(...sentences: readonly (string | false | undefined)[]): string {
   return sentences.filter(Boolean).join(' ');
 }
+
+export function formatLostUsers(names: readonly string[]): string {
+  return l10n.t('No HSM has {0} any more, although the log shows no deletion.', formatNames(names));
+}

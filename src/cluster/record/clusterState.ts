@@ -7,6 +7,7 @@ import { hsmsHolding, lastMomentWithHsm } from './tables/presence';
 import type { Place } from './recordLog';
 import type { UserLife } from './tables/users';
 import { creationOf } from './actors';
+import { lossOf } from './lostUsers';
 
 /*
  * The state of a cluster at one moment. Unknown values are null, times are Unix µs, names are
@@ -79,6 +80,8 @@ export interface GapState extends Pick<Gap, 'isGuessed'> {
 export interface ClusterState {
   readonly at: number;
   readonly users: readonly UserState[];
+  /** The names of the users that no HSM has any more, although the log shows no deletion. */
+  readonly lostUsers: readonly string[];
   readonly keys: readonly KeyState[];
   readonly logins: readonly LoginState[];
   readonly hsms: readonly HsmState[];
@@ -89,12 +92,13 @@ export interface ClusterState {
 /** @param at Unix µs, inclusive */
 export function stateAt(record: ClusterRecord, at: number): ClusterState {
   if (!(record.first <= at)) {
-    return { at, users: [], keys: [], logins: [], hsms: [], quorum: [], gaps: [] };
+    return { at, users: [], lostUsers: [], keys: [], logins: [], hsms: [], quorum: [], gaps: [] };
   }
   const { open, last: lastLogins } = record.logins.stateAt(at);
   return {
     at,
     users: record.users.flatMap((user) => userState(record, user, at, lastLogins)),
+    lostUsers: record.users.filter((user) => lossOf(record, user, at)).map(({ name }) => name),
     keys: record.keys.candidatesAt(at).flatMap((key) => keyState(record, key, at)),
     logins: open.map(({ user, userType, since = null, hsm }) => ({
       user,
@@ -126,8 +130,7 @@ function userState(
 ): readonly UserState[] {
   const held = lastMomentWithHsm(record.hsms, at);
   const on = hsmsHolding(user, record.hsms, held);
-  // Only the creating client copies a user, so it is gone with the last HSM that had it.
-  if (on === undefined || (on.length === 0 && user.made !== undefined)) return [];
+  if (on === undefined || lossOf(record, user, at) !== undefined) return [];
   const isActive = user.activated === undefined || user.activated.time <= at;
   const { made, madeBy, sure } = creationOf(record, user.made, user.isFirst);
   const lastLogin = lastLogins.get(user.name) ?? null;

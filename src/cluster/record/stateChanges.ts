@@ -3,6 +3,7 @@ import type { ClusterRecord } from './clusterRecord';
 import { gapState, roleOf, type GapState } from './clusterState';
 import type { Change } from './tables/presence';
 import type { Place } from './recordLog';
+import { lossOf } from './lostUsers';
 
 /*
  * The changes between two moments, including those later undone. Unknown values are null, times are
@@ -19,6 +20,8 @@ interface Done {
 export interface UserChange extends Done {
   /** `appeared`: its creation is not in the log. */
   readonly change: 'made' | 'appeared' | 'activated' | 'password' | 'deleted';
+  /** Set for a user who went without a deletion. The public formats have only `deleted` for that. */
+  readonly isLost?: true;
   readonly name: string;
   readonly role: string | null;
   readonly approvedBy: readonly string[];
@@ -80,6 +83,7 @@ export function changesBetween(record: ClusterRecord, from: number, to: number):
   ): readonly One[] => all.toSorted((one, other) => (one.time ?? from) - (other.time ?? from));
 
   const byUnknown = { by: null, sure: 'unknown' } as const;
+  const lost = { by: null, sure: 'inferred', isLost: true } as const;
   const users = record.users.flatMap((user) => {
     const { name, type, made, appeared, activated, passwords, ended } = user;
     const row = (what: UserChange['change'], change: Change): UserChange => ({
@@ -97,6 +101,7 @@ export function changesBetween(record: ClusterRecord, from: number, to: number):
         .filter((one) => one !== activated && isBetween(one.time))
         .map((one) => row('password', one)),
       ...between(ended).map((one) => row('deleted', one)),
+      ...between(lossOf(record, user, to)).map((one) => ({ ...row('deleted', one), ...lost })),
     ];
   });
   const keys = record.keys.flatMap(({ handle, kind = null, made, appeared, ended, wentUnseen }) => {

@@ -91,7 +91,8 @@ function columnsOf(
   time: TableStyle['time'],
 ): readonly Column[] {
   return Object.entries(columns).map(([key, { title, form = 'plain' }]) => {
-    const cells = rows.map(({ [key]: value = null }) => {
+    const cells = rows.map(({ [key]: value = null, isLost }) => {
+      if (key === 'change' && isLost === true) return l10n.t('gone');
       const shown = form === 'time' && value !== null ? time(Number(value)) : cellText(value, form);
       if (shown === undefined || shown === '') return '-';
       return printable(form === 'term' ? termName(shown) : shown, 1024);

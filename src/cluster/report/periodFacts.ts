@@ -63,6 +63,12 @@ export function* accessOf({ facts, history }: Verdict): Steps<readonly Access[]>
     const { last, places, count } = own;
     if (logins > 0) Object.assign(of(user, last, places.at(count - 1)), { logins, last });
   }
+  for (const [user, all] of facts.refusedLogins.mixedLogins) {
+    const own = all.filter(({ time }) => facts.isInTime(time));
+    const last = own.at(-1);
+    if (last)
+      Object.assign(of(user, last.time, last.place), { logins: own.length, last: last.time });
+  }
   for (const [user, own] of facts.refusedLogins.byUser)
     yield* visitInSteps(own, ({ place, time }) => {
       if (facts.isInTime(time)) of(user, time, place).refused++;

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { isGuessedName } from '../../log/event/hsmId';
-import { formatNames } from '../findings/phrases';
+import { formatLostUsers, formatNames } from '../findings/phrases';
 import type { Inventory } from '../names/inventory';
 import { inventoryTables, withInferences } from '../names/namedTables';
 import { countedOrNone } from '../../log/text/quantities';
@@ -47,7 +47,7 @@ export function changesOverview(tables: readonly RecordTable[]): string {
  * @param tables what the first line counts
  */
 export function stateHead(
-  { at, gaps, hsms, keys, logins }: Inventory,
+  { at, gaps, hsms, keys, logins, lostUsers }: Inventory,
   log: LogTimes | undefined,
   time: (usecs: number) => string,
   tables?: readonly RecordTable[],
@@ -64,6 +64,7 @@ export function stateHead(
   }
   if (hsms.length > 0 && hsms.every(({ ended }) => ended !== null))
     lines.push(l10n.t('No HSM is left. The users and keys live on in the backup of the last one.'));
+  if (lostUsers.length > 0) lines.push(formatLostUsers(lostUsers));
   const holes = gaps.filter(({ after }) => after !== null);
   if (holes.length > 0) {
     lines.push(

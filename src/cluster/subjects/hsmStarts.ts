@@ -7,6 +7,7 @@ import { atOnce, type Steps } from '../../log/slices';
 import type { EventTable } from '../../log/table/eventTable';
 import type { StartOrder } from '../../log/table/startOrder';
 import type { ExactNumber } from '../../log/text/exactNumber';
+import { isWidespread } from '../check/findings';
 
 const login = 'CN_LOGIN';
 /** Opcodes that end a login. */
@@ -72,9 +73,11 @@ export function areOfOneHsm(table: EventTable, rows: Uint32Array): boolean {
 export function* areOfOneHsmInSteps(table: EventTable, rows: Uint32Array): Steps<boolean> {
   const numbering = new Numbering();
   if (!(yield* allFit(table, rows, numbering))) return false;
-  const { isWhole, isOnePartition } = numbering;
+  const { isWhole, isOnePartition, gaps } = numbering;
   if (isWhole && rows.length >= minConsecutive) return true;
   if (numbering.takesTurns) return true;
+  // A filter leaves out logins and logouts, so their order shows nothing.
+  if (isOnePartition && isWidespread(gaps, rows.length)) return true;
   return (isWhole || isOnePartition) && (yield* allFit(table, rows, new Turns(isWhole)));
 }
 
@@ -117,6 +120,8 @@ function* allFit(table: EventTable, rows: Uint32Array, test: RowTest): Steps<boo
 class Numbering implements RowTest {
   /** Whether no number is left out between the first and the last. */
   isWhole = true;
+  /** With the one before the first number. */
+  gaps = 0;
   private next = Infinity;
   private partition = 0;
   /** How often the partition changes, and how often it does so from one number to the next. */
@@ -138,6 +143,7 @@ class Numbering implements RowTest {
 
   fits({ table, row, sequence, session = 0, time }: EventReader): boolean {
     if (sequence > this.next) this.isWhole = false;
+    if (sequence > (this.next === Infinity ? 0 : this.next)) this.gaps++;
     const partition = partitionOf(session) || this.partition;
     if (this.partition !== 0 && partition !== this.partition) {
       this.changes++;

@@ -4,6 +4,7 @@ import type { Steps } from '../../../log/slices';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import type { ClusterRecord } from '../../record/clusterRecord';
 import { keysOf, otherKeyOf } from '../../record/commands';
+import { lossOf } from '../../record/lostUsers';
 import { logOf, rowOf, type Place } from '../../record/recordLog';
 import { hsmOf } from '../../record/replay/startEvents';
 import { IntegerList, RowViews } from '../../record/tables/columns';
@@ -37,6 +38,7 @@ interface GapList {
 interface LastLogin {
   /** Unix µs. */
   readonly until: number;
+  readonly isOpen: boolean;
   readonly event: Place | undefined;
 }
 
@@ -246,6 +248,11 @@ export class RecordFacts {
     return found;
   }
 
+  /** Whether the log looks filtered between a time and the end of the period. */
+  looksFiltered(since = this.from): boolean {
+    return this.gapsBetween(since, this.end).some((gap) => gap.looksFiltered);
+  }
+
   private gapsOf(hsm: string | undefined): GapList {
     return getOrAdd(this.gapLists, hsm, () => {
       const gaps = this.record.gaps
@@ -318,15 +325,22 @@ export class RecordFacts {
     return ended !== undefined && ended.time < time ? ended : undefined;
   }
 
+  /** Whether the user of a name is lost at the end of the period. */
+  isLost(name: string): boolean {
+    const user = this.userAt(name, this.end);
+    return user !== undefined && lossOf(this.record, user, this.end) !== undefined;
+  }
+
   /** Counts the known crypto officers at a time, optionally excluding one. */
   officersAt(time: number, without?: string): number {
     this.officers ??= this.record.users.filter(({ type }) => type === officerType);
-    const names = this.officers.flatMap(({ name, made, ended, activated, marks }) => {
+    const names = this.officers.flatMap((user) => {
+      const { name, made, ended, activated, marks } = user;
       const isThere =
         name !== without &&
         (activated?.time ?? made?.time ?? marks[0]?.time ?? Infinity) <= time &&
         (ended?.time ?? Infinity) > time;
-      return isThere ? name : [];
+      return isThere && lossOf(this.record, user, time) === undefined ? name : [];
     });
     return new Set(names).size;
   }
@@ -335,7 +349,8 @@ export class RecordFacts {
   lastLoginOf(user: string): LastLogin | undefined {
     const { end } = this;
     const login = (this.lastLogins ??= this.record.logins.lastOpenUpTo(end)).get(user);
-    return login && { until: Math.min(login.until ?? end, end), event: login.event };
+    const until = login?.until ?? Infinity;
+    return login && { until: Math.min(until, end), isOpen: until > end, event: login.event };
   }
 
   /** The time since a quorum was first set, in µs; undefined if none was set yet. */

@@ -5,10 +5,9 @@ import { isMasked } from '../../../log/text/masking';
 import type { ClusterRecord } from '../../record/clusterRecord';
 import { wrongPassword } from '../../record/lockouts';
 import { rowOf, type Place, type TimedEvent } from '../../record/recordLog';
-import type { NumberList } from '../../record/tables/columns';
 import { Unsuccessful } from '../../record/tables/eventLists';
 import type { EarlierEvents } from '../rules/values';
-import { eachInSteps } from '../series';
+import { eachInSteps, timesOf } from '../series';
 import type { AuditedEvents } from './auditedEvents';
 
 /** Limits the evidence to the most recent attempts. */
@@ -32,10 +31,12 @@ export class RefusedLogins {
     readonly byUser: ReadonlyMap<string, readonly TimedEvent[]>,
     /** Only the wrong passwords. */
     private readonly attempts: ReadonlyMap<string, readonly TimedEvent[]>,
-    private readonly logins: ReadonlyMap<string, NumberList>,
+    private readonly logins: ReadonlyMap<string, Float64Array>,
     readonly total: number,
     /** The logins that failed only because someone was logged in already. They are no refusals. */
     readonly secondLogins: ReadonlyMap<string, readonly TimedEvent[]>,
+    /** The successful logins, if the record cannot follow them because a log mixes HSMs. */
+    readonly mixedLogins: ReadonlyMap<string, readonly TimedEvent[]>,
   ) {}
 
   static *read(record: ClusterRecord, events: AuditedEvents): Steps<RefusedLogins> {
@@ -46,8 +47,12 @@ export class RefusedLogins {
     const attempts = new Map<string, readonly TimedEvent[]>();
     for (const [user, own] of byUser)
       if (own.some(isWrong)) attempts.set(user, own.filter(isWrong));
-    const logins = record.logins.timesOf(attempts.keys());
-    return new RefusedLogins(byUser, attempts, logins, total, second);
+    const [mixed] = yield* byName(record, events, ...(record.isMixed ? ['CN_LOGIN'] : []));
+    const logins = new Map<string, Float64Array>();
+    for (const [user, own] of record.logins.timesOf(byUser.keys()))
+      if (own.length > 0) logins.set(user, own.values());
+    for (const [user, own] of mixed) logins.set(user, Float64Array.from(timesOf(own)));
+    return new RefusedLogins(byUser, attempts, logins, total, second, mixed);
   }
 
   /** A user's refusals in an inclusive time range, Unix µs, as indexes [from, to) of all of them. */
@@ -73,13 +78,19 @@ export class RefusedLogins {
   /** A user's wrong passwords between its last login and a time, inclusive, and its next login. Unix µs. */
   sinceLastLogin(user: string, at: number) {
     const [since, all] = [this.loginBefore(user, at + 1), this.attempts.get(user) ?? []];
-    const logins = this.logins.get(user)?.values();
+    const logins = this.logins.get(user);
     const attempts = all.filter(({ time }) => time > since && time <= at);
     return { attempts, nextLogin: logins?.find((time) => time > at) ?? Infinity };
   }
 
+  /** A user's refusals of any cause that no login has followed up to a time, Unix µs. */
+  unanswered(user: string, at: number): readonly TimedEvent[] {
+    const { all, from, to } = this.during(user, this.loginBefore(user, at + 1) + 1, at);
+    return all.slice(from, to);
+  }
+
   private loginBefore(user: string, login: number): number {
-    const times = this.logins.get(user)?.values() ?? new Float64Array();
+    const times = this.logins.get(user) ?? new Float64Array();
     return times[firstAtLeast(times, login) - 1] ?? -Infinity;
   }
 }
@@ -88,9 +99,9 @@ function indexAt(events: readonly TimedEvent[], time: number): number {
   return partitionPoint(events.length, (at) => (events[at]?.time ?? 0) < time);
 }
 
-/** The events of a list by user name, and their number. */
-function* byName(record: ClusterRecord, events: AuditedEvents, list: number) {
-  const { places, times } = yield* events.originals(list);
+/** The events of some lists by user name, and their number. */
+function* byName(record: ClusterRecord, events: AuditedEvents, ...lists: (number | string)[]) {
+  const { places, times } = yield* events.originals(...lists);
   const byUser = new Map<string, TimedEvent[]>();
   yield* eachInSteps(places.length, (at) => {
     const [place = 0, time = 0] = [places[at], times[at]];

@@ -144,7 +144,7 @@ function describeRows(rule: Rule, rows: readonly FactRow[]): Wording {
     const did = l10n.t('{0} without quorum approval', wording.did ?? '');
     return { ...wording, did, headline: `${wording.who ?? ''} ${did}` };
   }
-  const { clause, sentence = '' } = first ?? {};
+  const { clause, sentence = '', guidance } = first ?? {};
   // `who` is set even if the headline is the rule's title, so that a joined headline does not repeat the user.
   const wording = clause
     ? describeClause(clause.who, clause.did)
@@ -152,7 +152,7 @@ function describeRows(rule: Rule, rows: readonly FactRow[]): Wording {
         headline: ruleText(rule.title),
         ...(first instanceof LoginRow && { who: formatName(first.user) }),
       };
-  if (rows.length === 1) return { ...wording, sentence };
+  if (rows.length === 1) return { ...wording, sentence, guidance };
   const repeats = l10n.t(
     'This happened {0} in {1}.',
     formatTimes(rows.length),

@@ -44,7 +44,11 @@ function* lackOfLog(rule: Rule, context: AuditContext): Steps<string | undefined
   );
 }
 
-function undecidedColumn({ where }: Rule, column: string, facts: RecordFacts): string | undefined {
+function undecidedColumn(
+  { where, table }: Rule,
+  column: string,
+  facts: RecordFacts,
+): string | undefined {
   const { record, end } = facts;
   const condition = where[column];
   const isRange = typeof condition === 'object' && !isList(condition);
@@ -60,6 +64,8 @@ function undecidedColumn({ where }: Rule, column: string, facts: RecordFacts): s
     case 'hsms':
       return lackOf(facts, 'named HSMs', 'whole log');
     case 'missingOn':
+      if (table === 'users' && record.users.some(({ name }) => facts.isLost(name)))
+        return lackOf(facts, 'named HSMs');
       return lackOf(facts, 'named HSMs', 'two HSMs');
     case 'takenIn':
       return (
@@ -90,6 +96,10 @@ export function notesOn(context: AuditContext): readonly string[] {
   if (notes.length === 0 && !facts.isPart && facts.isOneOfSeveral)
     note(
       'The log may be incomplete: it is that of one HSM, but keys were copied to or from others. Pass their logs too.',
+    );
+  if (facts.looksFiltered())
+    note(
+      'The log looks filtered, so findings may be missing or wrong. Audit an unfiltered export.',
     );
   const retired = Object.entries(bundledThresholds).flatMap(([name, { status }]) =>
     status === 'retired' && context.isSet(name as keyof Thresholds) ? name : [],

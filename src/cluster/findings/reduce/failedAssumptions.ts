@@ -9,6 +9,7 @@ import { involvedIn, type Finding } from '../detect/finding';
 import { formatNames, joinSentences } from '../phrases';
 import { gradeOf } from '../rules/levels';
 import { atLeast, byLevel, isRule, type Rule } from '../rules/rule';
+import { guidanceOf } from '../rules/ruleWords';
 import { byTime, distinct, endOf, firstOfEach } from '../series';
 import type { ExceptionLookup } from './exceptions';
 
@@ -46,8 +47,9 @@ function failureOf(
   rule: Rule,
   assumption: Assumption,
   folded: readonly Finding[],
-  { facts }: AuditContext,
+  context: AuditContext,
 ): Finding {
+  const { facts } = context;
   const { id, claim, failure: headline, readings, isMild } = assumption;
   const least = isMild ? 'low' : rule.level;
   const level = atLeast(folded.toSorted(byLevel)[0]?.level ?? least, least);
@@ -65,6 +67,8 @@ function failureOf(
       l10n.t('This stands for {0} findings ({1}).', formatInteger(folded.length), rules),
     hsms.length > 0 && l10n.t('It concerns {0}.', formatNames(hsms)),
   );
+  const gaps = id === 'rare-gaps' && facts.looksFiltered() && context.rule('events-missing');
+  const guidance = gaps ? guidanceOf(gaps) : undefined;
   const row: FactRow = {
     time: facts.end,
     events: distinct(rows.map(({ event, events }) => event ?? events.at(-1))).slice(-maxEvents),
@@ -80,7 +84,7 @@ function failureOf(
     evidence: rows,
     anchor: { subject: id, isDated: false },
     measure: { unit: 'occasions', measured: assumption.held, usual: assumption.occasions },
-    describe: () => ({ headline, sentence }),
+    describe: () => ({ headline, sentence, guidance }),
     why: () => readings,
   };
 }

@@ -4,12 +4,15 @@ import { groupedBy } from '../../../log/maps';
 import { formatList } from '../../../log/text/lists';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
+import type { InventoryUser } from '../../names/inventory';
 import { formatUsers } from '../activity/actionWords';
 import { objectOf } from '../activity/history';
 import { areNamed, formatKeys, idOf } from '../activity/keyWords';
 import type { RecordFacts } from '../activity/recordFacts';
+import { formatLocked, lockedAtEnd } from '../activity/shutOutUsers';
 import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
 import { actsOf, allRowsOf } from '../detect/finding';
+import { joinSentences } from '../phrases';
 import { isRule, isSerious } from '../rules/rule';
 import { byTime, distinct, firstOfEach, startOf } from '../series';
 import type { DescribedFinding } from './describedFinding';
@@ -21,9 +24,7 @@ const remedies = {
   // Admins own no keys. They come back first, because the intruder may be the only admin left.
   deleteAdmin: (rows) => l10n.t('create {0} again', usersOf(rows)),
   admin(rows, _, facts) {
-    const left = rows.filter(
-      ({ user = '' }) => facts.deletionOf(user, facts.end + 1) === undefined,
-    );
+    const left = rows.filter(({ user = '' }) => exists(user, facts));
     return left.length === 0 ? undefined : l10n.t('delete {0}', usersOf(left));
   },
   delete(rows, began) {
@@ -63,6 +64,33 @@ function kindOfHarm(
 export function adviceOn(topics: readonly Topic[], facts: RecordFacts): string {
   const lead = topics[0]?.merged;
   if (lead?.rule.method === undefined) return lead?.advice ?? '';
+  return joinSentences(repairAdvice(lead, topics, facts), unlockAdvice(topics, facts));
+}
+
+/** Only an admin can unlock a user. Source: AWS CloudHSM User Guide, key_mgmt_util-loginHSM. */
+function unlockAdvice(topics: readonly Topic[], facts: RecordFacts): string | undefined {
+  const all = lockedAtEnd(facts);
+  const isAbout = ({ plain, users, last }: DescribedFinding, { name }: InventoryUser): boolean =>
+    (plain.question === 'failing' || plain.question === 'stopped') &&
+    users.includes(name) &&
+    last >= (facts.refusedLogins.unanswered(name, facts.end)[0]?.time ?? Infinity);
+  const own = all.filter((user) => topics.some(({ merged }) => isAbout(merged, user)));
+  if (own.length === 0) return undefined;
+  const admins = all.filter(({ role }) => role === 'crypto officer');
+  const remedy =
+    facts.isWhole && admins.length >= facts.officersAt(facts.end)
+      ? l10n.t(
+          'No admin is left to reset a password, so keep a backup from before the lockout and contact AWS Support.',
+        )
+      : l10n.t('To unlock a user, stop all its clients, then have an admin reset its password.');
+  return `${formatLocked(own)}. ${remedy}`;
+}
+
+function repairAdvice(
+  lead: DescribedFinding,
+  topics: readonly Topic[],
+  facts: RecordFacts,
+): string {
   const builtIn = topics.filter(({ merged }) => merged.rule.method !== undefined);
   const repairs = builtIn.filter(({ merged }) => merged.plain.causedBy !== undefined);
   const undone = new Set(
@@ -87,7 +115,7 @@ export function adviceOn(topics: readonly Topic[], facts: RecordFacts): string {
   const exposed = distinct([
     ...harms.flatMap(({ merged }) => actsOf(merged.plain).map(({ by }) => by)),
     ...builtIn.flatMap(({ merged }) => exposedBy(merged)),
-  ]).filter((user) => !added.has(user) && facts.deletionOf(user, facts.end + 1) === undefined);
+  ]).filter((user) => !added.has(user) && exists(user, facts));
   const began = topics.reduce((least, { merged }) => Math.min(least, merged.time), Infinity);
   const steps = distinct([
     disconnectStep([...exposed, ...added], facts),
@@ -101,6 +129,10 @@ export function adviceOn(topics: readonly Topic[], facts: RecordFacts): string {
   return harms[0]?.merged === lead && lead.rule.amountsTo === undefined
     ? l10n.t('Find out whether this was planned. If it was not, {0}.', formatList(steps))
     : l10n.t('{0} If this was not planned, {1}.', lead.advice, formatList(steps));
+}
+
+function exists(user: string, facts: RecordFacts): boolean {
+  return facts.deletionOf(user, facts.end + 1) === undefined && !facts.isLost(user);
 }
 
 /** The accounts whose passwords someone may have guessed or set, and those that set them. */
@@ -125,7 +157,7 @@ function disconnectStep(
   facts: RecordFacts,
 ): string | undefined {
   const loggedIn = distinct(users).filter(
-    (user) => user !== 'kmsuser' && facts.lastLoginOf(user)?.until === facts.end,
+    (user) => user !== 'kmsuser' && facts.lastLoginOf(user)?.isOpen === true,
   );
   return loggedIn.length === 0
     ? undefined

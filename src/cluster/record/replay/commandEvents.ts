@@ -86,7 +86,7 @@ export class CommandEvents {
     if (code === wrongPassword || userExists.test(fields.facts.shape.facts.responseText ?? ''))
       this.tables.users.seen(user, type, start.life, { time, event: place });
     else if (knownResponse(fields.facts.shape.facts)?.login === 'no such user')
-      this.tables.users.missing(user, type, start.life, time);
+      this.tables.users.missing(user, type, start.life, { time, event: place });
   }
 
   private onConnection(event: ReplayEvent): void {

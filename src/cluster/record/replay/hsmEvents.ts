@@ -120,7 +120,7 @@ export class HsmEvents {
     start.life.turns.push({ what, place, time, before });
   }
 
-  private addRestore({ start, time }: ReplayEvent): void {
+  private addRestore({ start, time, place }: ReplayEvent): void {
     const { backup } = this;
     let newest = backup;
     // AWS takes a backup whenever an HSM is added or deleted, but not every firmware logs it.
@@ -129,7 +129,7 @@ export class HsmEvents {
       const at = (hsm.ended ?? time) - 1;
       if (hsm !== start.life && isLater && at > (newest?.at ?? Infinity)) newest = { hsm, at };
     }
-    start.life.restores.push({ at: time, backup: newest ?? 'cluster' });
+    start.life.restores.push({ at: time, event: place, backup: newest ?? 'cluster' });
   }
 
   /** Records the gap before an event, if there is one. */
@@ -210,10 +210,11 @@ export class HsmEvents {
         if (life.turns.some((turn) => turn.what === 'restore' && time - turn.time < copyDelay))
           return;
         this.tables.users.initialise(time, event.place);
-        if (life.first < time) life.restores.push({ at: time, backup: 'nothing' });
+        if (life.first < time)
+          life.restores.push({ at: time, event: event.place, backup: 'nothing' });
         return;
       case 'zeroize':
-        life.restores.push({ at: time, backup: 'nothing' });
+        life.restores.push({ at: time, event: event.place, backup: 'nothing' });
         return;
       case 'end':
         this.stop(start, event);

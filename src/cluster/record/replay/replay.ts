@@ -1,13 +1,14 @@
 import { hsmIdIn } from '../../../log/event/hsmId';
-import { getOrAdd } from '../../../log/maps';
+import { getOrAdd, groupedBy } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
+import { isWidespread } from '../../check/findings';
 import { CommandEvents } from './commandEvents';
 import { visitInOrder, type EventVisitor } from './eventMerge';
 import { HsmClocks } from './hsmClocks';
 import { HsmEvents } from './hsmEvents';
 import { HsmLife, type Gap } from '../tables/hsms';
 import { reserveRows } from '../tables/columns';
-import type { RecordLog } from '../recordLog';
+import { logOf, type RecordLog } from '../recordLog';
 import { SenderEvents } from './senderEvents';
 import { hsmOf, startEvents, startId, type StartEvents } from './startEvents';
 import { RecordTables } from '../tables/recordTables';
@@ -21,6 +22,10 @@ const maxLate = 60_000_000;
 function rowFingerprint({ table }: RecordLog, row: number): string {
   const words = [table.start(row), table.startKey(row), table.exactSequence(row), table.time(row)];
   return [...words, table.opcode(row), table.ended(row)].join(' ');
+}
+
+function partId(log: number, { hsm, rebootCounter }: Gap | StartEvents): string {
+  return `${log} ${startId(hsm, rebootCounter)}`;
 }
 
 /** `senders` skips users, keys and the quorum, which take most of the time. */
@@ -56,6 +61,8 @@ export class Replay implements EventVisitor {
   private readonly lives = new Map<string, HsmLife>();
   /** The HSMs that are known by their log stream or id, not only by the name of a file. */
   private readonly identified = new Set<string>();
+  /** How many events each log has of each start, by `partId`. */
+  private readonly counts = new Map<string, number>();
   private readonly clocks = new HsmClocks();
   private readonly hsmEvents = new HsmEvents(this.tables);
   private readonly senderEvents = new SenderEvents(this.tables);
@@ -97,6 +104,7 @@ export class Replay implements EventVisitor {
     this.tables.copies.clockError = this.clocks.maxError;
     const late = this.lateFacts;
     const starts = events.map((one) => ({ start: this.startFor(one), rows: one.rows }));
+    for (const one of events) this.count(one);
     if (this.read.length === 0)
       this.reserve(events.reduce((sum, { rows }) => sum + rows.length, 0));
     this.time = Math.max(this.time, yield* visitInOrder(starts, this.logs, this.time, this));
@@ -110,11 +118,24 @@ export class Replay implements EventVisitor {
     return true;
   }
 
+  private count(events: StartEvents): void {
+    const { logs, firsts, ends } = events.rows;
+    for (let run = 0; run < logs.length; run++) {
+      const id = partId(logs.at(run), events);
+      this.counts.set(id, (this.counts.get(id) ?? 0) + ends.at(run) - firsts.at(run));
+    }
+  }
+
   /** Where HSMs cannot be told apart, only those that are identified have gaps. */
   private certainGaps(): readonly Gap[] {
     const { isMixed, identified } = this;
+    const parts = [...groupedBy(this.tables.gaps, (gap) => partId(logOf(gap.before), gap))];
+    const filtered = new Set(
+      parts.flatMap(([id, own]) => (isWidespread(own.length, this.counts.get(id) ?? 0) ? own : [])),
+    );
     return this.tables.gaps
       .filter((gap) => !isMixed || identified.has(gap.hsm))
+      .map((gap): Gap => (filtered.has(gap) ? { ...gap, looksFiltered: true } : gap))
       .map((gap) => (this.isGuessed(gap.hsm) ? { ...gap, isGuessed: true } : gap));
   }
 

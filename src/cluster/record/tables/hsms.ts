@@ -40,6 +40,7 @@ export interface Turn extends TimedEvent {
 export interface Restore {
   /** Unix µs. */
   readonly at: number;
+  readonly event: Place;
   /**
    * `cluster` if the backup is not in the log, which assumes all of the cluster's contents;
    * `nothing` for an erasure.
@@ -117,6 +118,8 @@ export interface Gap {
   readonly to: number;
   /** Set if its HSM is only guessed, so that the log may be an excerpt. */
   readonly isGuessed?: true;
+  /** Set if its log has so many gaps that a filter is the likely cause. */
+  readonly looksFiltered?: true;
 }
 
 /** Counts the events that are missing in the middle of a log, not those before its beginning. */

@@ -16,12 +16,15 @@ export interface UserLife extends Life {
   /** When its first password made it a crypto officer. */
   readonly activated: Change | undefined;
   readonly passwords: readonly Change[];
+  /** When an HSM that was thought to have the user answered that it does not exist. */
+  readonly denials: readonly Change[];
 }
 
 class User implements UserLife {
   appeared: Change | undefined;
   activated: Change | undefined;
   readonly passwords: Change[] = [];
+  readonly denials: Change[] = [];
   ended: Change | undefined;
   readonly marks: Mark[] = [];
   readonly keptOn: Hsm[] = [];
@@ -173,9 +176,13 @@ export class Users {
   }
 
   /** Records that an HSM lacks a user. */
-  missing(name: string, type: string | undefined, hsm: HsmLife, time: number): void {
+  missing(name: string, type: string | undefined, hsm: HsmLife, denial: Change): void {
     const user = this.find(name, type);
-    if (user !== undefined && isOn(user, hsm, time)) user.isNotOn(hsm, time);
+    // An HSM gives the same answer for a known name under another role.
+    if (user === undefined || (type !== undefined && type !== user.type)) return;
+    if (!isOn(user, hsm, denial.time)) return;
+    user.isNotOn(hsm, denial.time);
+    user.denials.push(denial);
   }
 
   /**

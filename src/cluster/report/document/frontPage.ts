@@ -3,7 +3,8 @@ import { formatList } from '../../../log/text/lists';
 import { printable } from '../../../log/text/printable';
 import { counted, formatInteger } from '../../../log/text/quantities';
 import type { Routine } from '../../findings/activity/routine';
-import { formatLength, formatNames, joinSentences } from '../../findings/phrases';
+import { inGroups } from '../../findings/incidentGroups';
+import { formatLength, formatLostUsers, formatNames, joinSentences } from '../../findings/phrases';
 import { isSerious, isUrgent } from '../../findings/rules/rule';
 import { day, distinct } from '../../findings/series';
 import { openIncidents } from '../../findings/verdict';
@@ -44,6 +45,7 @@ export function frontPage(known: DocumentFacts): FrontPage {
     // All else rests on the log.
     ...(known.checkpoint?.result === 'changed' ? leading.toReversed() : leading),
     inventorySentence(known),
+    ...lostUsers(known),
     routineSentence(known),
     ...unknownCommands(known),
   ];
@@ -187,6 +189,11 @@ function inventorySentence(known: DocumentFacts): Text {
   return statement(lead, rest);
 }
 
+function lostUsers({ state: { lostUsers: names } }: DocumentFacts): readonly Text[] {
+  const lead = counted(names.length, 'A user is gone.', '{0} users are gone.');
+  return names.length === 0 ? [] : [statement(lead, formatLostUsers(names))];
+}
+
 function routineSentence({ verdict }: DocumentFacts): Text {
   const busiest = new Map<string, Routine>();
   for (const one of routineInPeriod(verdict).toSorted((a, b) => weightOf(b) - weightOf(a)))
@@ -261,7 +268,8 @@ function incidentList(known: DocumentFacts, room: number): Section {
   ];
   const { row, line } = heights;
   const headings = distinct(['now', ...open.map(({ group }) => group)]).length;
-  const notes = known.verdict.quiet ? 2 : Number(open[0]?.group !== 'now');
+  const [now] = inGroups(open, known.verdict, (time) => known.calendar.moment(time));
+  const notes = Math.ceil((now?.note?.length ?? 0) / verdictLineLength);
   let left = room - headings * (row + line) - notes * line;
   const shown = open
     .slice(0, maxIncidents)

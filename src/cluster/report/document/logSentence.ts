@@ -87,7 +87,7 @@ function missingNumbers({ facts }: DocumentFacts): Claim | undefined {
   }
   if (missing > 0) {
     return [
-      l10n.t('The log is incomplete:'),
+      facts.looksFiltered() ? l10n.t('The log looks filtered:') : l10n.t('The log is incomplete:'),
       counted(missing, '1 sequence number is missing', '{0} sequence numbers are missing'),
     ];
   }

@@ -1,6 +1,7 @@
 import type { Place } from '../../../record/recordLog';
 import type { Gap } from '../../../record/tables/hsms';
 import type { Covers } from '../../rules/rule';
+import type { Guidance } from '../../rules/ruleWords';
 import type { Value, Where } from '../../rules/values';
 
 /** A login, by the event that recorded it first. */
@@ -47,6 +48,8 @@ export interface FactRow<Column extends string = string> {
   readonly sentence?: string;
   /** The sentence in parts, if it is short enough for a headline. */
   readonly clause?: { readonly who: string; readonly did: string };
+  /** Replaces that of a built-in rule. */
+  readonly guidance?: Guidance | undefined;
   /** Adapts the sentence and evidence to a rule's conditions. */
   shownFor?(where: Where): FactRow<Column>;
 }

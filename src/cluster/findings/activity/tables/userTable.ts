@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { formatDuration } from '../../../../log/time/moments';
 import { roleOf } from '../../../record/clusterState';
+import { lossOf } from '../../../record/lostUsers';
 import type { Place } from '../../../record/recordLog';
 import { copyDelay } from '../../../record/tables/copies';
 import type { Gap, Hsm } from '../../../record/tables/hsms';
@@ -14,6 +15,7 @@ import {
 } from '../../../record/tables/presence';
 import type { UserLife } from '../../../record/tables/users';
 import { formatName, formatNames } from '../../phrases';
+import type { Guidance } from '../../rules/ruleWords';
 import type { ColumnOf } from '../../rules/tableSchemas';
 import type { Value, Where } from '../../rules/values';
 import { hour } from '../../series';
@@ -23,7 +25,7 @@ import type { FactRow, Involved, TableRows } from './factRow';
 
 type Columns = ColumnOf<'users'>;
 
-export function* userRows(facts: RecordFacts): TableRows {
+export function* userRows(facts: RecordFacts, where: Where = {}): TableRows {
   const { record, end } = facts;
   const held = lastMomentWithHsm(record.hsms, end);
   const ends = record.hsms.flatMap(({ ended = Infinity }) => (ended <= end ? ended - 1 : []));
@@ -33,18 +35,26 @@ export function* userRows(facts: RecordFacts): TableRows {
   for (const user of record.users) {
     const rowAt = (time: number): UserRow => new UserRow(facts, user, time);
     const last = rowAt(held);
-    // A user that nobody deleted and that no HSM has was lost with the last that had it.
-    const isLost = last.on.length === 0 && last.deletion === undefined && user.made !== undefined;
-    const times = isLost ? [ends.find((time) => rowAt(time).on.length > 0) ?? []].flat() : moments;
+    const { loss } = last;
+    const times = loss ? [ends.find((time) => rowAt(time).on.length > 0) ?? []].flat() : moments;
     const partial = times.map(rowAt).find((row) => row.on.length > 0 && row.missingOn.length > 0);
-    if (partial !== undefined || last.on.length > 0) yield partial ?? last;
+    const isListed = last.on.length > 0 || (loss !== undefined && where.missingOn !== undefined);
+    if (partial !== undefined || isListed) yield partial ?? last;
   }
+}
+
+export function lossGuidance(): Guidance {
+  const advice = l10n.t(
+    'Check CloudTrail for replaced HSMs, and keep a backup from when the user was last seen. If it was legitimate and is still needed, create it again and check its keys.',
+  );
+  return { advice, innocent: l10n.t('A planned return to an older backup.') };
 }
 
 class UserRow implements FactRow<Columns> {
   readonly sure = 'inferred';
   readonly time: number;
   readonly on: readonly Hsm[];
+  readonly loss: Change | undefined;
 
   /** @param at when the HSMs are compared: at the end of the period, unless they were gone by then */
   constructor(
@@ -55,9 +65,11 @@ class UserRow implements FactRow<Columns> {
   ) {
     this.time = facts.end;
     this.on = hsmsHolding(user, facts.record.hsms, at) ?? [];
+    this.loss = lossOf(facts.record, user, facts.end);
   }
 
   get since(): number | undefined {
+    if (this.on.length === 0) return this.loss?.time;
     return this.missingOn.length > 0 ? (this.deletion ?? this.user.made)?.time : undefined;
   }
 
@@ -78,6 +90,7 @@ class UserRow implements FactRow<Columns> {
   get missingOn(): readonly Hsm[] {
     const { facts, at: time, on } = this;
     if (!this.isAboutHsms || !facts.canCompareHsms) return [];
+    if (on.length === 0) return facts.membersAt(time);
     // A deleted user is reported as restored only if the log shows which backup each HSM was restored from.
     if (this.deletion !== undefined && !on.every((hsm) => this.isContentKnown(hsm))) return [];
     return facts.membersAt(time).filter((hsm) => this.isMissingOn(hsm, time));
@@ -151,7 +164,8 @@ class UserRow implements FactRow<Columns> {
   get events(): readonly Place[] {
     const { made, passwords } = this.user;
     const password = passwords.findLast(({ time }) => time <= this.time);
-    const changes = [made, password, this.deletion].flatMap((one) => one?.event ?? []);
+    const end = this.on.length === 0 ? this.loss : this.deletion;
+    const changes = [made, password, end].flatMap((one) => one?.event ?? []);
     const { event } = this.lastSeen;
     const isShownAtChange = this.missingOn.length > 0 && changes.length > 0;
     return event === undefined || isShownAtChange ? changes : [...changes, event];
@@ -167,6 +181,8 @@ class UserRow implements FactRow<Columns> {
 
   get clause(): { readonly who: string; readonly did: string } {
     const who = formatName(this.user.name);
+    if (this.on.length === 0)
+      return { who, did: l10n.t('is unknown on every HSM, although the log shows no deletion') };
     const [there = '', missing = ''] = [this.on, this.missingOn].map((hsms) =>
       formatNames(hsms.map(({ name }) => name)),
     );
@@ -184,6 +200,10 @@ class UserRow implements FactRow<Columns> {
             'was deleted, but still existed on {0}',
           ];
     return { who, did: l10n.t(this.deletion === undefined ? differs : outlives, there, missing) };
+  }
+
+  get guidance(): Guidance | undefined {
+    return this.loss && lossGuidance();
   }
 
   get sentence(): string {

@@ -11,6 +11,7 @@ import type { AuditContext } from '../../activity/auditContext';
 import { keyRules } from '../../activity/stakes';
 import type { RuleId } from '../../rules/rule';
 import { endOf } from '../../series';
+import { filterReadings } from '../events/missing';
 import * as explained from './explained';
 import * as measures from './measures';
 
@@ -153,11 +154,12 @@ export function* assumptionsOf(context: AuditContext): Steps<readonly Assumption
     const measured = measure(context);
     const { count, held, missedDays, result } = 'result' in measured ? measured : yield* measured;
     const counts = { occasions: count, held, missedDays, result };
+    const isFiltered = id === 'rare-gaps' && context.facts.looksFiltered();
     const words = {
       claim: l10n.t(definition.claim),
       unit: l10n.t(definition.unit),
-      failure: l10n.t(definition.failure),
-      readings: l10n.t(definition.readings),
+      failure: l10n.t(isFiltered ? 'The log looks filtered' : definition.failure),
+      readings: l10n.t(isFiltered ? filterReadings : definition.readings),
     };
     all.push({ id, explains: () => true, isMild: false, ...definition, ...words, ...counts });
   }

@@ -7,11 +7,12 @@ import { commandIn, doerOf, formatActivity } from '../../activity/activityWords'
 import type { AuditContext } from '../../activity/auditContext';
 import { formatUsualRate } from '../../activity/rates';
 import { describeClause, type Wording } from '../../activity/wording';
-import { formatLength, formatTimes, joinSentences } from '../../phrases';
+import { formatLength, formatNames, formatTimes, joinSentences } from '../../phrases';
 import { day, daysOf, distinct, eachInSteps, hour, longestPause, shortestSpan } from '../../series';
 import type { Detection, Detector, Search } from '../detector';
 import { absence } from '../events/missing';
-import { refusalSeries } from '../events/refusals';
+import { refusalSeries, type Refusal } from '../events/refusals';
+import { refusalGuidance } from '../events/refusalWords';
 import {
   deletionOf,
   isExplained,
@@ -80,14 +81,15 @@ function describeSilence(
     due === from
       ? l10n.t('This was the last time before the pause')
       : l10n.t('It was due at about this time, {0} after the last', formatLength(due - from));
-  const refused = refusalsIn(pause, activity, context);
+  const refusals = refusalsIn(pause, context).filter(({ user }) => user === activity.user);
+  const refused = refusals.length;
   const sentence = joinSentences(
     wording.sentence,
     `${when}.`,
     isOpen && l10n.t('The pause has lasted {0}.', length),
     refused > 0 && l10n.t('Its login was refused {0} in that time.', formatTimes(refused)),
   );
-  return { ...wording, sentence };
+  return { ...wording, sentence, guidance: guidanceOn(refusals, context) };
 }
 
 function describeAbsence(logins: Activity, pause: Pause, context: AuditContext): Wording {
@@ -100,7 +102,12 @@ function describeAbsence(logins: Activity, pause: Pause, context: AuditContext):
       : l10n.t('was not logged in for {0}', length),
   );
   const sentence = l10n.t('{0}, after its last connection ended.', wording.headline);
-  if (!areAllCutOff(pause, context)) return { ...wording, sentence };
+  const isOfAll = areAllCutOff(pause, context);
+  const refusals = refusalsIn(pause, context).filter(
+    (one) => one.user === logins.user || (isOfAll && one.value('role') === 'crypto user'),
+  );
+  if (!isOfAll || refusals.length > 0)
+    return { ...wording, sentence, guidance: guidanceOn(refusals, context) };
   const did = isOpen
     ? l10n.t('have lost their connections')
     : l10n.t('lost their connections for {0}', length);
@@ -110,7 +117,7 @@ function describeAbsence(logins: Activity, pause: Pause, context: AuditContext):
   return {
     ...describeClause({ phrase: l10n.t('all clients') }, did),
     sentence,
-    isOfAll: true,
+    isOfAll,
     guidance: { advice, isOutage: true },
   };
 }
@@ -130,10 +137,20 @@ function areAllCutOff({ from, to }: Stretch, { facts, history }: AuditContext): 
   return ended > 1 && !history.activities.some(isAtWork);
 }
 
-/** How often an account was refused while it was silent. A slow job is refused too rarely for a finding. */
-function refusalsIn({ from, to }: Stretch, { user }: Activity, context: AuditContext): number {
-  const series = atOnce(context.shared(refusalSeries)).get(user ?? '') ?? [];
-  return series.flatMap(({ rows }) => rows.filter(({ time }) => time > from && time <= to)).length;
+/** The refusals during a silence. A slow job is refused too rarely for a finding of its own. */
+function refusalsIn({ from, to }: Stretch, context: AuditContext): readonly Refusal[] {
+  const series = [...atOnce(context.shared(refusalSeries)).values()].flat();
+  return series.flatMap(({ rows }) => rows.filter(({ time }) => time > from && time <= to));
+}
+
+/** A refusal has reached an HSM, so the network is not at fault. */
+function guidanceOn(refusals: readonly Refusal[], { facts }: AuditContext) {
+  if (refusals.length === 0) return undefined;
+  const advice = l10n.t(
+    'The logins of {0} reached the cluster and were refused. Check the client’s credentials and its log.',
+    formatNames(distinct(refusals.map(({ user }) => user))),
+  );
+  return { advice, ...refusalGuidance(refusals, facts), isOutage: true };
 }
 
 function silenceOf(

@@ -31,6 +31,11 @@ export function absence(
 
 type GapRow = FactRow & { readonly gap: Gap };
 
+export const filterReadings =
+  'This many gaps are typical of a filter or a query. Only an unfiltered export can show whether events were removed.';
+
+const lookFiltered = (rows: readonly GapRow[]) => rows.every(({ gap }) => gap.looksFiltered);
+
 export const gapsInLogs: Detector<GapRow> = {
   rules: ['events-missing'],
   needs: ['whole log', 'separate HSMs'],
@@ -70,6 +75,7 @@ export const gapsInLogs: Detector<GapRow> = {
           cause: { key: 'gap', until: endOf(rows) },
           mergeKey: 'gaps',
           describe: describeGaps,
+          why: (some) => (lookFiltered(some) ? l10n.t(filterReadings) : undefined),
         };
       }
     }
@@ -133,8 +139,7 @@ function describeGaps(rows: readonly GapRow[]): Wording {
     gaps.length === 1
       ? l10n.t('sequence {0}', numbers)
       : l10n.t('{0} gaps', formatInteger(gaps.length));
-  return {
-    headline,
-    sentence: l10n.t('{0} ({1}), within {2}.', headline, where, formatLength(lengthOf(rows))),
-  };
+  const sentence = l10n.t('{0} ({1}), within {2}.', headline, where, formatLength(lengthOf(rows)));
+  if (!lookFiltered(rows)) return { headline, sentence };
+  return { headline: l10n.t('The log looks filtered: {0}', headline), sentence };
 }

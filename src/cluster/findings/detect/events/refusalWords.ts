@@ -6,6 +6,7 @@ import { formatUsers } from '../../activity/actionWords';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { FactRow } from '../../activity/tables/factRow';
 import type { LoginRow } from '../../activity/tables/loginTable';
+import { lossGuidance } from '../../activity/tables/userTable';
 import { describeClause, type Wording } from '../../activity/wording';
 import { formatLength, formatName, formatNames, formatSender, formatTimes } from '../../phrases';
 import type { Guidance } from '../../rules/ruleWords';
@@ -176,6 +177,8 @@ export function refusalGuidance(
       ),
       innocent: l10n.t('A user who chose the wrong role.'),
     };
+  const isOneUser = rows.every((row) => row.user === user);
+  if (isOneUser && facts.isLost(user)) return lossGuidance();
   const isAbsent = formatAbsence(rows, facts) !== undefined;
   const isCreated = facts.usersNamed(user).some(({ made }) => (made?.time ?? 0) > endOf(rows));
   if (isAbsent ? isCreated : isOver) {
@@ -192,7 +195,8 @@ export function refusalGuidance(
       ),
       innocent: l10n.t('An owner who could not log in, and was given a new account.'),
     };
-  if (!isAbsent) return undefined;
+  if (!isAbsent && rows.some((row) => row.mayBeGuess)) return undefined;
+  if (!isOneUser) return undefined;
   return {
     advice: l10n.t(
       'Look for the client in VPC Flow Logs, and find out who runs it. Do not create the user for it until you know.',

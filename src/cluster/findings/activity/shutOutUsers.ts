@@ -1,0 +1,46 @@
+/** The users who cannot log in at the end of the period, whether or not a finding reports them. */
+import * as l10n from '@vscode/l10n';
+import { atOnce, type Steps } from '../../../log/slices';
+import { inventoryAtEnd, type InventoryUser } from '../../names/inventory';
+import { lockoutThreshold } from '../../record/lockouts';
+import { formatNames } from '../phrases';
+import { endOf, longestPause, timesOf, week } from '../series';
+import type { AuditContext } from './auditContext';
+import type { RecordFacts } from './recordFacts';
+
+/** Those whom the state shows as locked. */
+export function lockedAtEnd(facts: RecordFacts): readonly InventoryUser[] {
+  return atOnce(facts.shared(readLocked, facts));
+}
+
+function* readLocked(facts: RecordFacts): Steps<readonly InventoryUser[]> {
+  const { record, refusedLogins, end } = facts;
+  // The state of a large cluster takes long to work out, and a lock is rare.
+  const isPossible =
+    record.names.usersAt(end).some(({ isLocked }) => isLocked) ||
+    record.users.some(({ name }) => refusedLogins.unanswered(name, end).length >= lockoutThreshold);
+  const users = isPossible ? (yield* inventoryAtEnd(facts)).users : [];
+  return users.filter(({ locked, lockedOut }) => locked === true || lockedOut !== null);
+}
+
+/** `nginx is probably locked` */
+export function formatLocked(users: readonly InventoryUser[]): string {
+  const how = users.every(({ locked }) => locked) ? l10n.t('locked') : l10n.t('probably locked');
+  const who = formatNames(users.map(({ name }) => name));
+  return l10n.t(users.length === 1 ? '{0} is {1}' : '{0} are {1}', who, how);
+}
+
+/** The names whose latest logins were refused, and whose next attempt is not yet overdue. */
+export function refusedAtEnd({ facts, history, thresholds }: AuditContext): readonly string[] {
+  const { refusedLogins, end } = facts;
+  return [...refusedLogins.byUser.keys()].filter((name) => {
+    const refusals = refusedLogins.unanswered(name, end);
+    if (refusals.length === 0) return false;
+    if (facts.isLost(name)) return true;
+    const last = endOf(refusals);
+    const isMistyped = refusals.length === 1 && facts.usersNamed(name).length === 0;
+    if (isMistyped && last < (history.loginTimes.at(-1) ?? last)) return false;
+    const due = Math.min(week, thresholds.alikeFactor * longestPause(timesOf(refusals)));
+    return end - last <= Math.max(thresholds.occasionPause, due);
+  });
+}

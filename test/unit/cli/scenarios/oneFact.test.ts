@@ -1,0 +1,189 @@
+import assert from 'node:assert/strict';
+import { scriptedTexts } from '../../../fixtures/cluster/scriptedLog';
+import { aDay, anHour, times } from '../../cluster/findings/scenarios/scenario';
+import { alive } from '../../cluster/findings/scriptedAudit';
+import { runCommand } from '../fakeIo';
+
+type Files = Record<string, string>;
+
+function filesOf(...lines: (readonly string[])[]): Files {
+  const sorted = lines.flat().sort((one, other) => parseFloat(one) - parseFloat(other));
+  return Object.fromEntries([...scriptedTexts(sorted)].map(([hsm, text]) => [`${hsm}.log`, text]));
+}
+
+const run = (files: Files, ...words: string[]) =>
+  runCommand([...words, ...Object.keys(files)], files);
+const shown = async (files: Files, ...words: string[]) => (await run(files, ...words)).output;
+const on = (hsms: string, second: number, event: string) =>
+  Array.from(hsms, (hsm, at) => `${second + at / 100} ${hsm} ${event}`);
+const visit = (second: number, user: string, hsms = 'ab') => [
+  ...on(hsms, second, `1.1 LOGIN ${user}`),
+  ...on(hsms, second + 5, `1.1 LOGOUT ${user}`),
+];
+const refused = (second: number, user: string, count: number, pause = 20) =>
+  times(count, (at) => on('ab', second + at * pause, `2.1 LOGIN ${user} !163`)).flat();
+const byAdmin = (second: number, command: string, hsms = 'ab') => [
+  ...visit(second, 'admin', hsms),
+  ...on(hsms, second + 2, `1.1 ${command}`),
+];
+
+describe('a user who cannot log in', () => {
+  const audit = (...lines: (readonly string[])[]) =>
+    shown(filesOf(visit(0, 'app'), ...lines, alive(aDay, 'ab')), 'audit');
+
+  it('is named as locked, however long ago that happened', async () => {
+    const output = await audit(refused(100, 'app', 5));
+    assert.match(output, /At the end of the audit log, .*, app is probably locked\./);
+    assert.match(output, /What to do: .* app is probably locked\. To unlock/);
+  });
+
+  it('is not called locked after a login or a new password', async () => {
+    for (const repair of [visit(9000, 'app'), byAdmin(9000, 'CHANGE_PSWD app')]) {
+      const output = await audit(refused(100, 'app', 5), repair);
+      assert.match(output, /Nothing is failing/);
+      assert.doesNotMatch(output, /locked/);
+    }
+  });
+
+  it('is named if it is refused up to the end, even too seldom for a finding', async () => {
+    for (const lines of [refused(aDay - 60, 'app', 1), refused(anHour, 'app', 3, 9 * anHour)])
+      assert.match(await audit(lines), /, app has not logged in since it was refused\./);
+  });
+
+  it('is not named for an old mistake, or one that was corrected', async () => {
+    const mistakes = [
+      refused(100, 'app', 2),
+      [...refused(aDay - 90, 'app', 2), ...visit(aDay - 30, 'app')],
+      [...on('ab', aDay - 90, '2.1 LOGIN apq !206'), ...visit(aDay - 30, 'app')],
+    ];
+    for (const lines of mistakes) assert.match(await audit(lines), /Nothing is failing/);
+  });
+
+  it('gets no advice on the network if its logins reach the cluster @slow', async () => {
+    const stay = [3, 4].flatMap((connection) => [
+      ...on('ab', connection * 10, `${connection}.1 LOGIN app`),
+      ...on('a', 8 * aDay + connection, `${connection}.1 LOGOUT app`),
+    ]);
+    const hourly = times(8 * 24, (at) => visit(at * anHour, 'app')).flat();
+    for (const work of [stay, hourly]) {
+      const lines = [work, alive(10 * aDay, 'ab')];
+      const network = /security groups|connection to the HSMs/;
+      assert.match(await shown(filesOf(...lines), 'audit'), network);
+      const output = await shown(filesOf(...lines, refused(9 * aDay, 'app', 2)), 'audit');
+      assert.match(output, /The logins of app reached the cluster and were refused/);
+      assert.doesNotMatch(output, network);
+    }
+  });
+});
+
+describe('a user whom no HSM knows any more', () => {
+  const unknown = (hsms: string) => on(hsms, aDay, '2.1 LOGIN billing !206');
+  const used = visit(200, 'billing');
+  const created = [...byAdmin(100, 'CREATE_USER billing'), ...used];
+  const replaced = [...on('ab', 9000, '0.1 END_MARKER_OPCODE'), ...visit(9100, 'admin', 'cd')];
+  const backup = ['10 a 0.1 BACKUP_BEGIN', '11 a 0.1 BACKUP_END', ...alive(12, 'b')];
+  const losses = {
+    'its HSMs were replaced': [created, replaced, unknown('cd')],
+    'it is older than the log': [used, replaced, unknown('cd')],
+    'the HSMs are the same': [created, unknown('ab')],
+    'there is one HSM': [visit(200, 'billing', 'a'), unknown('a')],
+    'an older backup was restored': [backup, created, on('ab', aDay, '0.1 RESTORE_BEGIN')],
+  };
+  const compare = ['state', '--compare', '2026-03-02T09:00:00Z'];
+
+  for (const [name, lines] of Object.entries(losses))
+    it(`is in the findings, the state, the changes and the report if ${name}`, async () => {
+      const files = filesOf(...lines);
+      assert.match(await shown(files, 'audit'), /^high: .*billing is unknown on every HSM/m);
+      assert.match(await shown(files, 'state'), /No HSM has billing any more/);
+      assert.match(await shown(files, ...compare), /gone +billing/);
+      assert.match(await shown(files, 'audit', '--format', 'md'), /A user is gone.*billing/);
+    });
+
+  it('has a change that the released schema allows', async () => {
+    assert.match(
+      await shown(filesOf(created, unknown('ab')), ...compare, '--format', 'json'),
+      /"change":"deleted","name":"billing","role":"crypto user","by":null,"approvedBy":\[\],"sure":"inferred"}/,
+    );
+  });
+
+  it('is not reported if it was deleted, is back, or may be on an HSM whose first events are missing', async () => {
+    for (const lines of [
+      [byAdmin(300, 'DELETE_USER billing'), unknown('ab')],
+      [unknown('ab'), byAdmin(aDay + 60, 'CREATE_USER billing')],
+      [on('cd', 9050, '0.1 -'), replaced],
+    ])
+      for (const command of ['audit', 'state'])
+        assert.doesNotMatch(await shown(filesOf(created, ...lines), command), /shows no deletion/);
+  });
+});
+
+describe('a log of logins only', () => {
+  const logins = (count: number): Files =>
+    filesOf(
+      ...times(count, (at) => [
+        `${at * aDay} a 1.1 LOGIN ${at % 2 === 0 ? 'signer' : 'admin'}`,
+        `${at * aDay + 5} a 1.1 -`,
+      ]),
+    );
+  const unnamed = (files: Files): Files => ({ 'grep.log': Object.values(files).join('') });
+
+  it('looks filtered to the audit exactly if it does to the check, and fails either way @slow', async () => {
+    for (const count of [5, 6, 40])
+      for (const files of [logins(count), unnamed(logins(count))]) {
+        const { output, code } = await run(files, 'audit', '--fail-on', 'high');
+        const report = await shown(files, 'audit', '--format', 'md');
+        for (const text of [await shown(files, 'check'), output, report])
+          assert.equal(text.includes('The log looks filtered'), count > 5);
+        if (count > 5)
+          assert.doesNotMatch(output, /someone|firmware|told apart|Nothing is failing/i);
+        assert.equal(code, 1);
+      }
+  });
+
+  it('has its logins counted, even if it may mix HSMs', async () => {
+    for (const count of [2, 12]) {
+      const report = await shown(unnamed(logins(2 * count)), 'audit', '--format', 'md');
+      assert.match(report, new RegExp(`\\| signer \\|.*\\| ${count} \\| 0 \\|`));
+    }
+  });
+});
+
+describe('the words of an audit', () => {
+  const activation = (second: number) =>
+    `${second} a 9.1 CHANGE_PSWD | User Name : admin | User Type : CN_CRYPTO_PRE_OFFICER (6)`;
+
+  it('do not take an activation for a change of staff', async () => {
+    const output = await shown(filesOf(['0 a 0.1 -', activation(1)]), 'audit');
+    assert.match(output, /Confirm that your team activated the cluster/);
+    assert.doesNotMatch(output, /joined or left|that this is routine/);
+  });
+
+  it('give a connection no past', async () => {
+    const files = filesOf(['0 a 0.1 -', '1 a 9.1 DELETE_USER admin2'], alive(30 * aDay));
+    assert.match(
+      await shown(files, 'audit'),
+      /deleted admin2\.\n +The log does not show who this was/,
+    );
+  });
+
+  it('send nobody to an admin if the only one is locked', async () => {
+    const files = filesOf(['0 a 0.1 INIT_TOKEN', activation(1)], refused(2 * aDay, 'admin', 5));
+    assert.match(await shown(files, 'audit'), /admin is probably locked\. No admin is left/);
+  });
+
+  it('do not ask for HSMs that the cluster has again', async () => {
+    const files = filesOf(alive(0, 'ab'), ['100 b 0.1 END_MARKER_OPCODE'], alive(aDay, 'ac'));
+    assert.match(await shown(files, 'audit'), /DeleteHsm\. The cluster now has 2 HSMs\./);
+  });
+
+  it('do not ask to stop a client whose logout is the last event', async () => {
+    const files = filesOf(visit(0, 'app', 'a'), ['2 a 1.1 WRAP_KEY 7']);
+    assert.match(await shown(files, 'audit'), /If it was not, change the password of app/);
+  });
+
+  it('give the rate of whole days, although the log begins and ends within one', async () => {
+    const files = filesOf(...times(8 * 24, (at) => visit(at * anHour, 'app', 'a')));
+    assert.match(await shown(files, 'audit'), /app logs in, about 24 a day/);
+  });
+});
