@@ -102,6 +102,11 @@ export function* linkFindings(
 
 /** Whether two findings have a link that a headline may claim. */
 export function areLinked(pair: readonly Finding[], thresholds: Thresholds): boolean {
+  // A shared login is the usual link, and finding it here spares reading every row.
+  const [one, other] = pair.map(({ joins, rows }) =>
+    joins === 'none' ? undefined : rows[0]?.involved.login?.event,
+  );
+  if (one !== undefined && one === other) return true;
   return atOnce(linkFindings(pair.toSorted(byStart), thresholds, 'named')).length === 1;
 }
 
