@@ -2,6 +2,7 @@
 import { basename, isAbsolute } from 'node:path';
 import * as l10n from '@vscode/l10n';
 import { oneHsmReason } from '../../../cluster/findings/detect/needs';
+import { formatLostUsers } from '../../../cluster/findings/phrases';
 import type { ComparedListing } from '../../../cluster/names/comparedListings';
 import { listCommand } from '../../../cluster/names/listingNotes';
 import { userKey } from '../../../log/event/who';
@@ -120,7 +121,7 @@ function usersFit({ users }: ComparedListing, { state, clock }: InventoryFacts):
 /** What the table may lack, and how to get the rest. */
 export function limitNotes(
   kind: InventoryKind,
-  { facts, state: { at }, clock }: InventoryFacts,
+  { facts, state: { at, lostUsers }, clock }: InventoryFacts,
   { state }: Explored,
   hasListing: boolean,
 ): readonly Note[] {
@@ -146,6 +147,7 @@ export function limitNotes(
       ),
     ];
   const notes: Note[] = [];
+  if (kind === 'users' && lostUsers.length > 0) notes.push(warning(formatLostUsers(lostUsers)));
   if (facts.lacksOtherHsms(at)) {
     const text = oneHsmReason();
     notes.push(
