@@ -152,8 +152,7 @@ function ownerByCreation({ inferredOwner }: InventoryKey): InventoryCell | undef
 
 function sharedByLog(key: InventoryKey): InventoryCell | undefined {
   if (key.inferredSharedWith === null) return undefined;
-  const none = key.isFullyLogged || key.sharedWith ? l10n.t('nobody') : l10n.t('nobody in the log');
-  const value = key.inferredSharedWith.join(', ') || none;
+  const value = key.inferredSharedWith.join(', ') || l10n.t('nobody known');
   const why = l10n.t('According to the shares in the log, which give user ids.');
   return { value, text: printable(value), look: 'inferred', why };
 }

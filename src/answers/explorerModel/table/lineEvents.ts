@@ -111,7 +111,10 @@ function placesWith(
   commands: readonly Command[],
 ): Uint32Array {
   const isWanted = kinds.all.map(({ command }) => commands.includes(command));
-  return places.filter((place) => isWanted[columns.kinds[place] ?? 0]);
+  const found = new Uint32Array(places.length);
+  let length = 0;
+  for (const place of places) if (isWanted[columns.kinds[place] ?? 0]) found[length++] = place;
+  return found.subarray(0, length);
 }
 
 /** The index of the first (-1) or last (1) event of the action at `index`. */

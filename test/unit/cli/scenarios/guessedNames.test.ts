@@ -53,6 +53,15 @@ for (const [title, files] of Object.entries<Record<string, string>>({
       });
     }
 
+    it('ties a baseline of version 0.3.0 to the log', async () => {
+      const baseline = (await run(['audit', '--format=sarif'])).output
+        .replace(/"hsms": ?\[[^\]]*\]/, '"hsms":["all.log 0xa"]')
+        .replace(/LineHash": ?"/g, '$&expired');
+      const { output } = await run(['audit', '--baseline=baseline'], { baseline });
+      assert.match(output, /^From /);
+      assert.doesNotMatch(output, /Nothing shows that the baseline/);
+    });
+
     it('keeps the name of version 0.3.0 in a rules file', async () => {
       for (const hsm of ['all.log 0xa', 'all.log *', 'all.log', 'other.log 0xa']) {
         const rule = {

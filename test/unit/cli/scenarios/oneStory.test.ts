@@ -153,6 +153,7 @@ describe('a shared key', () => {
   });
 
   it('says what the log leaves open', () => {
+    assert.equal(whom([share(120, 'unshare', '4 5'), '180 a 1.3 SHARE_OBJECT 9']), 'nobody known');
     assert.equal(
       whom([share(120, 'other', '5'), share(180, 'share', '8')]),
       'bob, possibly eve, user id 8',
