@@ -15,12 +15,18 @@ export function incidentOption(about: () => string): Option {
 
 const idsIn = (value: string): string[] => value.split(',').map((id) => id.trim().toLowerCase());
 
+export const givenIds = (words: CommandArgs): readonly string[] =>
+  stringValues(words, 'incident').flatMap(idsIn);
+
+/** Fewer characters could match an incident by accident. */
+export const minIdLength = 4;
+
 /** The shortest end of an id, from four characters on, that no other incident shares. */
 export function shortId(id: string, { incidents }: Pick<Verdict, 'incidents'>): string {
   // An end that begins with a hyphen would look like an option.
   const isUnclear = (end: string): boolean =>
     end.startsWith('-') || incidents.some((one) => one.id !== id && one.id.endsWith(end));
-  let length = 4;
+  let length = minIdLength;
   while (length < id.length && isUnclear(id.slice(-length))) length++;
   return id.slice(-length);
 }
@@ -35,7 +41,7 @@ export function namedIncidents(
   io: Pick<Io, 'complain'>,
 ): readonly Incident[] | undefined {
   const named = new Set<Incident>();
-  for (const id of stringValues(words, 'incident').flatMap(idsIn)) {
+  for (const id of givenIds(words)) {
     const matching = [
       (one: Incident) => one.id === id,
       (one: Incident) => one.id.endsWith(id),

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import * as l10n from '@vscode/l10n';
 import { shownName } from '../../answers/note';
 import { withReview } from '../../cluster/findings/incidents/reviews';
@@ -8,12 +9,14 @@ import { editFile } from '../../sources/files/editFile';
 import { HumanError } from '../../sources/humanError';
 import { type Command, type CommandArgs, exitCodes, stringValue, stringValues } from '../command';
 import { InputProblems } from '../inputProblems';
-import { tell } from '../io';
+import { tell, type Io } from '../io';
 import { clusterOperands } from '../record/readCluster';
 import { wrapped } from '../terminalText';
 import { auditCluster, auditInputs, validateInputs } from './clusterAudit';
-import { incidentOption, namedIncidents } from './incidentOption';
+import { incidentOption, namedIncidents, givenIds, minIdLength } from './incidentOption';
 import { readRulesFile } from './rulesOption';
+import { withSuggestion } from '../suggestion';
+import type { Incident } from '../../cluster/findings/words/incident';
 
 export const review: Command = {
   name: 'review',
@@ -30,7 +33,7 @@ export const review: Command = {
   summary: () => l10n.t('close incidents that you have looked into'),
   about: () =>
     l10n.t(
-      'Adds a review of each incident to a rules file, and creates the file if needed. Audits that use the file then count the incident as closed, until it grows. Pass the same logs as to “audit”.',
+      'Adds a review of each incident to a rules file, and creates the file if needed. Audits that use the file then count the incident as closed, until it grows. Pass the same logs and period as to “audit”.',
     ),
   exits: () => [
     l10n.t('every given incident has a review'),
@@ -38,7 +41,7 @@ export const review: Command = {
     l10n.t('nothing was written: an id, a file or an argument could not be used'),
   ],
   isGate: () => true,
-  validate: (words) => validateReview(words) ?? validateInputs(words),
+  validate: (words) => misplacedId(words) ?? validateReview(words) ?? validateInputs(words),
   async run(words, io) {
     const [file = '', reason = '', by] = ['rules', 'reason', 'by'].map((name) =>
       stringValue(words, name)?.trim(),
@@ -54,6 +57,10 @@ export const review: Command = {
         ? undefined
         : namedIncidents(words, audited.verdict, io);
     const open = named?.filter((one) => one.review === undefined) ?? [];
+    if (named === undefined || !(await isConfirmed(open, words, io))) {
+      tell(io, l10n.t('no review was written.'));
+      return exitCodes.failed;
+    }
     const signed = { by, date: formatUtcDay((io.now?.() ?? Date.now()) * 1000) };
     try {
       if (open.length > 0)
@@ -65,14 +72,50 @@ export const review: Command = {
       tell(io, l10n.t('no review was written to {0}: {1}', shownName(file), error.message));
       return exitCodes.failed;
     }
-    if (named === undefined) tell(io, l10n.t('no review was written.'));
-    for (const { id, headline, review: earlier } of named ?? []) {
+    for (const { id, headline, review: earlier } of named) {
       const done = earlier ? 'Already reviewed {0}: {1}' : 'Reviewed {0}: {1}';
       await io.write(`${wrapped(io, l10n.t(done, id, headline), '', 2)}\n`);
     }
-    return named === undefined ? exitCodes.failed : exitCodes.done;
+    return exitCodes.done;
   },
 };
+
+/** On a terminal, asks about each incident that was named by a very short id. */
+async function isConfirmed(
+  open: readonly Incident[],
+  words: CommandArgs,
+  io: Io,
+): Promise<boolean> {
+  if (io.ask === undefined) return true;
+  const ends = givenIds(words).filter(({ length }) => length < minIdLength);
+  for (const { id, headline } of open.filter((one) => ends.some((end) => one.id.endsWith(end)))) {
+    tell(io, `${id}: ${headline}`);
+    const answer = await io.ask(l10n.t('Close this incident? [y/N] '));
+    if (!/^y(?:es)?$/i.test(answer?.trim() ?? '')) return false;
+  }
+  return true;
+}
+
+/** `00d8`, `20260416-234109-00d8`, `log-changed-5d41402a`, or several with commas. */
+const idList = /^(?:(?:[\w.-]+-)?[\da-f]{1,8}(?:,|$))+$/i;
+
+/** Answers `review ID`. Capitals stand for what only the user knows. */
+function misplacedId({ words, values }: CommandArgs): string | undefined {
+  const incident = words.filter((word) => idList.test(word) && !existsSync(word));
+  if (values.incident !== undefined || incident.length === 0) return undefined;
+  const logs = words.filter((word) => !incident.includes(word));
+  const { reason = 'REASON', rules = 'cloudhsm-rules.json' } = values;
+  const meant = {
+    words: logs.length > 0 ? logs : ['LOGS'],
+    values: { ...values, incident, reason, rules },
+  };
+  const blanks = [logs.length > 0 ? [] : 'LOGS', values.reason ? [] : 'REASON'].flat();
+  const sentence =
+    blanks.length > 0
+      ? 'the id goes after --incident. Fill in {0}:'
+      : 'the id goes after --incident:';
+  return withSuggestion(l10n.t(sentence, formatList(blanks)), 'review', meant);
+}
 
 function validateReview(words: CommandArgs): string | undefined {
   const isBlank = (name: string): boolean => stringValues(words, name).join('').trim() === '';

@@ -30,6 +30,7 @@ import { flatMapInSteps } from './series';
 import { ranked, type Verdict, type VerdictScope } from './verdict';
 import { DescribedFinding } from './words/describedFinding';
 import { formerIncidentNotes } from './words/formerIncidents';
+import { groupedBy } from '../../log/maps';
 
 /**
  * Applies rules to a record, in steps of about a millisecond. Everything up to the end of the period
@@ -93,7 +94,14 @@ export function* verdictInSteps(
   const described = yield* flatMapInSteps(cutToPeriod(grouped.findings, from), (one) => [
     new DescribedFinding(one),
   ]);
-  const order = ranked(described, grouped.incidents, context);
+  const members = groupedBy(from > -Infinity ? grouped.findings : [], ({ incident }) => incident);
+  const order = ranked(described, grouped.incidents, context, (part) => {
+    const all = members.get(part.id) ?? [];
+    const kept = new Set(part.findings.map(({ plain }) => plain));
+    return all.every((one) => kept.has(one))
+      ? undefined
+      : all.map((one) => new DescribedFinding(one));
+  });
   const notTested = [...conditions.notTested, ...observedNotTested(observed, rules.rules)];
   const reviewed = reviews.map(({ incident }) => incident);
   return {

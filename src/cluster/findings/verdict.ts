@@ -49,7 +49,7 @@ export interface Verdict {
   readonly incidents: readonly Incident[];
   /** The open findings that belong to no incident, newest first. */
   readonly changes: readonly DescribedFinding[];
-  /** All findings: open ones first, by level, then in the order of their incidents. */
+  /** All findings of the period: open ones first, by level, then in the order of their incidents. */
   readonly findings: readonly DescribedFinding[];
   /** The first finding that is happening now, even if it is closed, or a search or baseline hides it. */
   readonly failing: DescribedFinding | undefined;
@@ -73,15 +73,25 @@ export interface Verdict {
   readonly context: AuditContext;
 }
 
-/** Ranks findings, and the incidents that they belong to. */
+/**
+ * Ranks findings, and the incidents that they belong to. An open incident stays whole, because a review
+ * closes all of it.
+ * @param wholeOf all findings of an incident; undefined if `all` has them
+ */
 export function ranked(
   all: readonly DescribedFinding[],
   records: readonly IncidentRecord[],
   context: AuditContext,
+  wholeOf?: (part: Incident) => readonly DescribedFinding[] | undefined,
 ): Pick<Verdict, 'incidents' | 'changes' | 'findings'> {
   const members = groupedBy(all, ({ incident }) => incident);
   const incidents = records
     .map((record) => new Incident(record, members.get(record.id) ?? [], context))
+    .filter(({ findings }) => findings.length > 0)
+    .map((part) => {
+      const whole = part.review === undefined ? wholeOf?.(part) : undefined;
+      return whole === undefined ? part : new Incident(part.record, whole, context, part);
+    })
     .filter(({ level }) => isSerious(level))
     .map((incident) => ({
       incident,
@@ -98,10 +108,14 @@ export function ranked(
     .sort((one, other) => other.time - one.time);
   const openFirst = (finding: DescribedFinding): number =>
     isOpen(finding) ? 0 : finding.review ? 1 : 2;
-  const findings = [...incidents.flatMap((incident) => incident.findings), ...others].sort(
+  const findings = [...incidents.flatMap(selectedFindings), ...others].sort(
     (one, other) => openFirst(one) - openFirst(other) || byLevel(one, other),
   );
   return { incidents, changes: others.filter(isOpen), findings };
+}
+
+function selectedFindings({ part, findings }: Incident): readonly DescribedFinding[] {
+  return part?.findings ?? findings;
 }
 
 /**
@@ -116,7 +130,12 @@ export function narrowed(verdict: Verdict, hasEvent: (place: Place) => boolean):
   );
   const records = verdict.incidents.map(({ record }) => record);
   const routine = verdict.routine.filter(({ events }) => events.some(hasEvent));
-  return { ...verdict, ...ranked(findings, records, verdict.context), routine, isNarrowed: true };
+  const wholes = new Map(verdict.incidents.map((one) => [one.id, one]));
+  const order = ranked(findings, records, verdict.context, (part) => {
+    const whole = wholes.get(part.id) ?? part;
+    return whole.part || whole.findings.length > part.findings.length ? whole.findings : undefined;
+  });
+  return { ...verdict, ...order, routine, isNarrowed: true };
 }
 
 /**
@@ -152,8 +171,10 @@ export function withoutReported(
   return {
     ...verdict,
     isNews: true,
-    incidents: verdict.incidents.filter(({ findings, review }) =>
-      findings.some((one) => isNews(one) && (review !== undefined || isOpen(one))),
+    incidents: verdict.incidents.filter((incident) =>
+      selectedFindings(incident).some(
+        (one) => isNews(one) && (incident.review !== undefined || isOpen(one)),
+      ),
     ),
     changes: verdict.changes.filter(isNews),
     findings: verdict.findings.filter(isNews),

@@ -24,8 +24,8 @@ export interface SearchedVerdict {
 const eventsPerStep = 2048;
 
 /**
- * Narrows a verdict to a search as `audit --where` does, except that an incident stays whole: a
- * review closes all of it. Looks up the events of each finding once for all searches.
+ * Narrows a verdict to a search as `audit --where` does. Looks up
+ * the events of each finding once for all searches.
  */
 export class LocatedVerdict {
   private readonly places = new Map<DescribedFinding | Routine, readonly number[]>();

@@ -40,6 +40,8 @@ export class Incident implements ReviewState {
     readonly record: IncidentRecord,
     findings: readonly DescribedFinding[],
     private readonly context: AuditContext,
+    /** What a period or a search has selected of it, unless that is all. */
+    readonly part?: Incident,
   ) {
     [this.id, this.formerIds] = [record.id, record.formerIds];
     // The occasions that are still open may all lie outside the period.

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../log/text/quantities';
 import type { Review } from '../rules/rule';
-import { ruleText } from '../rules/ruleWords';
+import { ruleText, formatLevel } from '../rules/ruleWords';
 import type { Incident } from './incident';
 
 /** The text below the steps of an incident, which is the same in every front end. */
@@ -17,7 +17,14 @@ const maxAsked = 20;
 export function frameOf(incident: Incident): Frame {
   const { moreFindings, findings, review, lapsedReview, news, advice, innocent } = incident;
   const hasGaps = findings.slice(0, maxAsked).some(({ gaps }) => gaps.length > 0);
+  const { part } = incident;
   const remarks = [
+    part !== undefined &&
+      l10n.t(
+        'This is the whole incident. Its part in the period or search counts as {0}: {1}.',
+        formatLevel(part.level),
+        part.headline,
+      ),
     moreFindings === 1 && l10n.t('It has 1 more finding.'),
     moreFindings > 1 && l10n.t('It has {0} more findings.', formatInteger(moreFindings)),
     hasGaps && l10n.t('Missing events could change it.'),

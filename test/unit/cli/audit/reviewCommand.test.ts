@@ -56,6 +56,52 @@ describe('review @slow', () => {
     assert.match(text(), /^\/\/ Ours\n[^]*\/\/ none yet/);
   });
 
+  it('closes only what a period or a search has shown', async () => {
+    const audit = (...words: string[]) => runOnDisk(['audit', '--sample', ...words]);
+    const story = /^high: signing_app exported[^]*?\n(?= +This is the whole| +What to do)/m;
+    const [whole = '?'] = story.exec((await audit()).output) ?? [];
+    const since = '--since=2026-04-16T23:44:45Z';
+    for (const words of [[since], ['--where=key:262155'], [since, '--where=key:262155']]) {
+      const { output } = await audit(...words);
+      assert.equal(story.exec(output)?.[0], whole);
+      assert.match(output, /whole incident.* counts as high: signing_app exported/);
+    }
+    assert.match((await review('--incident=00d8', since)).output, /reset the password/);
+    const { output } = await audit(since, '--format=json');
+    const { findings } = JSON.parse(output) as { findings: { incident: string; rule: string }[] };
+    const counted = findings.filter(({ incident }) => incident === theft).map(({ rule }) => rule);
+    assert.deepEqual(counted, ['key-exported']);
+  });
+
+  it('asks on a terminal before it acts on fewer than four characters', async () => {
+    const answered = (id: string, answer?: string) =>
+      runOnDisk(
+        ['review', '--sample', '--rules', rules, '--reason=x', '--incident', id],
+        undefined,
+        { ask: () => Promise.resolve(answer) },
+      );
+    for (const answer of ['', 'no', undefined]) {
+      const { code, complaints } = await answered('b5c0,0d8', answer);
+      assert.deepEqual([code, fs.existsSync(rules)], [2, false]);
+      assert.match(complaints, /00d8: signing_app exported[^]*no review was written/);
+    }
+    assert.equal((await answered('0d8', 'Y')).code, 0);
+    assert.equal((await answered('b5c0', 'no')).code, 0);
+  });
+
+  it('answers an id in place of a file with the line that works', () => {
+    const answer = (...words: string[]) => {
+      const asked = parseCommandLine(['review', ...words], commands);
+      return asked.kind === 'mistake' ? asked.message : '';
+    };
+    assert.match(
+      answer(theft, '--sample', '--reason', 'a b'),
+      /\n {2}cloudhsm-logs review --sample --reason ['"]a b['"] --incident \S+00d8 --rules cloudhsm-rules.json$/,
+    );
+    assert.match(answer('00d8'), /Fill in LOGS and REASON:\n.* review LOGS --incident 00d8 /);
+    assert.match(answer('cluster-2kzrxm4nwde'), /specify --incident/);
+  });
+
   it('fills an empty file, and its saved output is not taken for a log', async () => {
     fs.writeFileSync(rules, '');
     const { output } = await review('--incident', '00d8');

@@ -147,7 +147,11 @@ describe('--where', () => {
     const state = await run('state', `user:${user[1]} what:user`);
     assert.ok(state.includes(user[1]));
     assert.ok(state.length < (await run('state')).length / 2);
-    const findings = (text: string): number => text.match(/^ {2,}\S/gm)?.length ?? 0;
+    const findings = (text: string): number =>
+      (/^Findings: .*/m.exec(text)?.[0].match(/\d+/g) ?? []).reduce(
+        (sum, one) => sum + Number(one),
+        0,
+      );
     const all = findings(await run('audit'));
     const some = findings(await run('audit', 'is:failed'));
     assert.ok(some > 0 && some < all, `${some} of ${all}`);

@@ -160,13 +160,13 @@ describe('the lists of a verdict', () => {
     assert.deepEqual(left, ['1,1,3,0', '1,1,2,1', '0,1,1,1', '0,0,0,1']);
   });
 
-  it('show an incident’s low finding as a minor change if a search matches only that finding', () => {
+  it('show the whole incident if a search matches only its low finding, but count only that', () => {
     const verdict = verdictOf([
       finding('key-created', [row(1, { keys: ['7'] })]),
       finding('burst', [row(2, { keys: ['7'] })]),
     ]);
-    const { incidents, changes } = narrowed(verdict, (event) => event === row(1).event);
-    assert.deepEqual([verdict.changes.length, incidents.length, changes.length], [0, 0, 1]);
+    const { incidents, changes, findings } = narrowed(verdict, (event) => event === row(1).event);
+    assert.deepEqual([incidents[0]?.findings.length, changes.length, findings.length], [2, 0, 1]);
   });
 
   it('keep an observation without an event under a search only if it names no user or key', () => {

@@ -2,7 +2,12 @@ import assert from 'node:assert/strict';
 import { verdictInSteps } from '../../../../../src/cluster/findings/findings';
 import { withReview } from '../../../../../src/cluster/findings/incidents/reviews';
 import { defaultRules } from '../../../../../src/cluster/findings/rules/rule';
-import { gate, narrowed, type Verdict } from '../../../../../src/cluster/findings/verdict';
+import {
+  gate,
+  narrowed,
+  type Verdict,
+  withoutReported,
+} from '../../../../../src/cluster/findings/verdict';
 import { ClusterRecord } from '../../../../../src/cluster/record/clusterRecord';
 import { atOnce } from '../../../../../src/log/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
@@ -174,11 +179,17 @@ describe('an incident', () => {
     );
   });
 
-  it('keeps its id in a period that includes only its end', () => {
+  it('keeps its id and its steps in a period that includes only its end', () => {
     const { events } = play(theft);
     const [whole = assert.fail()] = verdictOn(events).incidents;
-    const [part] = verdictOn(events, {}, { from: whole.last }).incidents;
-    assert.deepEqual([part?.id, part?.findings.length], [whole.id, 1]);
+    const verdict = verdictOn(events, {}, { from: whole.last });
+    const [late] = verdict.incidents;
+    assert.deepEqual(
+      [late?.id, late?.headline, late?.steps.length, late?.part?.findings.length],
+      [whole.id, whole.headline, whole.steps.length, 1],
+    );
+    // What came before the period is no news to a baseline.
+    assert.deepEqual(withoutReported(verdict, new Set(verdict.findings)).incidents, []);
   });
 });
 

@@ -235,7 +235,8 @@ describe('a theft that is repeated until it looks like a habit', () => {
   it('is in the audit of a later period under the same id, until it is reviewed', () => {
     const [whole = assert.fail()] = verdictOn(events).incidents;
     const [late] = verdictOn(events, {}, lastDays).incidents;
-    assert.deepEqual([late?.id, late?.level, late?.keys.slice(0, 1)], [whole.id, 'high', ['110']]);
+    assert.deepEqual([late?.id, late?.level, late?.part?.keys[0]], [whole.id, 'high', '110']);
+    assert.equal(late?.headline, whole.headline);
     assert.deepEqual(verdictOn(events, withReview('', whole, 'Escrow'), lastDays).findings, []);
   });
 });
