@@ -27,7 +27,7 @@ import {
 import { parseSearch } from '../../log/search/parseSearch';
 import { type Search, allOf, withoutTime } from '../../log/search/search';
 import { stateOf, withTerm } from '../../log/search/searchTerms';
-import type { SearchClock } from '../../log/search/searchTimes';
+import { type SearchClock, clockOfLogs, clockOfNow } from '../../log/search/searchTimes';
 import { suggestions, type KnownValue, type Suggestions } from '../../log/search/suggestions';
 import { foldedWhole, selectionOf, type Selection } from './selection';
 import { IncidentMarks } from './overview/incidentMarks';
@@ -41,6 +41,7 @@ import { LogSet } from '../logSet';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import { verdictOf } from '../questions/audit';
 import { withLabels } from '../labelSearch';
+import { isMoment } from '../../log/time/timeInput';
 
 /** The size of the selection cache. Each entry takes up to about 8 bytes per event. */
 const selectionCacheSize = 3;
@@ -304,12 +305,14 @@ export class ExplorerModel {
     return this.table;
   }
 
-  /** Typed times are relative to now if events can still arrive, otherwise to the last event. */
+  /** Typed times are relative to now if events can still arrive, otherwise to the last audit event. */
   private get searchClock(): SearchClock {
-    const { clock, state } = this.explored;
+    const { clock, state, events } = this.explored;
     const now = clock.now() * 1000;
     const [first, last] = timeEnds(this.explored) ?? [now, now];
-    return { now, near: state.live === 'unavailable' ? last : now, first, last };
+    if (state.live !== 'unavailable') return { ...clockOfNow(now), first };
+    const lastEvent = events.timeAt(events.length - 1);
+    return clockOfLogs({ first, last: isMoment(lastEvent) ? lastEvent : last }, now);
   }
 
   /**

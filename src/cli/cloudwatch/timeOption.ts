@@ -2,10 +2,11 @@ import * as l10n from '@vscode/l10n';
 import type { CommandArgs, Option } from '../command';
 import { tell, type Io } from '../io';
 import { localClock } from '../localClock';
-import { formatIsoRange } from '../../sources/fetch/fetchMessages';
 import type { LogSource } from '../../sources/logSource';
-import { allTime, type TimeRange, searchedRange } from '../../sources/timeRange';
+import { allTime, type TimeRange, searchedRange, inUsecs } from '../../sources/timeRange';
 import { periodOf } from '../where/period';
+import { isoMicroseconds } from '../../log/time/moments';
+import type { SearchedTime } from '../../log/search/searchTimes';
 
 /** @param usual the default to show in the help, such as `1d` */
 export function sinceOption(usual?: () => string): Option {
@@ -48,10 +49,19 @@ export function timeRangeOf(
 
 /** Prints how the times were interpreted, unless the range is the whole log. */
 export function printRange(words: CommandArgs, io: Pick<Io, 'complain'>, range: TimeRange): void {
-  if (range.from === allTime.from && range.to === allTime.to) return;
-  const local =
-    words.values.local === true ? (ms: number) => localClock(ms * 1000, 3) ?? '' : undefined;
-  tell(io, l10n.t('Time: {0}.', formatIsoRange(range, local)));
+  if (range.from !== allTime.from || range.to !== allTime.to)
+    printPeriod(words, io, inUsecs(range));
+}
+
+export function printPeriod(
+  words: CommandArgs,
+  io: Pick<Io, 'complain'>,
+  { from, to }: SearchedTime,
+): void {
+  const clock = words.values.local === true ? localClock : isoMicroseconds;
+  const shown = (usecs: number): string => clock(usecs)?.replace(/(\.\d{3})000/, '$1') ?? '';
+  const start = from > 0 ? shown(from) : l10n.t('the start');
+  tell(io, l10n.t('Time: {0} to {1}.', start, to < Infinity ? shown(to) : l10n.t('the end')));
 }
 
 /**

@@ -15,6 +15,7 @@ import { searchedRange } from '../../sources/timeRange';
 import type { Answer } from './pages';
 import type { LogSnapshot, ServedLogs } from './servedLogs';
 import { withLogEnd } from '../../log/search/nothingFound';
+import { meantSearch } from '../../log/search/meantSearch';
 
 export interface Question extends LogSnapshot {
   readonly search: Search | undefined;
@@ -49,7 +50,9 @@ export function ask(
     const { lists, notes = [] } = await find({ ...snapshot, search });
     const why = search && atOnce(whyNoEvents(set, search));
     const { covers, notes: onInput } = atOnce(coverageOf(snapshot));
-    return { covers, lists, notes: [why ?? [], search?.notes ?? [], notes, onInput].flat() };
+    const meant = meantSearch(where ?? '');
+    const hint = meant ? l10n.t('To search a field, write a colon: {0}', meant) : [];
+    return { covers, lists, notes: [why ?? [], hint, search?.notes ?? [], notes, onInput].flat() };
   });
 }
 

@@ -22,8 +22,7 @@ import { changesBetween } from '../../cluster/record/stateChanges';
 import { tell } from '../io';
 import { wrappedText } from '../terminalText';
 import { periodIn } from '../where/periodOptions';
-import { printRange } from '../cloudwatch/timeOption';
-import { searchedRange } from '../../sources/timeRange';
+import { printPeriod } from '../cloudwatch/timeOption';
 import { allOf } from '../../log/search/search';
 import { anyOf } from '../../log/search/searchText';
 
@@ -79,7 +78,7 @@ export const state: Command = {
     const times = log ? set.times : clients.times;
     const asked = periodIn(words, io, times);
     const { given: period, compare: other } = asked;
-    if (period !== undefined) printRange(words, io, searchedRange(period));
+    if (period !== undefined) printPeriod(words, io, period);
     const until = words.values.until === undefined ? undefined : period && period.to - 1;
     const at = asked.at ?? until ?? log?.last ?? Date.now() * 1000;
     const format = stringValue(words, 'format') ?? 'text';

@@ -1,11 +1,10 @@
-import { printRange, sinceOption, untilOption } from '../cloudwatch/timeOption';
+import { sinceOption, untilOption, printPeriod } from '../cloudwatch/timeOption';
 import { type CommandArgs, type Option, UnusableOption } from '../command';
 import type { Io } from '../io';
 import { dependsOnLog, isRecent, type Period, periodOf } from './period';
 import { isGroup } from '../operands';
 import type { LogTimes } from '../../log/time/timeInput';
 import { withLogEnd } from '../../log/search/nothingFound';
-import { searchedRange } from '../../sources/timeRange';
 
 /** They choose what is shown. Earlier events are still read if they can explain later ones. */
 export const periodOptions: Readonly<Record<string, Option>> = {
@@ -36,7 +35,6 @@ export function periodIn(
 /** Like `periodIn`, and prints how options and relative terms were understood. */
 export function toldPeriod(words: CommandArgs, io: Io, times?: LogTimes): Period {
   const period = periodIn(words, io, times);
-  if (period.given !== undefined || dependsOnLog(words))
-    printRange(words, io, searchedRange(period.time));
+  if (period.given !== undefined || dependsOnLog(words)) printPeriod(words, io, period.time);
   return period;
 }

@@ -60,12 +60,17 @@ export function searchFieldOf(name: string): SearchField | undefined {
   return fieldsByName.get(name.toLowerCase());
 }
 
+/** The field that a name stands for, or is a common guess at. */
+export function namedField(name: string): SearchField | undefined {
+  const lower = name.toLowerCase();
+  return Object.hasOwn(otherNames, lower) ? otherNames[lower] : searchFieldOf(name);
+}
+
 /** Suggests a field for an unknown name. */
 export function likelyField(name: string): string | undefined {
   const lower = name.toLowerCase();
-  const other = Object.hasOwn(otherNames, lower) ? otherNames[lower] : undefined;
   return (
-    other ??
+    namedField(name) ??
     [...fieldsByName.keys()].find(
       (field) => lower.startsWith(field) || (lower.length > 1 && field.startsWith(lower)),
     )

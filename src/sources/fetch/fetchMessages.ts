@@ -25,10 +25,8 @@ export function unreadMessages(unread: readonly Unread[]): readonly string[] {
 }
 
 /** Formats a range in UTC. */
-export function formatIsoRange(
-  { from, to }: TimeRange,
-  clock = (ms: number): string => new Date(ms).toISOString(),
-): string {
+export function formatIsoRange({ from, to }: TimeRange): string {
+  const clock = (ms: number): string => new Date(ms).toISOString();
   const start = from === 0 ? l10n.t('the start') : clock(from);
   const end = to === endOfTime ? l10n.t('the end') : clock(to);
   return l10n.t('{0} to {1}', start, end);

@@ -7,15 +7,18 @@ import {
   withoutTime,
 } from '../../../log/search/search';
 import { correctionOf, type KnownValue, shownCorrection } from '../../../log/search/suggestions';
-import type { Explored } from '../explored';
+import { type Explored, timeEnds } from '../explored';
 import type { Action, Overview } from '../shown';
+import { meantSearch } from '../../../log/search/meantSearch';
 
 /** The message for an empty table. Offers a spelling correction or a wider time range. */
 export function emptyState(
-  { events, clients: { rows }, verdict }: Explored,
+  explored: Explored,
   search: Search,
   values: readonly KnownValue[],
 ): Overview['empty'] {
+  const { events, verdict, clock, state } = explored;
+  const { rows } = explored.clients;
   if (events.length + rows.length === 0) {
     return { words: [{ text: l10n.t('No audit events found.') }], actions: [] };
   }
@@ -23,6 +26,11 @@ export function emptyState(
     return { words: [{ text: l10n.t('Matching the key list with the log…') }], actions: [] };
   if (searchedIncident(search) !== undefined && verdict === undefined && events.length > 0)
     return { words: [{ text: l10n.t('Checking the rules…') }], actions: [] };
+  const withColons = meantSearch(search.text);
+  if (withColons !== undefined) {
+    const text = l10n.t('No event matches. To search a field, write a colon instead of “=”.');
+    return { words: [{ text }], actions: [searchAction(withColons, printable(withColons, 64))] };
+  }
   const correction = correctionOf(search, values);
   if (correction !== undefined) {
     const { typed, search: meant } = correction;
@@ -39,8 +47,13 @@ export function emptyState(
   const before = events.placeAt(from) + rows.placeAt(from);
   const after = events.length - events.placeAt(to) + rows.length - rows.placeAt(to);
   if (before + after === 0) return { words: [{ text: l10n.t('No event matches.') }], actions: [] };
+  const [, end = Infinity] = timeEnds(explored) ?? [];
+  const hasEnded = end < from && !state.isReading && !state.unread?.some((part) => part.to > end);
+  const text = hasEnded
+    ? l10n.t('No event matches in this time range. The log ends {0}.', clock.at(end))
+    : l10n.t('No event matches in this time range.');
   return {
-    words: [{ text: l10n.t('No event matches in this time range.') }],
+    words: [{ text }],
     actions: [searchAction(withoutTime(search), l10n.t('Search all times'))],
   };
 }

@@ -146,9 +146,17 @@ describe('the server for assistants', () => {
     }
   });
 
+  it('takes the times of a search for the period, as audit does @slow', async () => {
+    const where = 'until:2026-04-16T23:44:00Z';
+    const { incidents = [] } = await (await start(['--sample'])).lists('findings', { where });
+    const headlines = incidents.map(({ headline }) => String(headline)).join();
+    assert.match(headlines, /reset the password/);
+    assert.doesNotMatch(headlines, /signing_app exported/);
+  });
+
   it('gives no verdict on a period without events @slow', async () => {
     const assistant = await start(['--sample', '--since', '2026-06-01']);
-    assert.match(await assistant.error('findings'), /no events in the period/);
+    assert.match(await assistant.error('findings'), /no events in the period.* ends at 2026-04-17/);
     assert.equal((await assistant.page('events')).totals.events, 0);
   });
 
@@ -190,6 +198,8 @@ describe('the server for assistants', () => {
     assert.match(untrusted.notes.join(), /Did you mean payments_app/);
     const sender = await assistant.page('count', { where: 'by:paymnts_app' });
     assert.match(sender.untrusted.notes.join(), /Did you mean payments_app/);
+    const equals = await assistant.page('count', { where: 'opcode=login' });
+    assert.match(equals.untrusted.notes.join(), /write a colon: opcode:login/);
     assert.match(await assistant.error('events', { file: '/etc/hosts' }), /file/);
     assert.match(await assistant.error('history'), /either a key/);
     assert.match(await assistant.error('state', { at: '2001-01-01' }), /within the log/);

@@ -103,6 +103,11 @@ describe('--since and --until', () => {
       }
   });
 
+  it('are repeated with their microseconds', async () => {
+    const { complaints } = await ask('decode --since=03:00 --until=03:01:00.000900');
+    assert.match(complaints, /Time: \S+T03:00:00\.000Z to \S+T03:01:00\.000900Z\./);
+  });
+
   it('let audit pass a quiet period inside the log', async () => {
     assert.equal((await ask('audit --since=03:00:10 --until=03:00:20')).code, 0);
   });

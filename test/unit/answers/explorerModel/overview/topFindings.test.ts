@@ -224,6 +224,16 @@ describe('what matters in the explorer', () => {
     assert.equal(searchOfAction(empty?.actions[0]?.id ?? ''), 'user:payments_app');
   });
 
+  it('offers a colon for an equals sign', () => {
+    const { empty } = atOnce(exploredCluster(clusterStory()).search('opcode=login is=ok'));
+    assert.equal(searchOfAction(empty?.actions[0]?.id ?? ''), 'opcode:login is:ok');
+  });
+
+  it('says when the log ends if the searched range is later', () => {
+    const { empty } = atOnce(exploredCluster(clusterStory()).search('since:2026-06-01'));
+    assert.match(textOf(empty?.words), /The log ends .*at 08:/);
+  });
+
   it('offers all times if nothing matches in the searched range', () => {
     const model = exploredCluster(clusterStory());
     const { empty } = atOnce(model.search('is:failed since:2026-03-02T08:29:50Z'));
