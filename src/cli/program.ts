@@ -5,6 +5,7 @@ import type { Io } from './io';
 import { OutOfMemory } from '../answers/input/memory';
 import { withPatternsExpanded } from './patternArguments';
 import { version } from './version';
+import { suggestSearch } from './where/searchHint';
 
 /**
  * Runs the command line and returns the exit code.
@@ -44,6 +45,7 @@ export async function runProgram(
 
 async function runCommand(command: Command, words: CommandArgs, io: Io): Promise<number> {
   try {
+    suggestSearch(command, words, io);
     return await command.run(words, withColours(io, words));
   } catch (error) {
     if (!(error instanceof OutOfMemory || error instanceof UnusableOption)) throw error;
