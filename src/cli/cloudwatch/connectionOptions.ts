@@ -164,7 +164,8 @@ export async function sourceOf(
     // Later, the progress line would erase the process's prompt.
     const { credentials } = await clientSettings(connection, options);
     await credentials().catch((error: unknown) => {
-      if (error instanceof HumanError) throw error; // the first call explains any other
+      // The first call reports an interruption, and explains the SDK's errors.
+      if (error instanceof HumanError && !signal?.aborted) throw error;
     });
   }
   return new CloudWatchSource(connection, {
