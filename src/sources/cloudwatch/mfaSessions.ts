@@ -19,8 +19,10 @@ export function mfaCode(typed: string): string | undefined {
   return /^\d{6}$/.exec(typed.replace(/\s/g, ''))?.[0];
 }
 
-export const loadSignIn = () =>
-  import(/* webpackChunkName: "aws-logs" */ './credentials/profileCredentials.js');
+/** Async, because webpack's `import()` throws at once if a chunk is missing. */
+export async function loadSignIn() {
+  return import(/* webpackChunkName: "aws-logs" */ './credentials/profileCredentials.js');
+}
 
 /**
  * Sessions of profiles that may ask for a code, for a role or in a credential process. A code works
