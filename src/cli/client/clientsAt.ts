@@ -22,14 +22,16 @@ export class ClientsAt {
   private readonly known: Selection | undefined;
   /** The files to read again, how many lines they had, and the batches of a pipe. */
   private readonly later = new Map<LogFile, { lines: number; readonly kept: Batch[] }>();
+  private readonly report: ClientReport;
   private readonly span = new BatchTimes();
 
   constructor(
     private readonly words: CommandArgs,
     private readonly io: Pick<Io, 'identify' | 'now'>,
-    private readonly report = new ClientReport(true),
+    private readonly isState = true,
   ) {
-    const fixed = dependsOnLog(words) ? undefined : this.selection(undefined);
+    this.report = new ClientReport(isState);
+    const fixed = dependsOnLog(words, isState) ? undefined : this.selection(undefined);
     this.known = fixed && !needsLabels(fixed) ? fixed : undefined;
   }
 
@@ -79,7 +81,7 @@ export class ClientsAt {
   }
 
   private selection(log: LogTimes | undefined): Selection {
-    const { search, time, at = Infinity } = periodIn(this.words, this.io, log);
+    const { search, time, at = Infinity } = periodIn(this.words, this.io, log, this.isState);
     return { terms: search?.terms ?? [], time: { ...time, to: Math.min(time.to, at + 1) } };
   }
 }

@@ -9,7 +9,7 @@ import { atOnce } from '../../log/slices';
 import type { Clock } from '../../sources/clock';
 import { HumanError } from '../../sources/humanError';
 import { readRulesFile } from '../audit/rulesOption';
-import { ClientReport } from '../client/clientReport';
+import type { ClientReport } from '../client/clientReport';
 import { isGroup } from '../operands';
 import { type CommandArgs, stringValue } from '../command';
 import { InputProblems } from '../inputProblems';
@@ -109,7 +109,7 @@ export class ServedLogs {
     if (rules === undefined) throw this.failure(l10n.t('The rules file must be corrected.'));
     const notes = new InputProblems(io);
     const then = { ...io, now: () => time };
-    const clients = new ClientsAt(words, then, new ClientReport());
+    const clients = new ClientsAt(words, then, false);
     const set = await readLogSet(words, io, notes, {
       hasClients: true,
       onBatch(file, batch) {

@@ -103,8 +103,8 @@ function cacheHint(io: Io, least: number): (events: number) => void {
 }
 
 /** Validates what all commands that read events share: the times, `--local` and the inputs. */
-export function validateReading(words: CommandArgs): string | undefined {
-  const [recent, old] = possiblePeriods(words);
+export function validateReading(words: CommandArgs, areMoments = false): string | undefined {
+  const [recent, old] = possiblePeriods(words, areMoments);
   // A period that suits some logs is judged once they are read.
   return validateLocal(words) ?? (old.mistake && recent.mistake) ?? validateFiles(words);
 }

@@ -60,7 +60,7 @@ export const state: Command = {
     l10n.t('a file has no audit events, or the log begins later than the time'),
     l10n.t('a file could not be read completely, or the arguments are invalid'),
   ],
-  validate: (words) => validateOneTime(words) ?? validateReading(words),
+  validate: (words) => validateOneTime(words) ?? validateReading(words, true),
   async run(typed, io) {
     const words = withSubjects(typed);
     const complaints = new InputProblems(io);
@@ -76,7 +76,7 @@ export const state: Command = {
     const { set, record } = cluster;
     const log = Number.isFinite(record.last) ? record : undefined;
     const times = log ? set.times : clients.times;
-    const asked = periodIn(words, io, times);
+    const asked = periodIn(words, io, times, true);
     const { given: period, compare: other } = asked;
     if (period !== undefined) printPeriod(words, io, period);
     const until = words.values.until === undefined ? undefined : period && period.to - 1;

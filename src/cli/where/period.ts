@@ -32,7 +32,9 @@ export interface Period {
 interface Reference {
   /** The times of the logs, once they are read. */
   readonly log?: LogTimes | undefined;
-  /** Whether events can still arrive, so that all times count from now. */
+  /** Whether `--since` and `--until` stand in for `--compare` and `--at`, as in `state`. */
+  readonly areMoments?: boolean;
+  /** Whether events can still arrive, so that a search counts from now. */
   readonly isLive?: boolean;
   /** See `SearchClock`. */
   readonly start?: number;
@@ -40,19 +42,18 @@ interface Reference {
 
 /**
  * Reads `--since`, `--until`, `--period`, `--at`, `--compare` and the times in `--where`. A search
- * counts from the end of the log. Options count from now, but take a missing date from an old log.
+ * counts from the end of the log. Options count from now, so that a script never takes a stale log
+ * for today's. Only a moment takes its missing date from the log.
  * @param now Unix ms
  */
 export function periodOf(
   words: CommandArgs,
   now: number,
-  { log, isLive = false, start }: Reference = {},
+  { log, areMoments = false, isLive = false, start }: Reference = {},
 ): Period {
-  const ended = isLive ? undefined : log;
-  const old = ended && !isRecent(ended, now) ? ended : undefined;
   const clockOf = (times?: LogTimes) => ({ ...clockOfLogs(times, now * 1000), start });
   const clockFor = (...texts: readonly string[]) =>
-    clockOf(texts.some((text) => isFromClock(text, clockOf())) ? undefined : old);
+    clockOf(areMoments && !texts.some((text) => isFromClock(text, clockOf())) ? log : undefined);
   let mistake: string | undefined;
   const read = <Value>(name: string, parse: (text: string) => Value | undefined) => {
     const text = stringValue(words, name);
@@ -70,10 +71,9 @@ export function periodOf(
       : readEnd(text, since, from, clockFor(since, text)),
   );
   const named = read('period', (text) => parsePeriod(text, now * 1000));
-  // `start` and `end` are always those of the log.
-  const moment = (text: string) => parseMoment(text, now, /\d/.test(text) ? old : log);
+  const moment = (text: string) => parseMoment(text, now, log);
   const [at, compare] = [read('at', moment), read('compare', moment)];
-  const search = read('where', (text) => parseSearch(text, clockOf(ended)));
+  const search = read('where', (text) => parseSearch(text, clockOf(isLive ? undefined : log)));
 
   const limits = named
     ? { from: named.from, to: named.to + 1 }
@@ -94,14 +94,15 @@ export function isRecent({ last }: LogTimes, now: number): boolean {
 }
 
 /** The period for a log that ends now, and for one that ended long ago. */
-export function possiblePeriods(words: CommandArgs): readonly [Period, Period] {
+export function possiblePeriods(words: CommandArgs, areMoments = false): readonly [Period, Period] {
   const [now, longAgo] = [Date.now(), Date.UTC(2001, 0) * 1000];
-  return [periodOf(words, now), periodOf(words, now, { log: { first: longAgo, last: longAgo } })];
+  const log = { first: longAgo, last: longAgo };
+  return [periodOf(words, now), periodOf(words, now, { log, areMoments })];
 }
 
 /** Whether the period is known only once the logs are read. */
-export function dependsOnLog(words: CommandArgs): boolean {
-  const [one, other] = possiblePeriods(words).map(({ given, search, at }) =>
+export function dependsOnLog(words: CommandArgs, areMoments = false): boolean {
+  const [one, other] = possiblePeriods(words, areMoments).map(({ given, search, at }) =>
     JSON.stringify([given, search?.time, at]),
   );
   return one !== other;

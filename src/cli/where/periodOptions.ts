@@ -20,13 +20,14 @@ export function periodIn(
   words: CommandArgs,
   io: Pick<Io, 'identify' | 'now'>,
   times?: LogTimes,
+  areMoments = false,
 ): Period {
   const now = io.now?.() ?? Date.now();
   const log = Number.isFinite(times?.last) ? times : undefined;
   const isLive = words.words.some((word) =>
     word === '-' ? log && isRecent(log, now) : isGroup(word, words, io),
   );
-  const period = periodOf(words, now, { log, isLive });
+  const period = periodOf(words, now, { log, areMoments, isLive });
   const { mistake, time } = period;
   if (mistake === undefined) return period;
   throw new UnusableOption(withLogEnd(mistake.replace(/\.?$/, '.'), time, log?.last ?? NaN));

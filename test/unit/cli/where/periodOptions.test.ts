@@ -55,7 +55,7 @@ describe('--since and --until', () => {
     ['--where=since:7m', 3],
     ['--where=since:7m until:2026-03-12T03:09Z', 2],
     ['--where=since:7m --until=2026-03-12T03:09Z', 2],
-    ['--since=03:01 --until=03:08', 2],
+    ['--since=2026-03-12T03:01Z --until=03:08', 2],
     ['--until=2026-03-12T03:01:00.000001Z', 2],
     ['--since=2026-03-12T03:01:00.000001Z', 3],
   ] as const) {
@@ -70,10 +70,11 @@ describe('--since and --until', () => {
     });
   }
 
-  it('take a time of day from an old log, and from the clock for a recent one', async () => {
+  it('take a time of day from the log in state, but never let a stale log pass for today’s', async () => {
     assert.match((await ask('state --until=03:05')).output, /^At 2026-03-12T03:04:59Z/);
-    const { output } = await ask('state --until=06:00', undefined, Date.UTC(2026, 2, 12, 23));
-    assert.match(output, /^At 2026-03-12T05:59:59Z/);
+    const { code, complaints } = await ask('audit --since=03:05 --fail-on=critical');
+    assert.equal(code, 1);
+    assert.match(complaints, /log ends at 2026-03-12T03:09:00Z/);
   });
 
   it('count from now in a pipe that may still be running', async () => {
@@ -104,12 +105,12 @@ describe('--since and --until', () => {
   });
 
   it('are repeated with their microseconds', async () => {
-    const { complaints } = await ask('decode --since=03:00 --until=03:01:00.000900');
+    const { complaints } = await ask('decode --since=2026-03-12T03:00Z --until=03:01:00.000900');
     assert.match(complaints, /Time: \S+T03:00:00\.000Z to \S+T03:01:00\.000900Z\./);
   });
 
   it('let audit pass a quiet period inside the log', async () => {
-    assert.equal((await ask('audit --since=03:00:10 --until=03:00:20')).code, 0);
+    assert.equal((await ask('audit --since=2026-03-12T03:00:10Z --until=03:00:20')).code, 0);
   });
 
   it('include a change at the very start in state @slow', async () => {
