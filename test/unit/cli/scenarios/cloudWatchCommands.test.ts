@@ -96,10 +96,9 @@ describe('the CloudWatch commands', () => {
     assert.equal(await fetched(false), raw);
     assert.equal(await fetched(true, '--format', 'raw'), raw);
     assert.match(await fetched(false, '--columns', 'opcode'), /^Opcode\nCN_LOGIN\n$/);
-    assert.match(
-      await fetched(false, '--local'),
-      /^Time \(local\) .*\n2020-09-13T\S+[+-]\d\d:\d\d /,
-    );
+    const [, local = ''] =
+      /^Time \(local\) .*\n(\S+[+-]\d\d:\d\d) /.exec(await fetched(false, '--local')) ?? [];
+    assert.equal(Date.parse(local), start);
   });
 
   it('stop after --limit events, even while more may come', async () => {
@@ -148,10 +147,9 @@ describe('the CloudWatch commands', () => {
         { name: 'hsm-empty' },
       ],
     });
-    assert.match(
-      (await run('streams', group, '--local')).output,
-      /\t2020-09-13T\S+\.000[+-]\d\d:\d\d\n/,
-    );
+    const listed = await run('streams', group, '--local');
+    const [, local = ''] = /\t(\S+\.000[+-]\d\d:\d\d)\n/.exec(listed.output) ?? [];
+    assert.equal(Date.parse(local), start);
 
     endpoint.faults.add({ kind: 'accessDenied' });
     const failed = await run('streams', group, '--format', 'json');
