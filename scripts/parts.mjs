@@ -1,5 +1,8 @@
 // The parts of `npm test` and `npm test -- release`. Prerequisites come first, then the others from
 // the slowest to the quickest, so no core idles at the end.
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { root } from './setup.mjs';
 
 /**
  * @typedef {object} Part
@@ -72,6 +75,16 @@ const inRelease = (part) => ({ ...part, group: 'release' });
 
 const testsIn = (folder) => [`out/test/${folder}/**/*.test.js`];
 
+const fewerCases = { CLOUDHSM_TEST_FEWER_CASES: 'yes' };
+
+/** The unit tests that `fewerCases` shortens. */
+const testsWithCases = () =>
+  readdirSync(path.join(root, 'test/unit'), { recursive: true })
+    .filter((file) => file.endsWith('.test.ts'))
+    .map((file) => `test/unit/${file.replaceAll(path.sep, '/')}`)
+    .filter((file) => /'fast-check'|\/caseCount'/.test(readFileSync(path.join(root, file), 'utf8')))
+    .map((file) => `out/${file.replace(/\.ts$/, '.js')}`);
+
 /** @returns {Part} */
 export const mochaPart = (name, what, files) => ({
   name,
@@ -135,7 +148,7 @@ export const parts = [
     group: 'quick',
     what: `unit tests that are not marked @slow: half ${half}`,
     run: [roomy, 'out/test/host/runQuickTests.js', half, '2'],
-    env: noCertificates,
+    env: { ...noCertificates, ...fewerCases },
     after: ['types'],
     counts: true,
   })),
@@ -158,6 +171,13 @@ export const parts = [
     run: ['out/test/host/prepare.js', oldest],
     after: ['types', 'vscode'],
   },
+  inRelease(
+    mochaPart(
+      'release-cases',
+      'unit tests that generate cases, with all of them',
+      testsWithCases(),
+    ),
+  ),
   {
     name: 'release-bench',
     group: 'release',
@@ -223,7 +243,7 @@ export function before({ after = [], needs = [] }) {
  * @param {readonly string[]} names empty for all but `quick` and `release`
  */
 export function chosenParts(names) {
-  if (names.length === 0) return parts.filter((part) => !part.group).map(withBundle);
+  if (names.length === 0) return parts.filter((part) => !part.group).map(inWholeRun);
   const meant = (names.includes('quick') ? [...names, 'lint', 'grammar'] : names).flatMap(
     partsNamed,
   );
@@ -250,8 +270,15 @@ export function withPrerequisites(wanted) {
   return [...new Set([...parts, ...wanted])].filter((part) => chosen.has(part));
 }
 
-/** A whole run builds the bundles anyway, so its unit tests can start the faster command line. */
-function withBundle(part) {
+/**
+ * A whole run builds the bundles anyway, so its unit tests can start the faster command line. It leaves
+ * most generated cases to `release`.
+ */
+function inWholeRun(part) {
   if (!part.name.startsWith('unit-')) return part;
-  return { ...part, needs: ['build'], env: { ...part.env, CLOUDHSM_TEST_BUNDLED: 'yes' } };
+  return {
+    ...part,
+    needs: ['build'],
+    env: { ...part.env, ...fewerCases, CLOUDHSM_TEST_BUNDLED: 'yes' },
+  };
 }

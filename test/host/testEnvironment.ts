@@ -19,6 +19,8 @@ export const testEnvironment = {
   unmarked: 'CLOUDHSM_TEST_UNMARKED',
   /** The seed of the property tests, an integer. */
   seed: 'CLOUDHSM_TEST_SEED',
+  /** If set, unit tests try fewer generated cases. See caseCount.ts. */
+  fewerCases: 'CLOUDHSM_TEST_FEWER_CASES',
   /** How many innocent clusters the property test of the findings composes. */
   clusters: 'CLOUDHSM_TEST_CLUSTERS',
   /** How many stories of a changing log group the property test of fetching plays. */

@@ -16,6 +16,7 @@ import { ClusterTab, type TabOptions } from '../../fixtures/clusterTab';
 import { EagerClock } from '../../fixtures/eagerClock';
 import { eagerRates } from '../../fixtures/eagerRates';
 import { useShortBackoff } from '../../fixtures/shortBackoff';
+import { caseCount } from '../../host/caseCount';
 import { testEnvironment } from '../../host/testEnvironment';
 import { until } from '../../host/until';
 import { runCommand } from '../cli/fakeIo';
@@ -212,7 +213,7 @@ describe('a log group that changes', () => {
     }
   });
 
-  const numRuns = 20;
+  const numRuns = caseCount(20);
   const { seed = 0 } = fc.readConfigureGlobal();
   for (
     let done = 0;

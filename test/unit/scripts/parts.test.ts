@@ -28,6 +28,16 @@ describe('the parts of npm test', () => {
     });
   }
 
+  it('try fewer generated cases, all of which release and a named part try', async () => {
+    const shortened = async (...names: string[]) =>
+      namesOf((await chosen(...names)).filter(({ env }) => env?.CLOUDHSM_TEST_FEWER_CASES));
+    assert.deepEqual(await shortened(), ['unit-main', 'unit-log']);
+    assert.deepEqual(await shortened('release', 'unit'), []);
+    const released = (await chosen('release')).flatMap(({ run }) => run);
+    for (const test of ['log/print/eventWriter', 'log/containers/records/recordTemplates'])
+      assert.ok(released.includes(`out/test/unit/${test}.test.js`), test);
+  });
+
   it('include the grammar in a quick run, and no build', async () => {
     const names = namesOf(await chosen('quick'));
     assert.ok(names.includes('grammar'));

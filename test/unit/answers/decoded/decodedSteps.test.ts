@@ -16,6 +16,7 @@ import type { DecodedView } from '../../../../src/answers/decoded/decodedView';
 import { auditLogs } from '../../../fixtures/auditLogs';
 import { sampleEvents } from '../../../fixtures/containers/storedEvents';
 import { searchedBy, type StoredFilter } from '../../../fixtures/filters';
+import { caseCount } from '../../../host/caseCount';
 
 function view(
   texts: readonly string[],
@@ -38,7 +39,7 @@ function view(
 }
 
 /** Each run makes three views of up to 36 events. */
-const numRuns = 40;
+const numRuns = caseCount(40);
 
 const filters = fc.constantFrom<StoredFilter>(
   {},

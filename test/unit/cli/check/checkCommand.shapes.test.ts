@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { clusterStory } from '../../../fixtures/cluster/clusterStory';
+import { caseCount } from '../../../host/caseCount';
 import { runCommand } from '../fakeIo';
 
 describe('check --shapes', () => {
@@ -41,7 +42,7 @@ describe('check --shapes', () => {
         assert.ok(!output.includes(name), name);
         assert.doesNotMatch(output, /\d{5}|0x[\da-f]{5}|hsm-a|admin\b|_app|_officer|\d\d[:/]\d\d/);
       }),
-      { numRuns: 25 },
+      { numRuns: caseCount(25) },
     );
   });
 });

@@ -11,6 +11,7 @@ import { openRawFile } from '../../../../src/sources/files/indexedFile';
 import { auditLogText } from '../../../bench/fixtures/auditLog';
 import { alertFaults, sarifFaults, type Sarif } from '../../../fixtures/sarif';
 import { streamLogs } from '../../../fixtures/streamLogs';
+import { caseCount } from '../../../host/caseCount';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
 import { runCommand, runOnDisk, systemError } from '../fakeIo';
 import { skipOnWindows } from '../../../host/skips';
@@ -44,7 +45,7 @@ describe('the findings of a check as SARIF', () => {
           assert.deepEqual(alertFaults(await sarif({ 'logs/a b#1%.log': texts.join('') })), []);
         },
       ),
-      { numRuns: 40 },
+      { numRuns: caseCount(40) },
     );
   });
 

@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import type { Io } from '../../../../src/cli/io';
 import { auditLogText } from '../../../bench/fixtures/auditLog';
 import { streamLogs } from '../../../fixtures/streamLogs';
+import { caseCount } from '../../../host/caseCount';
 import { at, decoded, printed, sequences } from '../decodedFiles';
 import { runCommand, systemError } from '../fakeIo';
 
@@ -110,7 +111,7 @@ describe('merging files on the command line', () => {
           );
         },
       ),
-      { numRuns: 40 },
+      { numRuns: caseCount(40) },
     );
   });
 

@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { auditLogText } from '../../../bench/fixtures/auditLog';
 import { auditLogs } from '../../../fixtures/auditLogs';
+import { caseCount } from '../../../host/caseCount';
 import { runCommand, systemError } from '../fakeIo';
 import { at, decoded, printed } from '../decodedFiles';
 
@@ -253,7 +254,7 @@ describe('decoding files on the command line', () => {
           ]),
         );
       }),
-      { numRuns: 60 },
+      { numRuns: caseCount(60) },
     );
   });
 

@@ -11,6 +11,7 @@ import { logFiles, smallCluster } from '../../../fixtures/cluster/clusterStory';
 import type { KnownEvent } from '../../../fixtures/cluster/simulatedHsm';
 import { filterPage, incompleteDownloads, readTimeout } from '../../../fixtures/downloads';
 import type { Sarif } from '../../../fixtures/sarif';
+import { caseCount } from '../../../host/caseCount';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
 import { aDay, daily, visit } from '../../cluster/findings/scenarios/scenario';
 import { runOnDisk } from '../fakeIo';
@@ -176,7 +177,7 @@ describe('an audit of a folder @slow', () => {
         const isFound = rules.includes('key-exported') || rules.includes('not-audited');
         assert.ok(code !== 0 && isFound, `${rules.join()}\n${textOf(texts)}`);
       }),
-      { numRuns: 100, endOnFailure: true },
+      { numRuns: caseCount(100), endOnFailure: true },
     ));
 
   it('says that it could not audit a download that failed before the theft', () =>
@@ -185,7 +186,7 @@ describe('an audit of a folder @slow', () => {
         const { code, rules, complaints } = await audit(files, packing);
         assert.ok(code !== 0 && rules.includes('not-audited'), complaints);
       }),
-      { numRuns: 40, endOnFailure: true },
+      { numRuns: caseCount(40), endOnFailure: true },
     ));
 
   it('passes a quiet cluster, whatever harmless things are beside or in its logs', async () => {
@@ -272,7 +273,7 @@ describe('an audit of a folder @slow', () => {
         packings,
         (one, others, packing) => assertPasses([one, ...others], packing),
       ),
-      { numRuns: 25, endOnFailure: true },
+      { numRuns: caseCount(25), endOnFailure: true },
     );
   });
 });

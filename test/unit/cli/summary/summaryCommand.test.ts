@@ -12,6 +12,7 @@ import { auditLogs } from '../../../fixtures/auditLogs';
 import { recordForms } from '../../../fixtures/containers/recordForms';
 import { sampleEvents } from '../../../fixtures/containers/storedEvents';
 import { textForms } from '../../../fixtures/containers/textForms';
+import { caseCount } from '../../../host/caseCount';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
 import { runCommand, runOnDisk, systemError, type Content } from '../fakeIo';
 import { ClientReport } from '../../../../src/cli/client/clientReport';
@@ -253,7 +254,7 @@ describe('the summary of logs', () => {
           bytes.length - inEvents.reduce((all, one) => all + one, 0),
         );
       }),
-      { numRuns: 60 },
+      { numRuns: caseCount(60) },
     );
   });
 

@@ -10,6 +10,7 @@ import {
 import { opcodePlace, subjectPlaces } from '../../../../src/cluster/subjects/subjectPlaces';
 import { originOf, rowsOf } from '../../../../src/cluster/subjects/subjectRows';
 import { auditLogs } from '../../../fixtures/auditLogs';
+import { caseCount } from '../../../host/caseCount';
 
 interface Written {
   readonly opcode: string;
@@ -82,7 +83,7 @@ describe('the subject of an event', () => {
           }
         }
       }),
-      { numRuns: 60 },
+      { numRuns: caseCount(60) },
     );
   });
 
@@ -95,7 +96,7 @@ describe('the subject of an event', () => {
           assert.deepEqual(opcodePlace(log, row), field?.valueSpan);
         }
       }),
-      { numRuns: 60 },
+      { numRuns: caseCount(60) },
     );
   });
 });

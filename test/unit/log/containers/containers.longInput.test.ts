@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { readBytes } from '../../../fixtures/containers/readBytes';
+import { caseCount, casesAmong } from '../../../host/caseCount';
 
 const time = 'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812';
 
@@ -29,13 +30,14 @@ const inputs: Readonly<Record<string, readonly [content: string, events: number]
 };
 
 describe('a long input @slow', () => {
-  for (const [title, [content, events]] of Object.entries(inputs)) {
+  for (const [title, [content, events]] of casesAmong(Object.entries(inputs))) {
     it(`is read in one pass: ${title}`, () => {
       assert.equal(readBytes(content).records.length, events);
     });
   }
 
   it('is indexed in one pass: events on one line', () => {
-    assert.equal(AuditLog.of(oneLine(200_000)).length, 200_000);
+    const events = caseCount(200_000);
+    assert.equal(AuditLog.of(oneLine(events)).length, events);
   });
 });

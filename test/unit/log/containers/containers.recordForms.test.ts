@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { cluster, sampleEvents, storedEvents } from '../../../fixtures/containers/storedEvents';
 import { readBytes, type ReadBytes } from '../../../fixtures/containers/readBytes';
 import { recordForms } from '../../../fixtures/containers/recordForms';
+import { caseCount } from '../../../host/caseCount';
 
 const chunkSizes = fc.array(fc.integer({ min: 1, max: 400 }), { minLength: 1, maxLength: 5 });
 const gunzip = (bytes: Uint8Array): Uint8Array => gunzipSync(bytes);
@@ -44,7 +45,7 @@ describe('record containers', () => {
           );
           assert.deepEqual(read(content, sizes).records, whole.records);
         }),
-        { numRuns: 30 },
+        { numRuns: caseCount(30) },
       );
     });
 

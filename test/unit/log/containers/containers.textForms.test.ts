@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { cluster, sampleEvents, storedEvents } from '../../../fixtures/containers/storedEvents';
 import { readBytes } from '../../../fixtures/containers/readBytes';
 import { textForms } from '../../../fixtures/containers/textForms';
+import { caseCount } from '../../../host/caseCount';
 
 const chunkSizes = fc.array(fc.integer({ min: 1, max: 400 }), { minLength: 1, maxLength: 5 });
 
@@ -39,7 +40,7 @@ describe('text containers', () => {
           );
           assert.deepEqual(readBytes(content, sizes).records, whole.records);
         }),
-        { numRuns: 40 },
+        { numRuns: caseCount(40) },
       );
     });
 

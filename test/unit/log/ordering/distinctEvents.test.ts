@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { DistinctEvents, writerOf } from '../../../../src/log/ordering/distinctEvents';
 import { AuditLog } from '../../../../src/log/table/auditLog';
+import { caseCount } from '../../../host/caseCount';
 
 const event = fc.record({
   second: fc.integer({ min: 0, max: 2 }),
@@ -40,7 +41,7 @@ describe('distinct events', () => {
           assert.deepEqual(distinct.add(AuditLog.of(texts.join('')), writerOf(name)), expected);
         }
       }),
-      { numRuns: 30 },
+      { numRuns: caseCount(30) },
     );
   });
 });

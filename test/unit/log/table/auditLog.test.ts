@@ -4,6 +4,7 @@ import { AuditLog } from '../../../../src/log/table/auditLog';
 import { auditLogText } from '../../../bench/fixtures/auditLog';
 import { auditLogs } from '../../../fixtures/auditLogs';
 import { tableRows } from '../../../fixtures/tableRows';
+import { caseCount } from '../../../host/caseCount';
 
 describe('a log of a text that changed', () => {
   it('has the rows of a fresh index, wherever the texts diverge @slow', () => {
@@ -28,7 +29,7 @@ describe('a log of a text that changed', () => {
           }
         },
       ),
-      { numRuns: 200 },
+      { numRuns: caseCount(200) },
     );
   });
 

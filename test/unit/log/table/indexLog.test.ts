@@ -9,6 +9,7 @@ import { utf8Places } from '../../../../src/log/scan/utf8Places';
 import { segments } from '../../../../src/log/text/segments';
 import { auditLogs } from '../../../fixtures/auditLogs';
 import { decodedRow, tableRow, textBetween } from '../../../fixtures/tableRows';
+import { caseCount } from '../../../host/caseCount';
 
 /** Checks every row's fields and position against the decoder. */
 function assertAgrees(log: AuditLog): void {
@@ -130,7 +131,7 @@ describe('the index', () => {
         }
         assertAgrees(AuditLog.of(changed));
       }),
-      { numRuns: 300 },
+      { numRuns: caseCount(300) },
     );
   });
 
@@ -176,7 +177,7 @@ describe('the index', () => {
           assert.equal(places[text.length], bytes.length);
         },
       ),
-      { numRuns: 1000 },
+      { numRuns: caseCount(1000) },
     );
   });
 

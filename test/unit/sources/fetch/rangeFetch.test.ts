@@ -7,6 +7,7 @@ import { nodeSpoolFiles } from '../../../../src/sources/spool/spoolFiles';
 import type { StreamSpool } from '../../../../src/sources/spool/streamSpool';
 import { allTime, type TimeRange } from '../../../../src/sources/timeRange';
 import { EagerClock } from '../../../fixtures/eagerClock';
+import { caseCount } from '../../../host/caseCount';
 import { memoryFiles } from './memoryFiles';
 import { fullAfter } from './fullDisk';
 import { MemorySource } from './memorySource';
@@ -110,7 +111,7 @@ describe('fetching a time range', () => {
           }
         },
       ),
-      { numRuns: 150 },
+      { numRuns: caseCount(150) },
     );
   });
 

@@ -15,6 +15,7 @@ import { HumanError } from '../../../../src/sources/humanError';
 import { auditLogs } from '../../../fixtures/auditLogs';
 import { auditLogText } from '../../../bench/fixtures/auditLog';
 import { tableRows } from '../../../fixtures/tableRows';
+import { caseCount } from '../../../host/caseCount';
 
 /** Checks that indexing in parts of these byte sizes gives the same rows as one pass. */
 function assertParts(text: string, firstSize: number, size: number): void {
@@ -49,7 +50,7 @@ describe('a log cut into parts @slow', () => {
           assertParts(text, firstSize, size);
         },
       ),
-      { numRuns: 100 },
+      { numRuns: caseCount(100) },
     );
   });
 

@@ -18,6 +18,7 @@ import {
 } from '../../../fixtures/containers/readLog';
 import { subscriptionRecord } from '../../../fixtures/containers/recordForms';
 import { storedEvents } from '../../../fixtures/containers/storedEvents';
+import { caseCount } from '../../../host/caseCount';
 
 /** Decompresses truncated gzip. */
 function gunzippedBeginning(bytes: Uint8Array): string {
@@ -38,7 +39,7 @@ describe('opening a compressed log', () => {
           some.map(({ message }) => message),
         );
       }),
-      { numRuns: 30 },
+      { numRuns: caseCount(30) },
     );
   });
 

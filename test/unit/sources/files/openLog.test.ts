@@ -24,6 +24,7 @@ import {
 import { recordForms } from '../../../fixtures/containers/recordForms';
 import { cluster } from '../../../fixtures/containers/storedEvents';
 import { textForms } from '../../../fixtures/containers/textForms';
+import { caseCount } from '../../../host/caseCount';
 
 /** Everything a read found. Damage to the gzip and to its content is reported in no fixed order. */
 function account({ log, records }: Read) {
@@ -77,7 +78,7 @@ describe('opening a log', () => {
         const cut = await piped(inChunks(bytes, size));
         assert.deepEqual(account(cut), account(whole));
       }),
-      { numRuns: 150 },
+      { numRuns: caseCount(150) },
     );
   });
 

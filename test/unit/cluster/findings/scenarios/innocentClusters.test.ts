@@ -5,6 +5,7 @@ import type { DescribedFinding } from '../../../../../src/cluster/findings/words
 import { logOf, rowOf, type Place } from '../../../../../src/cluster/record/recordLog';
 import { innocentCluster, repairedUser } from '../../../../fixtures/cluster/innocentCluster';
 import type { KnownEvent } from '../../../../fixtures/cluster/simulatedHsm';
+import { caseCount } from '../../../../host/caseCount';
 import { testEnvironment } from '../../../../host/testEnvironment';
 import { verdictOn } from './scenario';
 
@@ -85,7 +86,7 @@ function falseStatements(seed: number): readonly string[] {
 
 describe('the audit of clusters that are composed of innocent parts @slow', () => {
   it('states nothing that did not happen, and gives every event its printed time', () => {
-    const numRuns = Number(process.env[testEnvironment.clusters] ?? 200);
+    const numRuns = Number(process.env[testEnvironment.clusters] ?? caseCount(200));
     fc.assert(
       fc.property(fc.noBias(fc.noShrink(fc.nat())), (seed) =>
         assert.deepEqual(falseStatements(seed), []),

@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { readBytes } from '../../../../fixtures/containers/readBytes';
 import { recordForms } from '../../../../fixtures/containers/recordForms';
 import { sampleEvents } from '../../../../fixtures/containers/storedEvents';
+import { caseCount } from '../../../../host/caseCount';
 
 describe('CSV that lost a closing quote', () => {
   const csv = recordForms.filter(({ container }) => container === 'csv');
@@ -40,7 +41,7 @@ describe('CSV that lost a closing quote', () => {
           const lost = whole.filter((message) => !found.has(message));
           assert.ok(lost.length <= 1, `${title}: ${lost.length} lost`);
         }),
-        { numRuns: 300 },
+        { numRuns: caseCount(300) },
       );
     }
   });

@@ -13,6 +13,7 @@ import {
   storedEvents,
   type StoredEvent,
 } from '../../../../fixtures/containers/storedEvents';
+import { caseCount } from '../../../../host/caseCount';
 
 const chunkSizes = fc.array(fc.integer({ min: 1, max: 400 }), { minLength: 1, maxLength: 5 });
 
@@ -62,7 +63,7 @@ describe('flat JSON', () => {
         });
         assert.deepEqual([reading.foreignCount, reading.damaged.length], [0, 0]);
       }),
-      { numRuns: 60 },
+      { numRuns: caseCount(60) },
     );
   });
 
@@ -110,7 +111,7 @@ describe('flat JSON', () => {
         assert.ok(lines <= said.length && lines >= said.length - origins.length, message);
         assert.deepEqual([reading.foreignCount, reading.damaged.length], [0, 0]);
       }),
-      { numRuns: 200 },
+      { numRuns: caseCount(200) },
     );
   });
 

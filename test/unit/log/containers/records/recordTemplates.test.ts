@@ -18,6 +18,7 @@ import { flatObject, recordForms } from '../../../../fixtures/containers/recordF
 import type { StoredEvent } from '../../../../fixtures/containers/storedEvents';
 import { textForms } from '../../../../fixtures/containers/textForms';
 import { mutated } from '../../../../fuzz/mutatedLog';
+import { casesAmong } from '../../../../host/caseCount';
 
 interface Form {
   readonly title: string;
@@ -175,7 +176,7 @@ describe('records that are alike @slow', () => {
   });
 
   const events = storedEvents(21);
-  for (const [seed, { title, write }] of forms.entries()) {
+  for (const [seed, { title, write }] of casesAmong(forms.entries())) {
     it(`${title}: gives the same events and notes as each record alone, damaged anywhere`, () => {
       const random = seededRandom(seed);
       const content = Buffer.from(write(events) as string);
