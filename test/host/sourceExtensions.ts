@@ -1,6 +1,5 @@
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
-import { pathToFileURL } from 'node:url';
 
 interface Manifest {
   readonly publisher: string;
@@ -42,7 +41,7 @@ async function entry(folder: string): Promise<Entry> {
   return {
     identifier: { id: `${publisher}.${name}` },
     version,
-    location: { $mid: 1, path: pathToFileURL(folder).pathname, scheme: 'file' },
+    location: { $mid: 1, path: folder, scheme: 'file' },
     metadata: { installedTimestamp: 0, pinned: true, source: 'vsix' },
   };
 }

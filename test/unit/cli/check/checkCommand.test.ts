@@ -345,7 +345,7 @@ describe('the check of what was not all read', () => {
         );
       };
       const { output, complaints, code } = await runCommand(['check', file], {}, { openRaw });
-      assert.match(complaints, /^cloudhsm-logs: \S+gone\.log: the file was deleted or replaced /);
+      assert.match(complaints, /^cloudhsm-logs: .+gone\.log: the file was deleted or replaced /);
       assert.match(output, /1 file could not be read completely\.\n$/);
       assert.equal(code, 2);
     });
