@@ -21,7 +21,7 @@ export const testEnvironment = {
   seed: 'CLOUDHSM_TEST_SEED',
   /** If set, unit tests try fewer generated cases. See caseCount.ts. */
   fewerCases: 'CLOUDHSM_TEST_FEWER_CASES',
-  /** How many innocent clusters the property test of the findings composes. */
+  /** How many random clusters a property test composes. */
   clusters: 'CLOUDHSM_TEST_CLUSTERS',
   /** How many stories of a changing log group the property test of fetching plays. */
   stories: 'CLOUDHSM_TEST_STORIES',
