@@ -34,7 +34,8 @@ export class UnnamedHsms {
   private hasUnnamed = false;
   private known = 0;
   private switches = 0;
-  private readonly seen = new Set<number>();
+  /** The first row of each partition. */
+  private readonly seen = new Map<number, number>();
   private names: ReadonlySet<string | undefined> = new Set();
   /** The row count, partition count and result of the last check. */
   private looked = { rows: 0, bytes: 0, areHsms: false };
@@ -58,7 +59,7 @@ export class UnnamedHsms {
       return isOnly ? { table, name, streamOf: () => stream } : log;
     }
     // A single HSM may change its partition at a restart, but does not switch back.
-    if (this.seen.size < 2 || this.switches < this.seen.size) return log;
+    if (this.seen.size < 2 || (this.switches < this.seen.size && !this.overlap(table))) return log;
     const { rows, bytes } = this.looked;
     if (hasUnknown || bytes !== this.seen.size || this.rows >= 2 * rows) {
       const areAll = areHsms(table, this.partitions);
@@ -68,13 +69,27 @@ export class UnnamedHsms {
     const names = Array.from({ length: 256 }, (_, byte) =>
       guessedHsm(formatHex(byte), isAlone ? undefined : name),
     );
-    this.names = new Set(Array.from(this.seen, (byte) => names[byte]));
+    this.names = new Set(Array.from(this.seen.keys(), (byte) => names[byte]));
     return { table, name, streamOf: (row) => names[this.partitions[row] ?? 0] };
   }
 
   /** Whether an HSM's name was made up for a partition of this log. */
   hasNamed(hsm: string): boolean {
     return this.names.has(hsm);
+  }
+
+  /** Whether what looks like a restart goes over the same time again, as in concatenated logs. */
+  private overlap(table: EventTable): boolean {
+    const spans = [...this.seen.values()].map((first, at, firsts) => {
+      const ends = [table.time(first), table.time((firsts[at + 1] ?? table.length) - 1)];
+      return { start: table.startKey(first), from: Math.min(...ends), to: Math.max(...ends) };
+    });
+    return spans.some((one) => {
+      const middle = (one.from + one.to) / 2;
+      return spans.some(
+        (other) => other.start !== one.start && other.from < middle && middle < other.to,
+      );
+    });
   }
 
   /**
@@ -106,7 +121,8 @@ export class UnnamedHsms {
       if (own === 0) hasUnknown = true;
       if (own === 0 || own === this.known) continue;
       if (this.known !== 0) this.switches++;
-      this.seen.add((this.known = own));
+      this.known = own;
+      if (!this.seen.has(own)) this.seen.set(own, row);
     }
     return hasUnknown;
   }

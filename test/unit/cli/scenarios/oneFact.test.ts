@@ -141,6 +141,19 @@ describe('a log of logins only', () => {
       }
   });
 
+  it('shows no restart, and each login once, if one HSM’s lines follow another’s', async () => {
+    const own = Object.values(logins(24)).join('');
+    const other = own
+      .replaceAll('Handle : 0xa', 'Handle : 0xb')
+      .replaceAll('counter : 0x10', 'counter : 0x20');
+    const files = { 'grep.log': own + other };
+    const { output, code } = await run(files, 'audit', '--fail-on', 'high');
+    assert.match(output, /The log looks filtered/);
+    assert.doesNotMatch(output, /restarted/);
+    assert.equal(code, 1);
+    assert.match(await shown(files, 'audit', '--format', 'md'), /\| signer \|.*\| 12 \| 0 \|/);
+  });
+
   it('has its logins counted, even if it may mix HSMs', async () => {
     for (const count of [2, 12]) {
       const report = await shown(unnamed(logins(2 * count)), 'audit', '--format', 'md');

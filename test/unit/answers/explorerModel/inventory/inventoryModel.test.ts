@@ -285,6 +285,12 @@ describe('the Users and Keys views', () => {
     assert.deepEqual(marked({ keys }), [`In an incident (high): Root: key tls-root ${whole}`]);
   });
 
+  it('name a user who is gone without a deletion', () => {
+    const model = listedExplorer(scriptedLogs('0 a 1.1 LOGIN bob', '60 a 2.1 LOGIN bob !206'));
+    const { shown } = shownInventory(model, 'users');
+    assert.match(textOf(shown.notes[0]!.words), /^No HSM has bob any more/);
+  });
+
   it('offer to read the rest of a partly loaded cluster, and do not claim “Never”', () => {
     const model = listedExplorer(logs);
     model.setState({ ...model.facts.state, canFetch: true, unread: [{ from: 0, to: 1 }] });
