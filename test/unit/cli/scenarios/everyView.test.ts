@@ -1,0 +1,321 @@
+import assert from 'node:assert/strict';
+import fc from 'fast-check';
+import type { ExplorerModel } from '../../../../src/answers/explorerModel/explorerModel';
+import { atOnce } from '../../../../src/log/slices';
+import { AuditLog } from '../../../../src/log/table/auditLog';
+import { isoMicroseconds } from '../../../../src/log/time/moments';
+import { applications, randomCluster } from '../../../fixtures/cluster/randomCluster';
+import { eventLinesOf, textOf } from '../../../fixtures/exploredCluster';
+import { shownFindings } from '../../../fixtures/shownFindings';
+import { listedExplorer, shownInventory } from '../../../fixtures/shownInventory';
+import { testEnvironment } from '../../../host/testEnvironment';
+import { useGroupEndpoint } from '../cloudwatch/groupEndpoint';
+import { type Outcome, runCommand } from '../fakeIo';
+
+type Row = Readonly<Record<string, unknown>>;
+
+/** A cluster whose logs may have lost their beginning and some events, and what is asked of it. */
+function sceneOf(seed: number) {
+  const { random, hsms, everyKey } = randomCluster(seed);
+  const all = hsms
+    .flatMap(({ events }) => events)
+    .sort((one, other) => Number(one.usecs - other.usecs));
+  const loss = random.pick([0, 0, 0.03]);
+  const events = all
+    .slice(random.pick([0, random.integer(0, all.length >> 1)]))
+    .filter(() => !random.chance(loss));
+  const streams = hsms
+    .map(({ name }) => ({ name, events: events.filter(({ hsm }) => hsm === name) }))
+    .filter((one) => one.events.length > 0)
+    .map((one) => ({ ...one, text: one.events.map(({ text }) => `${text}\n\n`).join('') }));
+  // Each end is at an event, or a microsecond later.
+  const near = (at: number): number => Number(events[at]!.usecs) + random.integer(0, 1);
+  const first = random.integer(0, events.length - 5);
+  const since = random.chance(0.7) ? near(first) : -Infinity;
+  const until = random.chance(0.7) ? near(random.integer(first + 4, events.length - 1)) : Infinity;
+  const [user, key] = [random.pick(applications), String(random.pick(everyKey).handle)];
+  const terms = [`user:${user}`, `by:${user}`, user, `key:${key}`, 'is:failed', 'opcode:CN_LOGIN'];
+  const term = () =>
+    random.pick(['', '', '-']) + random.pick([...terms, `hsm:${random.pick(streams).name}`]);
+  const limits = Object.entries({ since, until }).filter(([, time]) => Number.isFinite(time));
+  return {
+    streams,
+    user,
+    key,
+    search: Array.from({ length: random.integer(1, 2) }, term).join(' '),
+    options: limits.map(([name, time]) => `--${name}=${isoMicroseconds(time)!}`),
+    terms: limits.map(([name, time]) => `${name}:${isoMicroseconds(time)!}`).join(' '),
+    mayCutCommand: events.some(({ usecs }) => usecs < since && usecs > since - 1e6),
+    inPeriod: events.filter(({ usecs }) => usecs >= since && usecs < until).length,
+  };
+}
+
+type Scene = ReturnType<typeof sceneOf>;
+
+/** Asks the views of one scene, and fails at the first fact that two of them give differently. */
+class Views {
+  readonly agreed = new Map<string, unknown>();
+
+  constructor(
+    readonly scene: Scene,
+    readonly model: ExplorerModel,
+    private readonly run: (words: readonly string[]) => Promise<Outcome>,
+    readonly isGroup: boolean,
+  ) {}
+
+  agree(fact: string, answers: Row): void {
+    const [first] = Object.values(answers);
+    assert.notEqual(first, undefined, fact);
+    const alike = Object.fromEntries(Object.keys(answers).map((view) => [view, first]));
+    const { search, terms } = this.scene;
+    assert.deepEqual(
+      answers,
+      alike,
+      `${fact} of ${this.isGroup ? 'the group' : 'files'}: ${search} ${terms}`,
+    );
+    this.agreed.set(fact, first);
+  }
+
+  async text(...words: readonly string[]): Promise<string> {
+    const { code, output, complaints } = await this.run(words);
+    assert.ok(code < 2, `${words.join(' ')}: ${complaints}`);
+    return output;
+  }
+
+  async json(...words: readonly string[]): Promise<Record<string, Row[]>> {
+    return JSON.parse(await this.text(...words, '--format=json')) as Record<string, Row[]>;
+  }
+
+  /** In the period. */
+  async count(by: string, search: string): Promise<Row[]> {
+    return (await this.json('count', `--by=${by}`, `--where=${search}`, ...this.scene.options))
+      .rows!;
+  }
+
+  /** In the period. */
+  explore(search: string): ExplorerModel {
+    atOnce(this.model.search(`${search} ${this.scene.terms}`));
+    return this.model;
+  }
+}
+
+const sum = (rows: readonly Row[], member: string): number =>
+  rows.reduce((total, row) => total + Number(row[member]), 0);
+const listed = (rows: readonly object[], ...members: string[]): string[] =>
+  rows
+    .map((row) =>
+      members.map((one) => String([(row as Row)[one]].flat().map(String).sort())).join(' '),
+    )
+    .sort();
+const numberIn = (text: string, pattern: RegExp): number =>
+  Number(pattern.exec(text)?.[1]?.replaceAll(',', '') ?? 0);
+
+async function compareEvents(views: Views): Promise<void> {
+  const { search, options, terms } = views.scene;
+  const where = [`--where=${search}`, ...options];
+  const decoded = await views.text('decode', '--format=ndjson', ...where);
+  const summary = await views.json('summary', ...where);
+  const byHsm = await views.count('hsm', search);
+  const byTerms = await views.json('count', '--by=opcode', `--where=${search} ${terms}`);
+  views.agree('matching events', {
+    decode: decoded.split('\n').length - 1,
+    summary: summary.events,
+    count: sum(byHsm, 'events'),
+    explorer: views.explore(search).overview.coverage.shown,
+  });
+  views.agree('failures', {
+    decode: decoded.split('"success":false').length - 1,
+    summary: summary.failures,
+    count: sum(await views.count('hsm', `${search} is:failed`), 'events'),
+    explorer: views.explore(`${search} is:failed`).overview.coverage.shown,
+  });
+  views.agree('events by HSM', {
+    summary: listed(summary.streams!, 'name', 'events'),
+    count: listed(byHsm, 'hsm', 'events'),
+  });
+  views.agree('events by opcode', {
+    summary: listed(summary.opcodes!, 'name', 'events'),
+    count: listed(byTerms.rows!, 'opcode', 'events'),
+  });
+}
+
+async function compareLives(views: Views): Promise<void> {
+  const { user, key, options } = views.scene;
+  const state = await views.json('state');
+  const subjects = [
+    ['user', user, state.users!],
+    ['key', key, state.keys!],
+  ] as const;
+  for (const [field, name, current] of subjects) {
+    const { events, lives } = await views.json('life', `--${field}=${name}`, ...options);
+    views.agree(`commands of the ${field}`, {
+      life: events!.length,
+      count: sum(await views.count('opcode', `${field}:${name}`), 'commands'),
+    });
+    const members = ['made', 'madeBy', 'on', 'sure'];
+    views.agree(`the ${field}`, {
+      life: listed(
+        lives!.filter(({ deleted }) => deleted === null),
+        ...members,
+      ),
+      state: listed(
+        current.filter((one) => (one.name ?? one.handle) === name),
+        ...members,
+      ),
+    });
+  }
+}
+
+async function compareLogins(views: Views, audit: Record<string, Row[]>): Promise<void> {
+  const { user, options, mayCutCommand } = views.scene;
+  const story = (await views.text('life', `--user=${user}`, ...options)).split('\n');
+  const rows = eventLinesOf(views.explore(`user:${user}`)).map(
+    ({ what, repeated }) => `${textOf(what)} ${repeated?.times ?? ''}`,
+  );
+  const kinds = [
+    ['logins', 'ok', 'Logged in'],
+    ['refused', 'failed', 'Login failed'],
+  ] as const;
+  for (const [member, outcome, words] of kinds) {
+    const told = (lines: readonly string[]): number =>
+      lines
+        .filter((line) => line.includes(words))
+        .reduce((total, line) => total + (numberIn(line, /(\d+)×/) || 1), 0);
+    views.agree(member, {
+      count: sum(
+        await views.count('user', `user:${user} opcode:CN_LOGIN is:${outcome}`),
+        'commands',
+      ),
+      audit: audit.logins!.find((row) => row.user === user)?.[member] ?? 0,
+      // A copy whose command came just before the period has a line, but is no command.
+      ...(!mayCutCommand && { life: told(story) }),
+    });
+    views.agree(`lines of ${member}`, { life: told(story), explorer: told(rows) });
+  }
+}
+
+async function compareStates(views: Views, audit: Record<string, Row[]>): Promise<void> {
+  const until = views.scene.options.filter((one) => one.startsWith('--until'));
+  const [state, text] = [await views.json('state', ...until), await views.text('state', ...until)];
+  const search = until.join().replace('--until=', 'until:');
+  const users = shownInventory(views.model, 'users', search).rows;
+  const lasting = (keys: readonly Row[]) => keys.filter(({ kind }) => kind !== 'session');
+  const ofUser = ['name', 'role', 'made', 'madeBy', 'lastLogin', 'on'];
+  const ofKey = ['handle', 'kind', 'origin', 'made', 'madeBy', 'on'];
+  views.agree('users', {
+    state: listed(state.users!, ...ofUser),
+    audit: listed(audit.usersAfter!, ...ofUser),
+  });
+  views.agree('keys', {
+    state: listed(lasting(state.keys!), ...ofKey),
+    audit: listed(lasting(audit.keysAfter!), ...ofKey),
+  });
+  views.agree('numbers of users and keys', {
+    state: [state.users!.length, lasting(state.keys!).length],
+    explorer: [users.length, shownInventory(views.model, 'keys', search).rows.length],
+  });
+  views.agree('locked users', {
+    state: [
+      ...(text.split('\nKeys')[0]!.match(/(?<=^ {2})\w+(?=.*yes \(inferred\))/gm) ?? []),
+    ].sort(),
+    audit: listed(
+      audit.usersAfter!.filter(({ lockedOut }) => lockedOut !== null),
+      'name',
+    ),
+    explorer: listed(
+      users.filter(({ locked }) => locked?.startsWith('Yes')),
+      'name',
+    ),
+  });
+}
+
+async function compareReports(views: Views, audit: Record<string, Row[]>): Promise<void> {
+  const { options, inPeriod } = views.scene;
+  const output = await views.text('audit', ...options);
+  const report = await views.text('audit', '--format=md', ...options);
+  views.agree('events in the period', {
+    truth: inPeriod,
+    summary: (await views.json('summary', ...options)).events,
+    report: numberIn(report, /Completeness\.\*\* ([\d,]+) event/),
+    explorer: views.explore('').overview.coverage.shown,
+  });
+  views.agree('missing events', {
+    text: numberIn(output, /Missing events: (\d+)/),
+    report: numberIn(report, /(\d+) sequence numbers? (?:is|are) missing/),
+  });
+  views.agree('audit: untested rules', {
+    text: numberIn(output, /^Not tested \((\d+)/m),
+    json: new Set(listed(audit.notTested!, 'rule')).size,
+    report: numberIn(report, /(\d+) rules? neither passed/),
+    appendix: report.split('## Appendix B')[1]!.split('| Not tested |').length - 1,
+  });
+  views.agree('audit: incidents', {
+    text: [...(output.match(/(?<=Incident: +)[\w-]+/g) ?? [])].sort(),
+    json: listed(audit.incidents!, 'id'),
+  });
+  if (audit.usersAfter!.some(({ lockedOut }) => lockedOut !== null))
+    assert.ok(!(output + report).includes('Nothing is failing'), 'a user is locked');
+}
+
+/** The explorer judges the whole log, and a search chooses among its incidents. */
+async function compareVerdicts(views: Views): Promise<void> {
+  const { search } = views.scene;
+  const text = await views.text('audit', `--where=${search}`);
+  const { incidents, notTested } = await views.json('audit');
+  const shown = (terms: string) => {
+    atOnce(views.model.search(terms));
+    return shownFindings(views.model, { lengths: { incidents: 1000 } }).verdict!;
+  };
+  // The rules that need AWS have no events.
+  const ofEvents = incidents!.filter(({ id }) => /^\d/.test(String(id)));
+  const dated = (terms: string) => shown(terms).incidents.items.filter(({ id }) => /^\d/.test(id));
+  views.agree('audit: all incidents', {
+    audit: listed(ofEvents, 'id', 'level'),
+    explorer: listed(dated(''), 'id', 'level'),
+  });
+  views.agree('audit: matching incidents', {
+    audit: [...(text.match(/(?<=Incident: +)\d[\w-]+/g) ?? [])].sort(),
+    explorer: listed(dated(search), 'id'),
+  });
+  if (views.isGroup) return;
+  views.agree('audit: all untested rules', {
+    audit: notTested!.length,
+    explorer: parseInt(shown('').notTested.total),
+  });
+}
+
+/** @returns the facts that do not depend on what AWS says about a log group, or on when it is read */
+async function compareAll(views: Views): Promise<Row> {
+  const audit = await views.json('audit', ...views.scene.options);
+  for (const compare of [
+    compareEvents,
+    compareLives,
+    compareLogins,
+    compareStates,
+    compareReports,
+    compareVerdicts,
+  ])
+    await compare(views, audit);
+  return Object.fromEntries([...views.agreed].filter(([fact]) => !fact.startsWith('audit:')));
+}
+
+describe('every view of a random cluster, as files and as a log group @slow', () => {
+  const group = useGroupEndpoint('/aws/cloudhsm/cluster-abcdefghijk', () => undefined);
+  const numRuns = Number(process.env[testEnvironment.clusters] ?? 3);
+
+  for (const seed of fc.sample(fc.noBias(fc.nat()), { numRuns })) {
+    it(`gives the same numbers and statuses for seed ${seed}`, async () => {
+      const scene = sceneOf(seed);
+      const { streams } = scene;
+      const files = Object.fromEntries(streams.map(({ name, text }) => [`logs/${name}.log`, text]));
+      const model = (readAt?: number) =>
+        listedExplorer(streams.map(({ name, text }) => ({ name, readAt, log: AuditLog.of(text) })));
+      const onFiles = (words: readonly string[]) => runCommand([...words, 'logs'], files);
+      group.seed(...streams);
+      assert.deepEqual(
+        await compareAll(new Views(scene, model(), onFiles, false)),
+        await compareAll(new Views(scene, model(Date.now()), group.run, true)),
+      );
+    });
+  }
+});
