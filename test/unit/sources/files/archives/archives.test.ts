@@ -15,6 +15,7 @@ import { clientLogLines } from '../../../../fixtures/clientLines';
 import { logFiles, smallCluster } from '../../../../fixtures/cluster/clusterStory';
 import { filterPage, insightsResult } from '../../../../fixtures/downloads';
 import { keyList, plainKey } from '../../../../fixtures/listings';
+import { skip } from '../../../../host/skips';
 import { temporaryFolder, type TemporaryFolder } from '../../../../host/temporaryFolder';
 import { runOnDisk } from '../../../cli/fakeIo';
 
@@ -298,21 +299,29 @@ describe('An archive', () => {
     await assert.rejects(before!.input!.assertUnchanged(), /was changed/);
   });
 
-  it('leaves nothing in the temporary folder, and says so if there is none', async () => {
-    const [archive, temporary] = [saved(zipOf(logs)), folderOf({})];
+  async function readWithTemporaryFolder(temporary: string) {
     const variable = process.platform === 'win32' ? 'TEMP' : 'TMPDIR';
     const before = process.env[variable];
     try {
       process.env[variable] = temporary;
-      assert.equal((await runOnDisk(['summary', archive])).code, 0);
-      assert.deepEqual(readdirSync(temporary), []);
-      process.env[variable] = path.join(temporary, 'none');
-      const { code, complaints } = await runOnDisk(['summary', archive]);
-      assert.equal(code, 2);
-      assert.match(complaints, /full or not writable/);
+      return await runOnDisk(['summary', saved(zipOf(logs))]);
     } finally {
       if (before === undefined) Reflect.deleteProperty(process.env, variable);
       else process.env[variable] = before;
     }
+  }
+
+  it('leaves nothing in the temporary folder', async function () {
+    if (process.platform === 'win32')
+      skip(this, 'Windows may list a deleted file while it is open');
+    const temporary = folderOf({});
+    assert.equal((await readWithTemporaryFolder(temporary)).code, 0);
+    assert.deepEqual(readdirSync(temporary), []);
+  });
+
+  it('says so if there is no temporary folder', async () => {
+    const { code, complaints } = await readWithTemporaryFolder(path.join(folderOf({}), 'none'));
+    assert.equal(code, 2);
+    assert.match(complaints, /full or not writable/);
   });
 });
