@@ -35,7 +35,7 @@ export function localAdvice(args: CommandArgs): string | undefined {
         'this command reads only CloudWatch. To read {0} on this machine, run:',
         quoted(words[0] ?? ''),
       );
-  const values = { ...(where !== '' && { where }), ...Object.fromEntries(options) };
+  const values = { ...Object.fromEntries(options), ...(where !== '' && { where }) };
   return withSuggestion(sentence, 'decode', { words, values });
 }
 

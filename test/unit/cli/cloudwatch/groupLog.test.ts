@@ -88,7 +88,7 @@ describe('the record of a cluster in CloudWatch', () => {
   });
 
   it('suggests decode --sample --where for search --sample', () => {
-    const asked = parseCommandLine(['search', '--sample'], commands);
+    const asked = parseCommandLine(['search', '--sample', '--failed'], commands);
     assert.ok(asked.kind === 'mistake');
     assert.match(asked.message, /cloudhsm-logs decode --sample --where/);
   });

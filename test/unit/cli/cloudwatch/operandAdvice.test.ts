@@ -15,7 +15,7 @@ describe('a command for CloudWatch with other operands than one log group', () =
     'search sample/ --failed --user admin': "decode sample/ --where 'is:failed user:admin'",
     'search sample admin --region us-east-1': 'decode sample --where admin',
     'search sample': 'decode sample',
-    'search --sample --key 7': 'decode --where key:7 --sample',
+    'search --sample --key 7': 'decode --sample --where key:7',
     'fetch ./sample --format csv': 'decode ./sample --format csv',
   })) {
     it(`answers “${typed}” with a line that works`, () => {

@@ -128,8 +128,8 @@ describe('who did it, on the command line', () => {
       isTerminal: true,
       width: 100,
     });
-    assert.match(output, /^Time \(UTC\) +Outcome +Meaning +By \(\? inferred\)/);
-    assert.match(output, / Delete user +security_officer\? /);
+    assert.match(output, /^Time \(UTC\) +Outcome +Meaning +User or key +By \(\? inferred\)/);
+    assert.match(output, / Delete user +user "\w+" +security_officer\?\n/);
   });
 
   it('gives the same names for a pipe as for a file @slow', async () => {
