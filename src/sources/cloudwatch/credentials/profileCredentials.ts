@@ -82,7 +82,7 @@ function sourceCredentials(
   clientConfig: Transport,
   input: ProcessInput,
 ): Provider | undefined {
-  const { name, place, values, keys } = profile;
+  const { name, values, keys } = profile;
   switch (signInOf(profile)) {
     case 'keys': {
       const { aws_access_key_id: accessKeyId, aws_secret_access_key: secretAccessKey } =
@@ -106,19 +106,11 @@ function sourceCredentials(
         logger,
       });
     case 'sso': {
-      const own = linesOf(values, /^sso_/);
-      const { sso_session: title } = values;
-      if (title === undefined) return fromSettings(sdk.fromSSO, own, clientConfig);
-      const session = sessions.get(title);
-      if (session === undefined || /\s[#;]/.test(title)) {
-        const sentence = session
-          ? 'The AWS SDK cannot read the name "{0}". Rename the session without # or ; and sign in again.'
-          : 'There is no sso-session "{0}". Correct the name, or add it with: aws configure sso-session';
-        throw mistakeAt(session?.place ?? place, l10n.t(sentence, title));
-      }
-      // After a dot, the SDK takes a name with spaces too.
-      const shared = [`[sso-session.${title}]`, ...linesOf(session.values, /^sso_/)];
-      return fromSettings(sdk.fromSSO, [...own, ...shared], clientConfig);
+      const sso = fromSso(profile, sessions, clientConfig);
+      if (!values.credential_process) return sso;
+      // A helper such as aws-vault reads these settings too, and keeps the sign-in to itself.
+      const helper = fromProcess(profile, input);
+      return (caller) => sso(caller).catch(helper);
     }
     case 'login':
       return fromSettings(
@@ -137,26 +129,63 @@ function sourceCredentials(
   }
 }
 
+function fromSso(
+  { name, place, values }: Profile,
+  sessions: Configuration['sessions'],
+  transport: Transport,
+): Provider {
+  const lines = [...linesOf(values, /^sso_/)];
+  const { sso_session: title = '' } = values;
+  const session = sessions.get(title);
+  if (title !== '') {
+    if (session === undefined || /\s[#;]/.test(title)) {
+      const sentence = session
+        ? 'The AWS SDK cannot read the name "{0}". Rename the session without # or ; and sign in again.'
+        : 'There is no sso-session "{0}". Correct the name, or add it with: aws configure sso-session';
+      throw mistakeAt(session?.place ?? place, l10n.t(sentence, title));
+    }
+    // After a dot, the SDK takes a name with spaces too.
+    lines.push(`[sso-session.${title}]`, ...linesOf(session.values, /^sso_/));
+  }
+  const all = { ...values, ...session?.values };
+  return fromSettings(sdk.fromSSO, lines, transport, {
+    profile: name,
+    ssoSession: title,
+    ssoStartUrl: all.sso_start_url,
+    ssoRegion: all.sso_region,
+    ssoAccountId: values.sso_account_id,
+    ssoRoleName: values.sso_role_name,
+  });
+}
+
 function linesOf(values: Profile['values'], names: RegExp): readonly string[] {
   return Object.keys(values).flatMap((name) => (names.test(name) ? `${name}=${values[name]}` : []));
 }
 
-/** The SDK renews a sign-in only from a file, so it gets one that it can read, without secrets. */
+/**
+ * The SDK renews a sign-in only from a file, so it gets one that it can read, without secrets.
+ * @param direct options with which it tries the user's own file, if none can be written
+ */
 function fromSettings(
   from: (options: object) => Provider,
   lines: readonly string[],
   { requestHandler }: Transport,
+  direct?: object,
 ): Provider {
-  const options = { ...noFiles, profile: 'default', clientConfig: { requestHandler } };
+  const options = { logger, clientConfig: { requestHandler } };
   return async (caller) => {
-    const folder = await mkdtemp(path.join(tmpdir(), 'cloudhsm-')).catch((cause: unknown) => {
+    const folder = await mkdtemp(path.join(tmpdir(), 'cloudhsm-')).catch(() => undefined);
+    if (folder === undefined) {
+      const signIn = direct && from({ ...options, ...direct, ignoreCache: true });
+      const credentials = await signIn?.(caller).catch(() => undefined);
+      if (credentials) return credentials;
       const sentence = 'Signing in needs a temporary folder. Make {0} writable, or set TMPDIR.';
-      throw new HumanError(l10n.t(sentence, tmpdir()), 'retry', { cause });
-    });
+      throw new HumanError(l10n.t(sentence, tmpdir()), 'retry');
+    }
     try {
       const configFilepath = path.join(folder, 'config');
       await writeFile(configFilepath, ['[default]', ...lines].join('\n'));
-      return await from({ ...options, configFilepath })(caller);
+      return await from({ ...options, ...noFiles, profile: 'default', configFilepath })(caller);
     } finally {
       await rm(folder, { recursive: true, force: true, maxRetries: 3 });
     }

@@ -16,7 +16,7 @@ import { temporaryFolder, type TemporaryFolder } from '../../../../host/temporar
 import { program } from '../../../cli/program';
 import { type AwsFiles, makeAwsFiles } from '../awsFiles';
 import { type CredentialServices, startCredentialServices } from '../credentialServices';
-import { awsCliForms, forgivenForms, keys, refusedForms, role } from './profileForms';
+import { awsCliForms, forgivenForms, keys, refusedForms, role, sso } from './profileForms';
 
 const helper = `
 const fs = require('node:fs');
@@ -64,7 +64,8 @@ describe('a profile', () => {
     await mkdir(atHome('.aws/sso/cache'), { recursive: true });
     const [expiresAt, registrationExpiresAt] = [new Date(0), new Date(Date.now() + 3_600_000)];
     const client = { clientId: 'a', clientSecret: 'b', refreshToken: 'c', registrationExpiresAt };
-    for (const session of ['corp', 'Example Bank']) {
+    // The SDK renews a session only once in 30 seconds, so each test has its own.
+    for (const session of ['corp', 'both', 'plain', 'Example Bank']) {
       const file = `.aws/sso/cache/${createHash('sha1').update(session).digest('hex')}.json`;
       await writeFile(atHome(file), JSON.stringify({ accessToken: 'old', expiresAt, ...client }));
     }
@@ -117,6 +118,15 @@ describe('a profile', () => {
       assert.deepEqual([endpoint.requests, services.asked], [[], []]);
     });
   }
+
+  it('signs in without a temporary folder, if the SDK can read its session', async () => {
+    const missing = atHome('missing');
+    files.setEnvironment({ TMPDIR: missing, TEMP: missing, AWS_CONFIG_FILE: atHome('config') });
+    await write(sso('plain'));
+    assert.equal(await keyOf(), 'ISSUED');
+    await write(sso('Example Bank'));
+    await assert.rejects(keyOf(), /needs a temporary folder/);
+  });
 
   it('takes its session token from the file that has its key', async () => {
     await write(

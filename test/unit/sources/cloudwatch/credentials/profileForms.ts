@@ -13,7 +13,7 @@ export const keys = (id: string): string =>
 export const role = 'role_arn = arn:aws:iam::111122223333:role/Auditor\n';
 const [own, other] = [keys('OWN'), keys('OTHER')];
 const account = 'sso_account_id = 111122223333\nsso_role_name = Reader\n';
-const sso = (name: string): string =>
+export const sso = (name: string): string =>
   `[profile p]\nsso_session = ${name}\n${account}[sso-session '${name}']\nsso_start_url = http://127.0.0.1/start#/\nsso_region = eu-west-1\n`;
 /** HELPER stands for a program that returns its arguments as the access key. */
 const helper = (words: string): string => `[profile p]\ncredential_process = HELPER ${words}\n`;
@@ -97,6 +97,7 @@ export const awsCliForms: readonly ProfileForm[] = [
     credentials: `[p]\n${other}`,
     gives: 'ISSUED',
   },
+  { with: 'a session and a process', config: helper('OTHER') + sso('both'), gives: 'ISSUED' },
   { with: 'a process and old keys', config: helper('OWN') + other, gives: 'OWN' },
   { with: 'a process on two lines', config: helper('OW\n  N'), gives: 'OWN' },
   { with: 'punctuation in its process', config: helper('O&W "N #;"'), gives: 'OWN' },
@@ -104,6 +105,11 @@ export const awsCliForms: readonly ProfileForm[] = [
 
 /** The AWS CLI refuses or misreads these, but what they mean is clear. */
 export const forgivenForms: readonly ProfileForm[] = [
+  {
+    with: 'a session that only its process has signed in to',
+    config: helper('OWN') + sso('vault'),
+    gives: 'OWN',
+  },
   { with: 'a BOM', credentials: `\ufeff[p]\n${own}`, gives: 'OWN' },
   { with: 'UTF-16', credentials: Buffer.from(`\ufeff[p]\n${own}`, 'utf16le'), gives: 'OWN' },
   {
