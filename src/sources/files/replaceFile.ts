@@ -24,7 +24,8 @@ export async function replaceFile(
     const before = fs.statSync(path, { throwIfNoEntry: false });
     if (before?.isFile() === false) throw new HumanError(l10n.t('it is not a regular file.'));
     if (before) fs.accessSync(path, fs.constants.W_OK);
-    held = await lock(`${path}.lock`);
+    // A plain `.lock` may be the user's own, such as that of `flock`.
+    held = await lock(`${path}.cloudhsm-lock`);
     if (before) copyAccess(before, held);
     await fill(held);
     await move(held, path);

@@ -41,6 +41,12 @@ describe('--output', () => {
     assert.match(complaints, /out was not written, because it would be incomplete/);
   });
 
+  it('leaves the lock file of another program alone', async () => {
+    writeFileSync(at('out.lock'), 'theirs');
+    const { code } = await runOnDisk(['summary', at('logs'), '-o', at('out')]);
+    assert.deepEqual([code, read('out.lock')], [0, 'theirs']);
+  });
+
   it('empties the file if nothing matches', async () => {
     const search = ['--where', 'is:failed', '--exit-code'];
     const { code } = await runOnDisk(['decode', at('logs'), ...search, '-o', at('out')]);

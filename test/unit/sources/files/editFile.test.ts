@@ -42,9 +42,9 @@ describe('editing a file', () => {
 
   it('waits for another edit, and takes over the lock of one that was killed', async () => {
     for (const age of [4.9, 3600, -3600]) {
-      fs.writeFileSync(`${file}.lock`, 'half');
+      fs.writeFileSync(`${file}.cloudhsm-lock`, 'half');
       const seconds = Date.now() / 1000 - age;
-      fs.utimesSync(`${file}.lock`, seconds, seconds);
+      fs.utimesSync(`${file}.cloudhsm-lock`, seconds, seconds);
       await editFile(file, (text) => `${text}!`);
     }
     assert.deepEqual(state(), ['old!!!', 'a.json']);
