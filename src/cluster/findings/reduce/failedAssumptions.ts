@@ -67,8 +67,8 @@ function failureOf(
       l10n.t('This stands for {0} findings ({1}).', formatInteger(folded.length), rules),
     hsms.length > 0 && l10n.t('It concerns {0}.', formatNames(hsms)),
   );
-  const gaps = id === 'rare-gaps' && facts.looksFiltered() && context.rule('events-missing');
-  const guidance = gaps ? guidanceOf(gaps) : undefined;
+  const adviser = assumption.adviceFrom && context.rule(assumption.adviceFrom);
+  const guidance = adviser && guidanceOf(adviser);
   const row: FactRow = {
     time: facts.end,
     events: distinct(rows.map(({ event, events }) => event ?? events.at(-1))).slice(-maxEvents),

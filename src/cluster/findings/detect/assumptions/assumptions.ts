@@ -140,6 +140,8 @@ export type AssumptionId = keyof typeof definitions;
 /** An assumption, with how well it holds in one log. */
 export interface Assumption extends Required<Omit<Definition, 'measure'>> {
   readonly id: AssumptionId;
+  /** The rule whose advice applies if the cause of its failure is known. */
+  readonly adviceFrom?: RuleId | undefined;
   /** On how many occasions it could have held, on how many it did, and on how many days it did not. */
   readonly occasions: number;
   readonly held: number;
@@ -160,6 +162,7 @@ export function* assumptionsOf(context: AuditContext): Steps<readonly Assumption
       unit: l10n.t(definition.unit),
       failure: l10n.t(isFiltered ? 'The log looks filtered' : definition.failure),
       readings: l10n.t(isFiltered ? filterReadings : definition.readings),
+      adviceFrom: isFiltered ? definition.rules[0] : undefined,
     };
     all.push({ id, explains: () => true, isMild: false, ...definition, ...words, ...counts });
   }
