@@ -6,7 +6,12 @@ import { CloudWatchSource } from '../../sources/cloudwatch/cloudWatchSource';
 import type { ProcessInput } from '../../sources/cloudwatch/credentials/credentialProcess';
 import { noSuchProfile } from '../../sources/cloudwatch/errors/credentialsAdvice';
 import { loadSignIn, mfaCode, MfaSessions } from '../../sources/cloudwatch/mfaSessions';
-import { type AwsProfile, defaultRegion, profileInUse } from '../../sources/cloudwatch/profiles';
+import {
+  type AwsProfile,
+  defaultRegion,
+  profileInUse,
+  usesEnvironmentKeys,
+} from '../../sources/cloudwatch/profiles';
 import {
   environmentProxy,
   hasProxy,
@@ -151,7 +156,7 @@ export async function sourceOf(
   const theirs =
     awsCliChoice(connection, arns.length > 0 || words.values.region !== undefined) ??
     (signIn === 'environment' ? undefined : skippedWebIdentity(connection, found));
-  if (theirs !== undefined) {
+  if (theirs !== undefined && !(await usesEnvironmentKeys(connection.profile))) {
     const used = [printable(profile), connection.region];
     tellOnce(io, l10n.t('Using profile "{0}" in {1}. The AWS CLI would use {2}.', ...used, theirs));
   }

@@ -81,11 +81,21 @@ export async function profileInUse(
   const name = given ?? 'default';
   const found = (await profiles()).find((profile) => profile.name === name);
   const named = given !== undefined;
-  const signIn =
-    !named && hasKeys(environment)
-      ? 'environment'
-      : (found?.signIn ?? environmentSignIn(environment));
+  const signIn = (await usesEnvironmentKeys(profileName, environment))
+    ? 'environment'
+    : (found?.signIn ?? environmentSignIn(environment));
   return { name, named, found, signIn };
+}
+
+/** Keys in the environment give way to `AWS_PROFILE`, unless that has only settings, such as a region. */
+export async function usesEnvironmentKeys(
+  profileName: string | undefined,
+  environment: Environment = process.env,
+): Promise<boolean> {
+  if (profileName !== undefined || !hasKeys(environment)) return false;
+  if (!environment.AWS_PROFILE) return true;
+  const profile = (await readConfiguration()).profiles.get(environment.AWS_PROFILE);
+  return profile !== undefined && !profile.values.role_arn && signInOf(profile) === undefined;
 }
 
 /** The SDK's fallbacks after profiles. */

@@ -8,7 +8,7 @@ import type { AwsConnection } from '../../connections/connection';
 import { HumanError } from '../../humanError';
 import { quietLogger as logger } from '../calls/quietLogger';
 import { isLogsEndpoint, serviceConnection } from '../calls/serviceConnection';
-import { hasKeys, profileInUse, roleChain, signInOf } from '../profiles';
+import { profileInUse, roleChain, signInOf, usesEnvironmentKeys } from '../profiles';
 import { mistakeAt } from './configFile';
 import { type Configuration, type Profile, readConfiguration } from './configuration';
 import { fromProcess, type ProcessInput } from './credentialProcess';
@@ -33,8 +33,8 @@ export async function profileCredentials(
   input: ProcessInput = 'none',
   mfaCodeProvider?: (device: string) => Promise<string>,
 ): Promise<Provider> {
+  if (await usesEnvironmentKeys(profile)) return sdk.fromEnv();
   const inUse = await profileInUse(profile);
-  if (!inUse.named && hasKeys()) return sdk.fromEnv();
   if (inUse.found === undefined && inUse.name !== 'default') {
     throw Object.assign(new Error('No such profile.'), { name: 'CredentialsProviderError' });
   }

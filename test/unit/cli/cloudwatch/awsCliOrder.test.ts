@@ -10,6 +10,9 @@ region = us-east-1
 aws_access_key_id = AKIADEFAULT
 aws_secret_access_key = made-up
 
+[profile plain]
+region = eu-north-1
+
 [profile audit]
 region = eu-west-1
 aws_access_key_id = AKIAAUDIT
@@ -58,6 +61,7 @@ describe('the order of credentials and regions on the command line', () => {
       'AKIADEFAULT us-east-1',
       'Using profile "default" in us-east-1. The AWS CLI would use AWS_DEFAULT_PROFILE.',
     ],
+    [{ ...keys, AWS_PROFILE: 'plain' }, [], 'AKIAENVIRONMENT eu-north-1'],
     [keys, [], 'AKIAENVIRONMENT us-east-1'],
     [keys, audit, 'AKIAAUDIT eu-west-1'],
     [{ AWS_REGION: 'eu-west-1' }, audit, 'AKIAAUDIT eu-west-1'],
