@@ -1,6 +1,7 @@
 /** Finds the command that was meant if `fetch`, `search` or `tail` gets anything but one log group. */
 import { existsSync } from 'node:fs';
 import * as l10n from '@vscode/l10n';
+import { meantSearch } from '../../log/search/meantSearch';
 import { allOf } from '../../log/search/search';
 import { quotedValueOf } from '../../log/search/searchTokens';
 import { quoted } from '../../log/text/printable';
@@ -14,6 +15,8 @@ import { searchQuery } from './searchOptions';
 /** The options that mean the same to `decode`. */
 const kept = ['sample', 'since', 'until', 'format', 'exit-code', 'output'];
 
+const asTerm = (word: string): string => meantSearch(word) ?? word;
+
 /** The `decode` command that does the same with the operands, if they exist on this machine. */
 export function localAdvice(args: CommandArgs): string | undefined {
   const words = args.words.filter((word) => existsSync(word) && !groupName.test(word));
@@ -24,7 +27,7 @@ export function localAdvice(args: CommandArgs): string | undefined {
     filter?.text ?? '',
     text === undefined ? '' : quotedValueOf(text),
     stringValue(args, 'where') ?? '',
-    ...args.words.filter((word) => !words.includes(word)),
+    ...args.words.filter((word) => !words.includes(word)).map(asTerm),
   );
   const options = Object.entries(args.values).filter(
     ([name, value]) => (kept.includes(name) || name in printOptions) && value !== 'raw',
@@ -58,7 +61,7 @@ function optionAdvice(
 ): string | undefined {
   if (rest.length === 0 || rest.some((word) => groupName.test(word))) return undefined;
   const streams = rest.filter((word) => command !== 'search' || word.startsWith('hsm-'));
-  const terms = rest.filter((word) => !streams.includes(word));
+  const terms = rest.filter((word) => !streams.includes(word)).map(asTerm);
   const values = {
     ...args.values,
     stream: [...stringValues(args, 'stream'), ...streams],

@@ -14,6 +14,8 @@ describe('a command for CloudWatch with other operands than one log group', () =
     'search cluster-a failed admin': "search cluster-a --where 'failed admin'",
     'search sample/ --failed --user admin': "decode sample/ --where 'is:failed user:admin'",
     'search sample admin --region us-east-1': 'decode sample --where admin',
+    'search sample opcode=CN_LOGIN': 'decode sample --where opcode:CN_LOGIN',
+    'search cluster-a user=bob': 'search cluster-a --where user:bob',
     'search sample': 'decode sample',
     'search --sample --key 7': 'decode --sample --where key:7',
     'fetch ./sample --format csv': 'decode ./sample --format csv',
