@@ -47,13 +47,15 @@ export class Gaps {
     }
     const [first] = filtered;
     if (first === undefined) return;
-    const missing = filtered.reduce((sum, gap) => sum + gap.missing, 0n);
+    const missingIn = (gaps: readonly Gap[]) => gaps.reduce((sum, gap) => sum + gap.missing, 0n);
+    const inside = filtered.filter((gap) => gap.previous !== undefined || !gap.isFirstBoot);
+    const [all, missing] = [missingIn(filtered), missingIn(inside)];
     findings.add(
       'filtered-log',
       first.row,
       known
-        ? sentences.knownFiltered(missing, filtered.length)
-        : sentences.looksFiltered(missing, filtered.length),
+        ? sentences.knownFiltered(all, filtered.length)
+        : sentences.looksFiltered(missing, inside.length, all - missing),
       { field: 'sequence', related: first.previous, ...(known ? { severity: 'information' } : {}) },
     );
   }

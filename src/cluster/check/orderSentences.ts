@@ -37,11 +37,12 @@ export function knownPart(sequence: bigint): string {
   );
 }
 
-export function looksFiltered(missing: bigint, gaps: number): string {
+export function looksFiltered(missing: bigint, gaps: number, earlier: bigint): string {
   return l10n.t(
-    '{0} events are missing in {1} places. This many gaps are typical of a filter, a query or a time range; completeness can be checked in an unfiltered export only.',
+    '{0} events are missing in {1} places{2}. This many gaps are typical of a filter, a query or a time range; completeness can be checked in an unfiltered export only.',
     missing.toString(),
     gaps,
+    earlier > 0n ? l10n.t(', not counting {0} before the log begins', earlier.toString()) : '',
   );
 }
 

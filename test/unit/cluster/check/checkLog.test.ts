@@ -248,7 +248,7 @@ describe('the check of a log', () => {
     const log = joined(numbered(...upTo(30).map((index) => index * 3 + 1)));
     const [finding, ...others] = checkLog(log);
     assert.deepEqual([finding?.code, finding?.severity, others], ['filtered-log', 'warning', []]);
-    assert.match(finding?.sentence ?? '', /^59 events are missing in 30 places/);
+    assert.match(finding?.sentence ?? '', /^58 events are missing in 29 places, not counting 1 /);
     assert.deepEqual(alarms(log, { filtered: true }), []);
     assert.deepEqual(codes(checkLog(joined(numbered(0, 1, 9)), { filtered: true })), [
       'filtered-log',
