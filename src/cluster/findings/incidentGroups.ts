@@ -3,7 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../log/text/quantities';
 import type { Fault, FaultKind } from './activity/faults';
 import { formatLocked, lockedAtEnd, refusedAtEnd } from './activity/shutOutUsers';
-import { formatNames, joinSentences } from './phrases';
+import { joinNames, joinSentences } from './phrases';
 import { groups, type Group } from './rules/rule';
 import { day } from './series';
 import type { Verdict } from './verdict';
@@ -66,10 +66,10 @@ function shutOutClauses({ facts, context }: Verdict): readonly string[] {
   const refused = refusedAtEnd(context).filter((user) => !locked.some(({ name }) => name === user));
   const form =
     refused.length === 1
-      ? '{0} has not logged in since it was refused'
-      : '{0} have not logged in since they were refused';
+      ? 'the last login attempt by {0} had failed'
+      : 'the last login attempts by {0} had failed';
   return [
     locked.length > 0 ? formatLocked(locked) : [],
-    refused.length > 0 ? l10n.t(form, formatNames(refused)) : [],
+    refused.length > 0 ? l10n.t(form, joinNames(refused)) : [],
   ].flat();
 }

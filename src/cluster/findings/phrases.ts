@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { formatList } from '../../log/text/lists';
 import { quoted } from '../../log/text/printable';
 import { formatInteger } from '../../log/text/quantities';
 
@@ -17,6 +18,11 @@ const maxNamed = 5;
 /** `a, b and 3 more` */
 export function formatNames(names: readonly string[]): string {
   return formatSome(names, formatName);
+}
+
+/** `a and b`, for the middle of a sentence. */
+export function joinNames(names: readonly string[]): string {
+  return names.length > maxNamed ? formatNames(names) : formatList(names.map(formatName));
 }
 
 /** Like `formatNames`, for anything. */
@@ -51,5 +57,5 @@ export function joinSentences(...sentences: readonly (string | false | undefined
 }
 
 export function formatLostUsers(names: readonly string[]): string {
-  return l10n.t('No HSM has {0} any more, although the log shows no deletion.', formatNames(names));
+  return l10n.t('No HSM has {0} any more, although the log shows no deletion.', joinNames(names));
 }

@@ -3,7 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { atOnce, type Steps } from '../../../log/slices';
 import { inventoryAtEnd, type InventoryUser } from '../../names/inventory';
 import { lockoutThreshold } from '../../record/lockouts';
-import { formatNames } from '../phrases';
+import { joinNames } from '../phrases';
 import { endOf, longestPause, timesOf, week } from '../series';
 import type { AuditContext } from './auditContext';
 import type { RecordFacts } from './recordFacts';
@@ -26,7 +26,7 @@ function* readLocked(facts: RecordFacts): Steps<readonly InventoryUser[]> {
 /** `nginx is probably locked` */
 export function formatLocked(users: readonly InventoryUser[]): string {
   const how = users.every(({ locked }) => locked) ? l10n.t('locked') : l10n.t('probably locked');
-  const who = formatNames(users.map(({ name }) => name));
+  const who = joinNames(users.map(({ name }) => name));
   return l10n.t(users.length === 1 ? '{0} is {1}' : '{0} are {1}', who, how);
 }
 

@@ -50,8 +50,9 @@ export function* applyConditions(
     }
     const reason = yield* undecided(rule, context);
     if (reason !== undefined) notTested.push({ rule: written, ...reason });
-    // A team's rule may still match on what the log does show.
-    if (!usesCondition(rule) || (reason !== undefined && rule.method !== undefined)) continue;
+    // A team's rule may still match on what the log does show, and a lost user needs no names of HSMs.
+    const mayMatch = rule.method === undefined || rule.id === 'user-on-some-hsms';
+    if (!usesCondition(rule) || (reason !== undefined && !mayMatch)) continue;
     const rows = yield* matchingRows(rule, context);
     const search = rule.method === undefined ? byRow(rule, rows) : byOccasion(rule, rows, context);
     for (const finding of search)

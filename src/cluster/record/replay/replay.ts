@@ -133,10 +133,13 @@ export class Replay implements EventVisitor {
     const filtered = new Set(
       parts.flatMap(([id, own]) => (isWidespread(own.length, this.counts.get(id) ?? 0) ? own : [])),
     );
+    // Where one HSM's log follows another's, a gap lies between neighbouring events and is no guess.
+    const isGuess = ({ hsm }: Gap): boolean =>
+      this.unnamed.some((log) => log.isInterleaved && log.hasNamed(hsm));
     return this.tables.gaps
       .filter((gap) => !isMixed || identified.has(gap.hsm))
       .map((gap): Gap => (filtered.has(gap) ? { ...gap, looksFiltered: true } : gap))
-      .map((gap) => (this.isGuessed(gap.hsm) ? { ...gap, isGuessed: true } : gap));
+      .map((gap) => (isGuess(gap) ? { ...gap, isGuessed: true } : gap));
   }
 
   /** Counts the facts that also change the sender of earlier commands. */

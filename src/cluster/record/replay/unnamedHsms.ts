@@ -59,7 +59,7 @@ export class UnnamedHsms {
       return isOnly ? { table, name, streamOf: () => stream } : log;
     }
     // A single HSM may change its partition at a restart, but does not switch back.
-    if (this.seen.size < 2 || (this.switches < this.seen.size && !this.overlap(table))) return log;
+    if (this.seen.size < 2 || (!this.isInterleaved && !this.overlap(table))) return log;
     const { rows, bytes } = this.looked;
     if (hasUnknown || bytes !== this.seen.size || this.rows >= 2 * rows) {
       const areAll = areHsms(table, this.partitions);
@@ -76,6 +76,10 @@ export class UnnamedHsms {
   /** Whether an HSM's name was made up for a partition of this log. */
   hasNamed(hsm: string): boolean {
     return this.names.has(hsm);
+  }
+
+  get isInterleaved(): boolean {
+    return this.switches >= this.seen.size;
   }
 
   /** Whether what looks like a restart goes over the same time again, as in concatenated logs. */

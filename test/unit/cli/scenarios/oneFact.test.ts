@@ -37,6 +37,11 @@ describe('a user who cannot log in', () => {
     assert.match(output, /What to do: .* app is probably locked\. To unlock/);
   });
 
+  it('is named beside another in plain English', async () => {
+    const output = await audit(refused(100, 'app', 5), refused(900, 'web', 5));
+    assert.match(output, /app and web are probably locked/);
+  });
+
   it('is not called locked after a login or a new password', async () => {
     for (const repair of [visit(9000, 'app'), byAdmin(9000, 'CHANGE_PSWD app')]) {
       const output = await audit(refused(100, 'app', 5), repair);
@@ -47,7 +52,7 @@ describe('a user who cannot log in', () => {
 
   it('is named if it is refused up to the end, even too seldom for a finding', async () => {
     for (const lines of [refused(aDay - 60, 'app', 1), refused(anHour, 'app', 3, 9 * anHour)])
-      assert.match(await audit(lines), /, app has not logged in since it was refused\./);
+      assert.match(await audit(lines), /, the last login attempt by app had failed\./);
   });
 
   it('is not named for an old mistake, or one that was corrected', async () => {
@@ -99,6 +104,14 @@ describe('a user whom no HSM knows any more', () => {
       assert.match(await shown(files, ...compare), /gone +billing/);
       assert.match(await shown(files, 'audit', '--format', 'md'), /A user is gone.*billing/);
     });
+
+  it('is in the findings if one file has the events of all HSMs', async () => {
+    const events = Object.values(filesOf(created, unknown('ab'))).flatMap((text) =>
+      text.split(/(?=Time)/),
+    );
+    const output = await shown({ 'all.log': events.sort().join('') }, 'audit');
+    assert.match(output, /^high: .*billing is unknown on every HSM/m);
+  });
 
   it('has a change that the released schema allows', async () => {
     assert.match(
@@ -159,6 +172,15 @@ describe('a log of logins only', () => {
       const report = await shown(unnamed(logins(2 * count)), 'audit', '--format', 'md');
       assert.match(report, new RegExp(`\\| signer \\|.*\\| ${count} \\| 0 \\|`));
     }
+  });
+});
+
+describe('the logs of two HSMs, one after the other in a file', () => {
+  it('have an incident for a missing event', async () => {
+    const visits = times(20, (at) => visit(at * anHour, 'app'));
+    const [own = '', other = ''] = Object.values(filesOf(...visits, ['9000 a 2.1 -']));
+    const files = { 'all.log': own + other.replaceAll('counter : 0x10', 'counter : 0x20') };
+    assert.match(await shown(files, 'audit'), /^high: 1 event is missing from the log of hsm-0xa/m);
   });
 });
 

@@ -89,8 +89,9 @@ class UserRow implements FactRow<Columns> {
 
   get missingOn(): readonly Hsm[] {
     const { facts, at: time, on } = this;
-    if (!this.isAboutHsms || !facts.canCompareHsms) return [];
+    if (!this.isAboutHsms) return [];
     if (on.length === 0) return facts.membersAt(time);
+    if (!facts.canCompareHsms) return [];
     // A deleted user is reported as restored only if the log shows which backup each HSM was restored from.
     if (this.deletion !== undefined && !on.every((hsm) => this.isContentKnown(hsm))) return [];
     return facts.membersAt(time).filter((hsm) => this.isMissingOn(hsm, time));

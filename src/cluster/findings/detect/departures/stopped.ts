@@ -7,7 +7,7 @@ import { commandIn, doerOf, formatActivity } from '../../activity/activityWords'
 import type { AuditContext } from '../../activity/auditContext';
 import { formatUsualRate } from '../../activity/rates';
 import { describeClause, type Wording } from '../../activity/wording';
-import { formatLength, formatNames, formatTimes, joinSentences } from '../../phrases';
+import { formatLength, joinNames, formatTimes, joinSentences } from '../../phrases';
 import { day, daysOf, distinct, eachInSteps, hour, longestPause, shortestSpan } from '../../series';
 import type { Detection, Detector, Search } from '../detector';
 import { absence } from '../events/missing';
@@ -148,7 +148,7 @@ function guidanceOn(refusals: readonly Refusal[], { facts }: AuditContext) {
   if (refusals.length === 0) return undefined;
   const advice = l10n.t(
     'The logins of {0} reached the cluster and were refused. Check the client’s credentials and its log.',
-    formatNames(distinct(refusals.map(({ user }) => user))),
+    joinNames(distinct(refusals.map(({ user }) => user))),
   );
   return { advice, ...refusalGuidance(refusals, facts), isOutage: true };
 }
