@@ -229,7 +229,11 @@ export const parts = [
       CLOUDHSM_TEST_MAC: 'yes',
     }),
   ),
-  inRelease(mochaPart('release-tools', 'tests of the test tools', testsIn('tools'))),
+  inRelease({
+    ...mochaPart('release-tools', 'tests of the test tools', testsIn('tools')),
+    // Only here: the command line must silence this warning by itself.
+    env: { ...noCertificates, AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED: 'true' },
+  }),
 ];
 
 /** The parts that must finish before this one starts. */

@@ -20,7 +20,9 @@ export function progressLine(running, ms) {
 export function printPart(part, { output, problem, ms }, { titles }) {
   console.log(`── ${part.name}: ${part.what} (${seconds(ms)})`);
   const isWanted = problem || part.counts || titles;
-  if (isWanted && output.trim()) console.log(output.replace(/^\s*\n|\s+$/g, ''));
+  // @vscode/test-electron cannot be told to leave this line out.
+  const text = output.replace(/^Exit code: +0\n/m, '');
+  if (isWanted && text.trim()) console.log(text.replace(/^\s*\n|\s+$/g, ''));
   if (problem) console.log(`✖ ${part.name}: ${problem}`);
 }
 

@@ -11,7 +11,7 @@ export const vsix = path.join(projectRoot, 'cloudhsm-log-explorer.vsix');
 /** Has VS Code install the .vsix from `npm run package` into an extensions folder. */
 export async function installVsix(version: VSCodeVersion, extensionsDir: string): Promise<void> {
   const { node, serverMain } = await servedInstall(version);
-  const { stdout } = await promisify(execFile)(
+  await promisify(execFile)(
     node,
     [
       serverMain,
@@ -21,5 +21,4 @@ export async function installVsix(version: VSCodeVersion, extensionsDir: string)
     ],
     { timeout: waitMs },
   );
-  console.log(stdout.trim());
 }

@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { readFile, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
+import { mock } from 'node:test';
 import { skipOnWindows } from '../host/skips';
 import { startDesktop } from '../host/startDesktop';
 import { temporaryFolder } from '../host/temporaryFolder';
@@ -16,7 +17,9 @@ describe('npm start with a desktop VS Code', () => {
     const folder = await temporaryFolder('cloudhsm-desktop');
     const command = path.join(folder.path, 'code');
     await writeFile(command, '#!/bin/sh\nprintf "%s\\n" "$@" > "$0.args"\n', { mode: 0o755 });
-    await startDesktop({ folder: folder.path, extensions: [], settings: { a: 1 } }, command);
+    const scene = { folder: folder.path, extensions: [], settings: { a: 1 } };
+    mock.method(console, 'log', () => undefined);
+    await startDesktop(scene, command).finally(() => mock.reset());
     const args = await readFile(`${command}.args`, 'utf8');
     const [, userData = ''] = /^--user-data-dir=(.*)/m.exec(args) ?? [];
     assert.equal(path.dirname(userData), tmpdir());
