@@ -57,7 +57,7 @@ export class ErrorReport {
   lead: SeenLine;
   /** The lines that are worth quoting, with the lead. */
   lines: SeenLine[];
-  /** The indented lines that a tool announces with a colon, such as the arguments that are missing. */
+  /** What a tool lists below its error, indented, such as missing arguments or possible values. */
   readonly listed: PlacedLine[] = [];
   /** The `index` of each of its lines, as far as they were followed. */
   readonly rows: number[];
@@ -170,7 +170,7 @@ export class ErrorReport {
   private lists(place: LinePlace): boolean {
     const isBelow = this.gap.length === 0 && !this.isOver && !this.isAfterBlank(place);
     if (this.part !== 'output' || !isBelow || this.listed.length === maxIndentedLines) return false;
-    return placed(this.last).line.message.trimEnd().endsWith(':');
+    return /^error: |:$/.test(placed(this.last).line.message.trimEnd());
   }
 
   /** A caution ends with a blank line or a prompt. */

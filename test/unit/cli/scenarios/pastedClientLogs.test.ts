@@ -217,6 +217,8 @@ describe('what people paste', () => {
     assert.deepEqual(others, []);
     assert.match(only, /--role <ROLE>.*--hsm-ca-cert <FILE>.*--password/);
     assert.doesNotMatch(only, /unrelated|Maple/);
+    const wrong = ["error: invalid value 'cu' for '--role <ROLE>'", '  [possible values: admin]'];
+    assert.match((await explained(...wrong)).join(), /possible values: admin/);
   });
 
   it('explains the response of a failed audit event once', async () => {
