@@ -88,7 +88,11 @@ function spellings(
       if (text === '' || names.includes(text)) return undefined;
       const logs = facts.record.logs.map(({ name }) => name);
       const isMeant = text.includes('*') ? testOf(text) : hsmTest([{ text, isQuoted: false }], []);
-      const all = (name: string) => [name, ...formerNames(name, logs)];
+      // A pattern matches the present names by itself.
+      const all = (name: string) => [
+        ...(text.includes('*') ? [] : [name]),
+        ...formerNames(name, logs),
+      ];
       const exact = names.filter((name) => all(name).includes(text));
       const meant = exact.length > 0 ? exact : names.filter((name) => all(name).some(isMeant));
       return [text, ...meant.map(literal)];
