@@ -26,8 +26,9 @@ export function missingTotal(facts: RecordFacts): string {
     return l10n.t(
       'Missing events: unknown. They cannot be counted, because the HSMs cannot be told apart.',
     );
-  const count = String(missingEvents(facts.gapsBetween(facts.from, facts.end)));
-  return facts.record.hasGuessedHsms
+  const gaps = facts.gapsBetween(facts.from, facts.end);
+  const count = String(missingEvents(gaps));
+  return facts.record.hasGuessedHsms && (gaps.length === 0 || gaps.some((gap) => gap.isGuessed))
     ? l10n.t('Skipped sequence numbers: {0}.', count)
     : l10n.t('Missing events: {0}.', count);
 }

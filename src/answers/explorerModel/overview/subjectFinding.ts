@@ -1,6 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import { categoryOf } from '../../../log/event/category';
 import { OutcomeCode } from '../../../log/event/outcome';
+import { isSameUser } from '../../../log/event/who';
+import { lossOf } from '../../../cluster/record/lostUsers';
 import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
 import { livesOf, type SubjectLife } from '../../../cluster/record/subjectLife';
 import { termName } from '../../../log/reference/terms';
@@ -68,6 +70,12 @@ export function subjectFinding(
     sentences.push([{ text }]);
   }
   if (life.deleted !== null) sentences.push(deletedWords(life, clock));
+  const user = record.users.findLast(
+    (one) => subject.user !== undefined && isSameUser(one.name, subject.user),
+  );
+  const loss = user && lossOf(record, user, record.last);
+  if (loss !== undefined)
+    sentences.push([{ text: l10n.t('unknown on every HSM since {0}', clock.date(loss.time)) }]);
   const name: Part = {
     text:
       subject.key === undefined

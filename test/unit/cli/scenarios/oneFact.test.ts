@@ -102,6 +102,7 @@ describe('a user whom no HSM knows any more', () => {
       assert.match(await shown(files, 'audit'), /^high: .*billing is unknown on every HSM/m);
       assert.match(await shown(files, 'state'), /No HSM has billing any more/);
       assert.match(await shown(files, ...compare), /gone +billing/);
+      assert.match(await shown(files, 'life', '--user', 'billing'), /unknown on every HSM since/);
       assert.match(await shown(files, 'audit', '--format', 'md'), /A user is gone.*billing/);
     });
 
@@ -180,7 +181,9 @@ describe('the logs of two HSMs, one after the other in a file', () => {
     const visits = times(20, (at) => visit(at * anHour, 'app'));
     const [own = '', other = ''] = Object.values(filesOf(...visits, ['9000 a 2.1 -']));
     const files = { 'all.log': own + other.replaceAll('counter : 0x10', 'counter : 0x20') };
-    assert.match(await shown(files, 'audit'), /^high: 1 event is missing from the log of hsm-0xa/m);
+    const output = await shown(files, 'audit');
+    assert.match(output, /^Missing events: 1\./m);
+    assert.match(output, /^high: 1 event is missing from the log of hsm-0xa/m);
   });
 });
 
