@@ -209,7 +209,10 @@ describe('exporting', () => {
       );
     assert.match(await readFile(`${stem}-report-2.html`, 'utf8'), /This period was not verified/);
     await utimes(`${stem}-checkpoint-2.json`, 0, 0);
+    let warning = '';
+    answer('showWarningMessage', (text: string) => void (warning = text));
     await vscode.commands.executeCommand('cloudhsm.writeAuditReport');
+    assert.match(warning, /too new to prove anything/);
     assert.match(await readFile(`${stem}-report-3.html`, 'utf8'), /unchanged since the checkpoint/);
   });
 

@@ -297,7 +297,10 @@ describe('the first page of a report on the sample', () => {
   });
 
   it('does not count HSMs that it cannot tell apart', async () => {
-    const text = await page({ '-': Object.values(keeping(() => true)).join('') });
+    const all = Object.values(keeping(() => true)).join('');
+    assert.match(await page({ '-': all }), /\*\*Completeness\.\*\* \d+ events from 3 HSMs/);
+    // Only the start of the session handles differs between the HSMs.
+    const text = await page({ '-': all.replace(/(?<=Handle\s*: 0x)[37](?=\w{6}\b)/g, 'c') });
     assert.match(text, /\*\*Completeness\.\*\* \d+ events\n/);
     assert.match(text, /\*\* an unknown user exports/);
   });
