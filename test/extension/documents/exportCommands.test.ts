@@ -1,5 +1,5 @@
 import * as assert from 'node:assert/strict';
-import { readdir, readFile, utimes } from 'node:fs/promises';
+import { readdir, readFile, utimes, writeFile } from 'node:fs/promises';
 import * as vscode from 'vscode';
 import { rawSource } from '../../../src/vscode/commands/export/rawSource';
 import { viewUri } from '../../../src/vscode/documents/asText/decodedAddress';
@@ -194,6 +194,13 @@ describe('exporting', () => {
 
   it('writes a report if every default is accepted, keeps it, and verifies a later one', async () => {
     const logs = await openTwoDays('defaults');
+    let said = '';
+    for (const name of [
+      'showInformationMessage',
+      'showWarningMessage',
+      'showErrorMessage',
+    ] as const)
+      answer(name, (text: string) => void (said = `${name}: ${text}`));
     answer('showQuickPick', (items: readonly unknown[]) => items[0]);
     answer('showOpenDialog', () => assert.fail('a reference was asked for'));
     await vscode.commands.executeCommand('cloudhsm.writeAuditReport');
@@ -208,11 +215,12 @@ describe('exporting', () => {
         '',
       );
     assert.match(await readFile(`${stem}-report-2.html`, 'utf8'), /This period was not verified/);
-    await utimes(`${stem}-checkpoint-2.json`, 0, 0);
-    let warning = '';
-    answer('showWarningMessage', (text: string) => void (warning = text));
+    const last = `${stem}-checkpoint-2.json`;
+    const checkpoint = JSON.parse(await readFile(last, 'utf8')) as object;
+    await writeFile(last, JSON.stringify({ ...checkpoint, made: '2026-03-20T00:00:00.000Z' }));
+    await utimes(last, 0, 0);
     await vscode.commands.executeCommand('cloudhsm.writeAuditReport');
-    assert.match(warning, /too new to prove anything/);
+    assert.match(said, /^showInformationMessage: This period is verified up to the checkpoint\./);
     assert.match(await readFile(`${stem}-report-3.html`, 'utf8'), /unchanged since the checkpoint/);
   });
 

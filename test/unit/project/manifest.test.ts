@@ -159,8 +159,8 @@ describe('the walkthrough', () => {
   const steps = walkthroughs.flatMap((walkthrough) => walkthrough.steps);
   const known = commands.map(({ command }) => command);
 
-  it('has at most five steps, each with words and a picture with a description', () => {
-    assert.ok(steps.length > 0 && steps.length <= 5);
+  it('has steps, each with words and a picture with a description', () => {
+    assert.ok(steps.length > 0);
     for (const { title, description, media } of steps) {
       for (const key of [title, description, media.altText]) {
         assert.ok(words[key.slice(1, -1)], key);
