@@ -102,6 +102,9 @@ async function isOurDocument(file: string, io: Io): Promise<boolean> {
 
 function copy(output: ScratchFile, file: string): void {
   const buffer = Buffer.allocUnsafe(Math.min(output.size, 1 << 24));
-  for (let at = 0; at < output.size; at += buffer.length)
-    appendFileSync(file, buffer.subarray(0, output.bytes.fill(buffer, at)), { flush: true });
+  for (let at = 0; at < output.size; at += buffer.length) {
+    const part = buffer.subarray(0, output.size - at);
+    output.bytes.fill(part, at);
+    appendFileSync(file, part, { flush: true });
+  }
 }

@@ -35,6 +35,15 @@ describe('--output', () => {
     });
   }
 
+  it('writes more than it copies at once @slow', async () => {
+    writeFileSync(at('logs/a.log'), `${text}\n`.repeat(40_000));
+    const words = ['decode', '--format', 'ndjson', at('logs')];
+    const { output } = await runOnDisk(words);
+    assert.ok(output.length > 2 ** 24);
+    assert.equal((await runOnDisk([...words, '-o', at('out')])).code, 0);
+    assert.ok(read('out') === output);
+  });
+
   it('keeps the earlier file if some input could not be read', async () => {
     const { code, complaints } = await runOnDisk(['decode', at('logs'), at('no'), '-o', at('out')]);
     assert.deepEqual([code, read('out')], [2, 'earlier']);
