@@ -8,7 +8,7 @@ import path from 'node:path';
 import { extensionPage } from './extensionPage.mjs';
 import { npmCommand, root, setup } from './setup.mjs';
 
-const maxBytes = 2_500_000;
+const maxBytes = 3_000_000;
 const stage = 'out/vsix';
 const page = 'extensionPage.md';
 const readme = 'README.md';
