@@ -1,55 +1,84 @@
+import { removeTemporaryPaths, watchTemporaryPaths } from '../sources/files/temporaryPath';
+
 /** SIGHUP is sent when the terminal closes. */
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 /**
- * Handles signals from start-up on. One that arrives while commands are loading is held for the
- * command.
+ * Catches signals while commands are loading, a command has a handler, or there are temporary files to remove.
+ * At other times a signal ends the process at once, even during synchronous work.
  */
 export class Interrupts {
-  private handler: (() => void) | undefined;
+  private readonly handlers = new Set<() => void>();
+  /** A signal that arrived during loading, and is held for the command. */
   private waiting: NodeJS.Signals | undefined;
-  private hasBegun = false;
+  private isLoading = true;
+  private hasTemporaryPaths = false;
+  private isListening = false;
+  private wasInterrupted = false;
 
   constructor() {
-    for (const signal of signals) process.on(signal, this.interrupted);
+    this.updateListeners();
+    watchTemporaryPaths((hasAny) => {
+      this.hasTemporaryPaths = hasAny;
+      this.updateListeners();
+    });
   }
 
   /**
-   * Handles the pending or next interrupt. A second one ends the process.
+   * Handles the first interrupt, at once if it has already come. A second one ends the process.
    * @returns a function that removes the handler
    */
   take(interrupted: () => void): () => void {
-    this.handler = interrupted;
-    if (this.waiting !== undefined) this.interrupted(this.waiting);
+    if (this.wasInterrupted) interrupted();
+    else this.handlers.add(interrupted);
+    if (this.waiting !== undefined) this.onSignal(this.waiting);
+    this.updateListeners();
     return () => {
-      if (this.handler === interrupted) this.handler = undefined;
+      this.handlers.delete(interrupted);
+      this.updateListeners();
     };
   }
 
-  /**
-   * Call once the command has started. If it set no handler, signals end the process, even during
-   * synchronous work.
-   */
+  /** Call once the command has started. */
   begun(): void {
-    this.hasBegun = true;
-    if (this.waiting !== undefined) this.interrupted(this.waiting);
-    else if (this.handler === undefined) this.leave();
+    this.isLoading = false;
+    if (this.waiting !== undefined) this.onSignal(this.waiting);
+    this.listen(this.mustListen);
   }
 
-  private readonly interrupted = (signal: NodeJS.Signals): void => {
-    const { handler } = this;
-    this.handler = undefined;
-    if (handler === undefined && !this.hasBegun) {
-      this.waiting = signal;
-      return;
-    }
+  private readonly onSignal = (signal: NodeJS.Signals): void => {
+    const handlers = [...this.handlers];
+    this.handlers.clear();
     this.waiting = undefined;
-    this.leave();
-    if (handler === undefined) process.kill(process.pid, signal);
-    else handler();
+    if (handlers.length > 0) {
+      this.wasInterrupted = true;
+      this.listen(this.mustListen);
+      for (const handler of handlers) handler();
+    } else if (this.isLoading) {
+      this.waiting = signal;
+    } else {
+      removeTemporaryPaths();
+      this.listen(false);
+      process.kill(process.pid, signal);
+    }
   };
 
-  private leave(): void {
-    for (const signal of signals) process.off(signal, this.interrupted);
+  private get mustListen(): boolean {
+    return this.isLoading || this.handlers.size > 0 || this.hasTemporaryPaths;
+  }
+
+  private updateListeners(): void {
+    if (this.mustListen) this.listen(true);
+    // A signal that was caught is delivered within a whole turn of the event loop, or lost without a listener.
+    else setImmediate(() => setImmediate(() => this.listen(this.mustListen)));
+  }
+
+  private listen(isOn: boolean): void {
+    if (isOn === this.isListening) return;
+    this.isListening = isOn;
+    for (const signal of signals) {
+      if (isOn) process.on(signal, this.onSignal);
+      else process.off(signal, this.onSignal);
+    }
   }
 }

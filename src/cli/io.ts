@@ -35,7 +35,7 @@ export interface Io extends Disk {
     | ((question: string, signal?: AbortSignal) => Promise<string | undefined>)
     | undefined;
   /**
-   * Handles the next interrupt (Ctrl-C). A second or unhandled one ends the process.
+   * Handles the first interrupt (Ctrl-C), even a past one. A second or unhandled one ends the process.
    * @returns a function that removes the handler
    */
   onInterrupt(interrupted: () => void): () => void;

@@ -27,7 +27,6 @@ export const mcp: Command = {
       ? l10n.t('standard input carries the questions, so save the log to a file first')
       : validateReading(words),
   async run(words, io) {
-    // Only a handler that is set at once keeps signals from ending the process before it tidies up.
     const stopping = new AbortController();
     io.onInterrupt(() => stopping.abort());
     try {

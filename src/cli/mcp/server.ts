@@ -1,14 +1,11 @@
 import { once } from 'node:events';
-import { rmSync } from 'node:fs';
-import { mkdtemp } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { type CallToolResult, McpServer } from '@modelcontextprotocol/server';
 import { serveStdio } from '@modelcontextprotocol/server/stdio';
 import { z } from 'zod';
 import { jsonString } from '../../log/export/jsonText';
 import { type Clock, systemClock } from '../../sources/clock';
 import { ChangedFile } from '../../sources/files/fileBytes';
+import { makeTemporaryFolder } from '../../sources/files/temporaryPath';
 import { HumanError } from '../../sources/humanError';
 import { isGroup } from '../operands';
 import type { CommandArgs } from '../command';
@@ -30,13 +27,8 @@ export async function serve(
   // With a cache, reading a log group again fetches only its new events.
   const needsCache =
     !('cache' in words.values) && words.words.some((word) => isGroup(word, words, io));
-  const cache = needsCache ? await mkdtemp(join(tmpdir(), 'cloudhsm-logs-')) : undefined;
-  const tidy = (): void => {
-    if (cache !== undefined) rmSync(cache, { recursive: true, force: true, maxRetries: 3 });
-  };
-  // The process ends at once if the assistant closes the output.
-  process.once('exit', tidy);
-  const cached = { ...words, values: { cache, ...words.values } };
+  const cache = needsCache ? makeTemporaryFolder() : undefined;
+  const cached = { ...words, values: { cache: cache?.path, ...words.values } };
   const logs = new ServedLogs(cached, io, clock, signal);
   const connection = serveStdio(() => serverOf(logs), {
     transport: new LineTransport(io, () => stopping.abort()),
@@ -44,8 +36,7 @@ export async function serve(
   });
   if (!signal.aborted) await once(signal, 'abort');
   await connection.close();
-  process.off('exit', tidy);
-  tidy();
+  cache?.remove();
 }
 
 function serverOf(logs: ServedLogs): McpServer {

@@ -1,10 +1,11 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import { devNull, tmpdir } from 'node:os';
 import * as path from 'node:path';
 import * as sdk from '@aws-sdk/credential-providers';
 import type { AwsCredentialIdentityProvider as Provider } from '@smithy/types';
 import * as l10n from '@vscode/l10n';
 import type { AwsConnection } from '../../connections/connection';
+import { makeTemporaryFolder, type TemporaryPath } from '../../files/temporaryPath';
 import { HumanError } from '../../humanError';
 import { quietLogger as logger } from '../calls/quietLogger';
 import { isLogsEndpoint, serviceConnection } from '../calls/serviceConnection';
@@ -174,8 +175,10 @@ function fromSettings(
 ): Provider {
   const options = { logger, clientConfig: { requestHandler } };
   return async (caller) => {
-    const folder = await mkdtemp(path.join(tmpdir(), 'cloudhsm-')).catch(() => undefined);
-    if (folder === undefined) {
+    let folder: TemporaryPath;
+    try {
+      folder = makeTemporaryFolder();
+    } catch {
       const signIn = direct && from({ ...options, ...direct, ignoreCache: true });
       const credentials = await signIn?.(caller).catch(() => undefined);
       if (credentials) return credentials;
@@ -183,11 +186,11 @@ function fromSettings(
       throw new HumanError(l10n.t(sentence, tmpdir()), 'retry');
     }
     try {
-      const configFilepath = path.join(folder, 'config');
+      const configFilepath = path.join(folder.path, 'config');
       await writeFile(configFilepath, ['[default]', ...lines].join('\n'));
       return await from({ ...options, ...noFiles, profile: 'default', configFilepath })(caller);
     } finally {
-      await rm(folder, { recursive: true, force: true, maxRetries: 3 });
+      folder.remove();
     }
   };
 }

@@ -1,0 +1,64 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+
+// These belong to the process, like its exit and its signals.
+const existing = new Set<TemporaryPath>();
+let onChange: ((hasAny: boolean) => void) | undefined;
+
+/** A file or folder that is removed when the process ends, at the latest. A file that needs no name is a `ScratchFile`. */
+export class TemporaryPath {
+  readonly path: string;
+
+  /**
+   * @param create makes the file or folder and returns its path. No signal ends the command line meanwhile.
+   * @throws whatever `create` throws
+   */
+  constructor(create: () => string) {
+    if (existing.size === 0) process.on('exit', removeTemporaryPaths);
+    existing.add(this);
+    onChange?.(true);
+    try {
+      this.path = create();
+    } catch (error) {
+      this.keep();
+      throw error;
+    }
+  }
+
+  /** Does nothing after `keep`, or a second time. */
+  remove(): void {
+    if (existing.has(this)) rmSync(this.path, { recursive: true, force: true, maxRetries: 3 });
+    this.keep();
+  }
+
+  /** Leaves whatever is at the path alone from now on. */
+  keep(): void {
+    if (!existing.delete(this) || existing.size > 0) return;
+    process.off('exit', removeTemporaryPaths);
+    onChange?.(false);
+  }
+}
+
+/**
+ * Makes a folder in TMPDIR that only this user can read.
+ * @throws the error of the file system
+ */
+export function makeTemporaryFolder(): TemporaryPath {
+  return new TemporaryPath(() => mkdtempSync(join(tmpdir(), 'cloudhsm-logs-')));
+}
+
+/** Tells the owner of the process's signals when it must catch them and call `removeTemporaryPaths`. */
+export function watchTemporaryPaths(listener: (hasAny: boolean) => void): void {
+  onChange = listener;
+}
+
+export function removeTemporaryPaths(): void {
+  for (const temporary of existing) {
+    try {
+      temporary.remove();
+    } catch {
+      // The others must still go, and the process must still end.
+    }
+  }
+}
