@@ -1,6 +1,7 @@
 import { wrappingContainer } from '../../log/containers/containers';
 import { AuditLog } from '../../log/table/auditLog';
 import { looksLikeAuditLog } from '../../log/text/looksLikeAuditLog';
+import { recordGunzip } from '../../sources/files/gunzip';
 import { unwrappedText } from './unwrappedText';
 
 /** A raw log has an event within so many characters. */
@@ -19,7 +20,7 @@ export function isRawLog(text: string): boolean {
 
 /** Whether the explorer would find an event in a text. A note that names an opcode has no event's time. */
 export function holdsEvents(text: string): boolean {
-  const { table } = unwrappedText(text)?.log ?? AuditLog.of(text);
+  const { table } = unwrappedText(text, { gunzip: recordGunzip })?.log ?? AuditLog.of(text);
   for (let row = 0; row < table.length; row++)
     if (table.opcode(row) !== undefined && Number.isFinite(table.time(row))) return true;
   return false;

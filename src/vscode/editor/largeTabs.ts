@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
-import { eventClue } from '../../log/embedded/eventClue';
 import { type FileHead, fileHead } from '../../sources/files/fileHead';
+import { hasEventClue } from '../../sources/files/packedClue';
 import { allTabs, openDocument, textUris } from '../openTexts';
 
 /** VS Code hides larger files from extensions. */
@@ -25,7 +25,7 @@ export function watchLargeTabs(
     if (openDocument(uri) !== undefined) return;
     // The tab itself says why a file cannot be opened.
     const head = await fileHead(uri.fsPath).catch(() => undefined);
-    if (head === undefined || !eventClue.test(head.text)) return;
+    if (head === undefined || !hasEventClue(head.text)) return;
     if (head.isCompressed || head.fileBytes > maxSyncedBytes) await found(uri, head);
   };
   const look = (tabs: readonly vscode.Tab[]): void => {
