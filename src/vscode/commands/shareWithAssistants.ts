@@ -2,13 +2,16 @@ import * as vscode from 'vscode';
 import { HumanError } from '../../sources/humanError';
 import { printable } from '../../log/text/printable';
 import type { SharedLogs } from '../assistants';
+import { explorerAddress } from '../documents/explorerAddress';
 import { mergedName } from '../documents/files/tabName';
 import { canRegisterServers } from '../serverProvider';
 import { connectionOf } from '../sidebar/nodes';
 import type { CommandFactory, Context } from './context';
-import { askForLogs, type Chosen } from './views/explorerTarget';
+import { withCancellableProgress } from './progress';
+import { addressOf, askForLogs, type Chosen, explorerTarget } from './views/explorerTarget';
 import { confirm, pickItem } from '../prompts';
-import { clusterLabel } from '../../sources/logGroup';
+import { allItems } from '../../sources/listPage';
+import { type Cluster, clusterAt, clusterLabel } from '../../sources/logGroup';
 
 export const shareWithAssistants: CommandFactory = (context) => async (chosen?: Chosen) => {
   if (!vscode.workspace.isTrusted) {
@@ -16,8 +19,12 @@ export const shareWithAssistants: CommandFactory = (context) => async (chosen?: 
       vscode.l10n.t('Logs cannot be shared in Restricted Mode. Trust this workspace first.'),
     );
   }
-  const logs = sharedLogs(chosen ? [chosen] : await askForLogs(context, { offersActive: false }));
-  if (logs === undefined || !(await isAgreed(context))) return;
+  const title = vscode.l10n.t('Share which logs with assistants?');
+  const logs = await findSharedLogs(
+    context,
+    chosen ? [chosen] : await askForLogs(context, { title }),
+  );
+  if (logs === undefined || !(await isAgreed(context, logs))) return;
   if (!usesRegisteredServers()) {
     await offerConfiguration(context, logs);
     return;
@@ -25,7 +32,7 @@ export const shareWithAssistants: CommandFactory = (context) => async (chosen?: 
   const { assistants } = context;
   await assistants.setShared([...assistants.shared.filter((one) => !isSame(one, logs)), logs]);
   const undo = vscode.l10n.t('Stop Sharing');
-  const message = vscode.l10n.t('Assistants in this workspace can now ask about these logs.');
+  const message = vscode.l10n.t('Assistants in this workspace can now ask about {0}.', logs.label);
   if ((await vscode.window.showInformationMessage(message, undo)) === undo)
     await assistants.setShared(assistants.shared.filter((one) => !isSame(one, logs)));
 };
@@ -56,23 +63,38 @@ export function usesRegisteredServers(uriScheme = vscode.env.uriScheme): boolean
   return canRegisterServers() && /^(?:vscode|vscodium|code)(?:-|$)/.test(uriScheme);
 }
 
-function sharedLogs(chosen: readonly Chosen[]): SharedLogs | undefined {
+/** The files or the cluster behind a row or a tab. A stream stands for its whole cluster. */
+async function findSharedLogs(
+  context: Context,
+  chosen: readonly Chosen[],
+): Promise<SharedLogs | undefined> {
   const [first] = chosen;
   if (first === undefined) return undefined;
   if (!(first instanceof vscode.Uri)) {
     const { cluster } = first.kind === 'cluster' ? first : first.parent;
-    // The command line takes any other log group only by its ARN.
-    const logGroup = cluster.arn ?? cluster.logGroup;
-    return {
-      label: labelOf(clusterLabel(cluster)),
-      connection: connectionOf(first).name,
-      logGroup,
-    };
+    return sharedCluster(connectionOf(first).name, cluster);
   }
-  const files = chosen.filter((one) => one instanceof vscode.Uri);
-  if (files.some(({ scheme }) => scheme !== 'file'))
+  const sources = chosen.flatMap((one) => addressOf(one).sources);
+  const address = explorerAddress((await explorerTarget({ sources, search: '' })).uri);
+  if (address?.kind === 'cluster') {
+    const { connection, logGroup } = address;
+    const clusters = await withCancellableProgress(
+      vscode.l10n.t('Listing the clusters of {0}', connection),
+      (signal) => allItems(context.sourceOf(connection).clusters(signal)),
+    );
+    const listed = clusters.find((cluster) => cluster.logGroup === logGroup);
+    return sharedCluster(connection, listed ?? clusterAt(logGroup));
+  }
+  const files = address?.sources;
+  if (files === undefined || files.some(({ scheme }) => scheme !== 'file'))
     throw new HumanError(vscode.l10n.t('Only a cluster, or files on a disk, can be shared.'));
   return { label: labelOf(mergedName(files)), paths: files.map(({ fsPath }) => fsPath) };
+}
+
+function sharedCluster(connection: string, cluster: Cluster): SharedLogs {
+  // The command line takes a log group outside /aws/cloudhsm/ only by its ARN.
+  const logGroup = cluster.arn ?? cluster.logGroup;
+  return { label: labelOf(clusterLabel(cluster)), connection, logGroup };
 }
 
 /** VS Code puts the label into notifications and the names of tools. */
@@ -84,12 +106,12 @@ function isSame(one: SharedLogs, other: SharedLogs): boolean {
   return JSON.stringify(one) === JSON.stringify(other);
 }
 
-async function isAgreed({ assistants }: Context): Promise<boolean> {
+async function isAgreed({ assistants }: Context, { label }: SharedLogs): Promise<boolean> {
   if (assistants.isAgreed) return true;
   const detail = vscode.l10n.t(
     'An assistant can then read findings, events, user names and key labels from these logs. What it reads is sent to the provider of the assistant. It cannot change anything, or read other logs.',
   );
-  const question = vscode.l10n.t('Share these logs with AI assistants?');
+  const question = vscode.l10n.t('Share the logs in {0} with AI assistants?', label);
   const agrees = await confirm(question, detail, vscode.l10n.t('Share'));
   if (agrees) await assistants.agree();
   return agrees;
