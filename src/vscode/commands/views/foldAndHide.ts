@@ -66,3 +66,14 @@ export const showHiddenProblems: CommandFactory =
         : vscode.l10n.t('All problems of this file are shown again.');
     vscode.window.setStatusBarMessage(`$(check) ${sentence}`, 8000);
   };
+
+/** Runs all checks on a log that may be an excerpt. */
+export const checkWholeLog: CommandFactory =
+  ({ hiddenProblems }) =>
+  async (chosen?: vscode.Uri) => {
+    const document = chosen
+      ? await vscode.workspace.openTextDocument(chosen)
+      : vscode.window.activeTextEditor?.document;
+    if (document === undefined) throw new HumanError(vscode.l10n.t('Open an audit log first.'));
+    hiddenProblems.checkAsWhole(document);
+  };

@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { openDocument } from '../../openTexts';
 
 const stateKey = 'cloudhsm.hiddenProblems';
 
@@ -6,6 +7,9 @@ const stateKey = 'cloudhsm.hiddenProblems';
 export class HiddenProblems implements vscode.Disposable {
   private readonly changes = new vscode.EventEmitter<void>();
   readonly onDidChange = this.changes.event;
+
+  /** The excerpts that the user asked to check as whole logs. Not stored: a new tab reuses a name. */
+  private readonly wholeLogs = new WeakSet<vscode.TextDocument>();
 
   /** @param keyOf the key under which a document's codes are stored */
   constructor(
@@ -29,6 +33,17 @@ export class HiddenProblems implements vscode.Disposable {
     const { length } = this.codes(uri);
     if (length > 0) await this.write(uri, []);
     return length;
+  }
+
+  isCheckedAsWhole(uri: vscode.Uri): boolean {
+    const document = openDocument(uri);
+    return document !== undefined && this.wholeLogs.has(document);
+  }
+
+  /** Shows the problems that an excerpt is spared, until its document closes. */
+  checkAsWhole(document: vscode.TextDocument): void {
+    this.wholeLogs.add(document);
+    this.changes.fire();
   }
 
   dispose(): void {
