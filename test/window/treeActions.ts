@@ -18,13 +18,19 @@ export async function rowAction(window: VSCodeWindow, label: string, title: stri
 /**
  * Picks from a tree row's context menu. Retries if new rows push it down and the wrong menu opens, or
  * if an editor that is still opening takes the focus and so closes the menu.
+ * @param submenu the submenu that has the item
  */
 export async function rowMenu(
   window: VSCodeWindow,
   label: string,
   item: string | RegExp,
+  submenu?: string,
 ): Promise<void> {
   const entry = window.page.getByRole('menuitem', { name: item });
+  const openSubmenu = async (): Promise<void> => {
+    if (submenu !== undefined)
+      await window.page.getByRole('menuitem', { name: submenu }).hover({ timeout: opensMs });
+  };
   for (let left = tries; ; left--) {
     const row = await window.treeRow(label);
     await row.click({ button: 'right' });
@@ -32,6 +38,7 @@ export async function rowMenu(
       .locator('.part.sidebar .monaco-list-row.focused')
       .filter({ has: window.page.getByText(label, { exact: true }) })
       .waitFor({ timeout: opensMs })
+      .then(openSubmenu)
       .then(() => entry.waitFor({ timeout: opensMs }))
       .then(() => true, ignoreTimeout);
     if (left <= 1) return menuItem(window, item);

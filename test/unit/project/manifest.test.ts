@@ -45,10 +45,6 @@ const hidden = (menus.commandPalette ?? [])
   .filter(({ when }) => when === 'false')
   .map(({ command }) => command);
 
-/** Quick fixes, rows of the sidebar, and ids of version 0.1.0 for which the explorer has a control. */
-const controls =
-  /\.(?:openLargeLog|mergeLogs|openTimeRange|searchEvents|openTailed|fetchGap|loadMore|addException|show(?:Findings|Users|Keys|ClusterAt)|compareTwoTimes)$/;
-
 /** What a hand does again and again while it reads. */
 const reading = commands
   .map(({ command }) => command)
@@ -69,21 +65,28 @@ describe('the commands of the extension', () => {
     assert.deepEqual([...new Set(titles)], titles);
   });
 
-  it('that are not in the palette have a menu, a key or a control', () => {
-    const elsewhere = [...Object.values({ ...menus, commandPalette: [] }).flat(), ...keybindings];
-    for (const command of hidden) {
-      assert.ok(
-        controls.test(command ?? '') || elsewhere.some((one) => one.command === command),
-        command,
-      );
-    }
+  it('are in the palette, unless they need the row, file or problem that was clicked', () => {
+    assert.deepEqual(
+      hidden.filter((command) => !command?.startsWith('cloudhsm.row.')),
+      ['exploreFiles', 'retry', 'refreshRow', 'addException'].map((name) => `cloudhsm.${name}`),
+    );
   });
 
-  it('offer the sample, the report and the manual in the palette when nothing is open', () => {
-    for (const name of ['showSample', 'writeAuditReport', 'openManual']) {
-      const entry = menus.commandPalette?.find(({ command }) => command === `cloudhsm.${name}`);
-      assert.match(entry?.when ?? '', /^(?:!\(editorLangId [^&]*\))?$/, name);
-    }
+  it('that ask what to work on are in the palette whatever is open', () => {
+    const conditional = menus.commandPalette?.map(({ command }) => command) ?? [];
+    const asking =
+      /\.(?:refresh|explore|tail|copyName|addFavourite|filterNames|show(?:Sample|Findings)|shareWithAssistants|writeAuditReport)$/;
+    assert.deepEqual(
+      conditional.filter((command = '') => asking.test(command)),
+      [],
+    );
+  });
+
+  it('have one entry in the menu of files and folders, which names the extension', () => {
+    const titles = menus['explorer/context']?.map(
+      ({ command = '' }) => words[command.replace('cloudhsm', 'command')],
+    );
+    assert.deepEqual(titles, [`Open in ${words['extension.displayName']}`]);
   });
 
   it('include exactly one menu item each for decoding a stream and a raw log', () => {
@@ -96,14 +99,6 @@ describe('the commands of the extension', () => {
     for (const menu of ['editor/title', 'editor/context'])
       assert.deepEqual(titlesIn(menu, 'audit'), ['Open Log Decoded']);
     assert.ok(!hidden.some((command) => command?.endsWith('Decoded')));
-  });
-
-  it('leave next and previous, and all but one way to copy an event, out of the palette', () => {
-    const shown = commands
-      .map(({ command }) => command)
-      .filter((command) => /goTo(?:Next|Previous)|copyEvent/.test(command))
-      .filter((command) => !hidden.includes(command));
-    assert.deepEqual(shown, ['cloudhsm.copyEventAsJson']);
   });
 
   it('include every command that a menu or key binding refers to', () => {

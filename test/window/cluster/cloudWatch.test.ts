@@ -84,15 +84,9 @@ describe('a connection to CloudWatch Logs in the window', () => {
     ]);
   });
 
-  it('has the commands of a row in the palette only while the row is selected', async () => {
+  it('runs a command from the palette on the selected row', async () => {
     await expand(prod);
     const { page } = window();
-    const before = [
-      ...(await window().offeredCommands('CloudHSM: C')),
-      ...(await window().offeredCommands('CloudHSM: Lo')),
-    ].join('\n');
-    assert.match(before, /Change the Region of a Connection/);
-    assert.doesNotMatch(before, /Copy ARN|Copy Name|Load More/);
     // With a modifier, a click selects the row and does not open it.
     await (await window().treeRow(cluster)).click({ modifiers: [modifier] });
     await window().runCommand('CloudHSM: Copy ARN');

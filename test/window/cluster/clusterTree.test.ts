@@ -100,7 +100,7 @@ describe('the tree of clusters in the window', () => {
     await window().showSideBar('CloudHSM');
     await window().expandTreeRow('prod');
     await window().expandTreeRow(busy);
-    await rowMenu(window(), busy, 'Filter by Name');
+    await rowMenu(window(), busy, 'Filter by Name', 'Browse');
     await window().enter('hsm-00');
     await described('Filter: hsm-00', /^10 found$/);
     await window().treeRow('hsm-007');

@@ -242,7 +242,7 @@ describe('the health of a cluster in the window', () => {
 
   it('shows what was done to the cluster, rejected calls marked @journey', async () => {
     await window().showSideBar('CloudHSM');
-    await rowMenu(window(), cluster, 'Open CloudTrail Events');
+    await rowMenu(window(), cluster, 'Open CloudTrail Events', 'Browse');
     await window().editorShown('CloudTrail.hsmtrail');
     await window().line('REJECTED');
     const hover = await window().hover('REJECTED');
@@ -261,7 +261,7 @@ describe('the health of a cluster in the window', () => {
 
   it('reports step by step why there are no logs @journey', async () => {
     await window().showSideBar('CloudHSM');
-    await rowMenu(window(), cluster, 'Why Are There No Logs?');
+    await rowMenu(window(), cluster, 'Why Are There No Logs?', 'Check');
     const page = view();
     await page.locator('h1', { hasText: 'Logs of cluster-sampledemo2' }).waitFor();
     const steps = await page.locator('h2').allInnerTexts();

@@ -32,7 +32,7 @@ describe('a query with Logs Insights in the window', () => {
   async function openQuery(): Promise<void> {
     await window().showSideBar('CloudHSM');
     await window().expandTreeRow('prod');
-    await rowMenu(window(), cluster, 'Query with Logs Insights');
+    await rowMenu(window(), cluster, 'Query with Logs Insights', 'Browse');
     const { page } = window();
     await page.locator('.quick-input-title', { hasText: `Query ${cluster}` }).waitFor();
     await picture(window(), 'query-library');

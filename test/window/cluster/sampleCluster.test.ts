@@ -126,7 +126,7 @@ describe('the sample cluster in the window', () => {
   it('is shared with assistants on request, after saying where answers go', async () => {
     await window().showSideBar('CloudHSM');
     const { page } = window();
-    await rowMenu(window(), cluster, 'Share with Assistants…');
+    await rowMenu(window(), cluster, 'Share with Assistants…', 'Copy and Share');
     const dialog = page.locator('.monaco-dialog-box', { hasText: 'sent to the provider' });
     await dialog.waitFor();
     await picture(window(), 'share-with-assistants');
@@ -141,7 +141,6 @@ describe('the sample cluster in the window', () => {
       await window().runCommand('View: Revert and Close Editor');
       return;
     }
-    await window().runCommand('View: Close All Editors');
     await window().runCommand('CloudHSM: Stop Sharing with Assistants…');
     await window().pick(cluster);
     await window().runCommand('CloudHSM: Stop Sharing with Assistants…');

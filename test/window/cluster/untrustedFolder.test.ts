@@ -81,8 +81,9 @@ describe('a folder that nobody trusts', () => {
     await window().expandTreeRow('own');
     await (await window().treeRow('cluster-own')).click({ button: 'right' });
     const { page } = window();
+    await page.getByRole('menuitem', { name: 'Copy and Share' }).hover();
     await page.getByRole('menuitem', { name: 'Share with Assistants…', disabled: true }).waitFor();
-    await page.keyboard.press('Escape');
+    await window().closeQuestions();
   });
 
   it('cannot run a query without confirmation', async () => {

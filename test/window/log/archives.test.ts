@@ -23,7 +23,7 @@ describe('an archive in the workspace', () => {
 
   it('opens in the explorer from its menu, although a part is encrypted', async () => {
     await window().showSideBar('Explorer');
-    await rowMenu(window(), 'sent.zip', 'Open Logs Decoded…');
+    await rowMenu(window(), 'sent.zip', 'Open in CloudHSM Log Explorer');
     await new ExplorerPage(window).covered('2 events');
     await picture(window(), 'archive');
   });

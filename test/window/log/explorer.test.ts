@@ -39,7 +39,7 @@ describe('the explorer in the window', () => {
   }
 
   async function exploreFolder(): Promise<void> {
-    await rowMenu(window(), 'exported', 'Open Logs Decoded…');
+    await rowMenu(window(), 'exported', 'Open in CloudHSM Log Explorer');
     await explorer.judged();
   }
 
@@ -295,7 +295,7 @@ describe('the explorer in the window', () => {
   });
 
   it('says what is wrong with a file that only begins like a log', async () => {
-    await rowMenu(window(), 'soon.txt', 'Open Logs Decoded…');
+    await rowMenu(window(), 'soon.txt', 'Open in CloudHSM Log Explorer');
     await explorer.row('Event without an opcode').waitFor();
     await explorer.covered('could not be understood');
     await picture(window(), 'explorer-soon');

@@ -34,7 +34,7 @@ describe('a log that VS Code hands to no extension', () => {
     const name = `${busyHsm}.log`;
     const { events, key } = writeBusyYear(path.join(window().folder ?? '', name), 1e9);
     const said = (text: RegExp) => explorer.page.locator('.banners p', { hasText: text }).waitFor();
-    await rowMenu(window(), name, 'Open Logs Decoded…');
+    await rowMenu(window(), name, 'Open in CloudHSM Log Explorer');
     await explorer.covered(`${events.toLocaleString('en')} events`);
     await explorer.covered('2 missing');
     await said(/payments_app was refused 79 times/);

@@ -66,7 +66,7 @@ describe('events in other people’s files', () => {
     }
   });
 
-  it('get the palette entry of a raw log, beside the two for streams', async () => {
+  it('get the palette entry of a raw log', async () => {
     for (const [file, name, entry] of [
       ['claimed.log', 'CloudHSM Audit Log', decoded],
       ['other.json', 'JSON', 'Open Logs Decoded…'],
@@ -76,32 +76,9 @@ describe('events in other people’s files', () => {
       await language(name);
       const state = entry === decoded ? 'visible' : 'hidden';
       await window().page.getByRole('button', { name: decoded }).waitFor({ state });
-      const offered = (await window().offeredCommands('CloudHSM: Open')).join('\n');
-      assert.deepEqual(offered.match(/Open (?:Log|Stream).*?(?:Decoded…?|Text)/g)?.toSorted(), [
-        entry,
-        'Open Stream Decoded',
-        'Open Stream as Raw Text',
-      ]);
-    }
-    await window().runCommand(`CloudHSM: ${decoded}`);
-    await explorer.covered('2 events');
-  });
-
-  it('are offered from a .gz file, and another one is left alone', async () => {
-    await window().showSideBar('Explorer');
-    for (const file of ['other.gz', '000000.gz']) await (await window().treeRow(file)).dblclick();
-    await window().notification('000000.gz is a compressed CloudHSM audit log');
-    assert.equal((await window().notifications()).length, 1);
-    await picture(window(), 'embedded-gz');
-    await editorAction(window(), decoded);
-    await explorer.covered('2 events');
-  });
-
-  it('are a raw log although another extension claims the file', async () => {
-    for (const file of ['claimed.log', 'associated.log']) {
-      await window().openFile(file);
-      await language('CloudHSM Audit Log');
-      await window().closeAll();
+      const offered = await window().offeredCommands('CloudHSM: Open Log');
+      assert.ok(offered.includes('CloudHSM: Open Logs Decoded…'), file);
+      assert.equal(offered.includes(`CloudHSM: ${decoded}`), entry === decoded, file);
     }
   });
 

@@ -23,7 +23,14 @@ import type { FileHead } from '../../../sources/files/fileHead';
 import { cursorEvent } from '../activeLog';
 import type { CommandFactory, Context } from '../context';
 import { pickClusterRow, pickStreamRow } from '../pickers/rowPick';
-import { activeText, addressOf, askForLogs, type Chosen, explorerTarget } from './explorerTarget';
+import {
+  activeText,
+  addressOf,
+  askForLogs,
+  type Chosen,
+  explorerTarget,
+  isTrailFile,
+} from './explorerTarget';
 import { openText } from './openAsText';
 import { textUris } from '../../openTexts';
 import { firstItem } from '../../../sources/listPage';
@@ -133,7 +140,11 @@ export const explore = (context: Context) => async (one?: Chosen, selected?: unk
     (item): item is Chosen =>
       item instanceof vscode.Uri || item.kind === 'cluster' || item.kind === 'stream',
   );
-  await showLogs(context, logs.length > 0 ? logs : await askForLogs(context));
+  const chosen = logs.length > 0 ? logs : await askForLogs(context);
+  // The explorer shows CloudTrail's calls only beside audit events.
+  if (!chosen.every(isTrailFile)) await showLogs(context, chosen);
+  else
+    for (const file of chosen) await vscode.commands.executeCommand('cloudhsm.openTrailFile', file);
 };
 
 /** Fetches and decodes the selected streams, or asks for one. */

@@ -17,6 +17,7 @@ import { explorerScheme } from '../../documents/schemes';
 import { streamUri, streamAddress } from '../../documents/streams/streamAddress';
 import { auditLanguage, decodedLanguage, clientLanguage } from '../../editor/languages';
 import { type ClusterNode, type StreamNode, connectionOf } from '../../sidebar/nodes';
+import { readListingFile } from '../../../sources/files/listingFile';
 import { HumanError } from '../../../sources/humanError';
 import { inUsecs, allTime } from '../../../sources/timeRange';
 import { activeFile } from '../activeLog';
@@ -123,6 +124,14 @@ export function activeText(): vscode.Uri | undefined {
   // A document that wraps or quotes events keeps its own language.
   const text = document.getText();
   return wrappingContainer(text) !== undefined || holdsEvents(text) ? document.uri : undefined;
+}
+
+/** Whether a file holds CloudTrail events, and no audit log or client log. */
+export function isTrailFile(chosen: Chosen): boolean {
+  if (!(chosen instanceof vscode.Uri) || chosen.scheme !== 'file') return false;
+  const isArchive = /\.(?:zip|tar|tgz|tar\.gz)$/i.test(chosen.path);
+  const listing = isArchive ? undefined : readListingFile(chosen.fsPath);
+  return listing?.calls !== undefined && !listing.isClientLog;
 }
 
 /** Extensions of files that may hold a log. Keep in sync with package.json. */
