@@ -116,6 +116,11 @@ export class ClusterRecord {
     return this.hsms.some(({ name }) => this.isGuessed(name));
   }
 
+  /** Whether sequence numbers are skipped on an HSM that is only guessed. */
+  get mayBeExcerpt(): boolean {
+    return this.gaps.some(({ isBeginning, isGuessed }) => !isBeginning && isGuessed);
+  }
+
   /** Whether the log starts at the cluster's initialisation, so that no key or user predates it. */
   get isFromStart(): boolean {
     return this.tables.keys.isFromStart;

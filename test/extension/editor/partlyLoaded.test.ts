@@ -3,7 +3,7 @@ import * as vscode from 'vscode';
 import { AuditDocuments } from '../../../src/vscode/editor/reading/auditDocuments';
 import { EndLenses, type FetchedDocument } from '../../../src/vscode/editor/endLenses';
 import { ProblemFixes } from '../../../src/vscode/editor/problems/problemFixes';
-import { partlyLoaded } from '../../../src/vscode/editor/problems/problems';
+import { partlyLoaded } from '../../../src/vscode/editor/problems/problemSource';
 import { problemSource } from '../../../src/vscode/editor/problems/problemSource';
 import { auditLog, auditText } from '../auditTexts';
 import { activated, opened } from '../openDocuments';

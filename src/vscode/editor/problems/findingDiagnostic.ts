@@ -21,7 +21,7 @@ interface RankedIncident {
   readonly rank: number;
 }
 
-/** A finding in Problems. Never an error, because a finding only calls for review. */
+/** A finding in Problems. No error by default, because a finding only calls for review. */
 export class FindingDiagnostic extends vscode.Diagnostic {
   readonly finding: DescribedFinding;
   /** Undefined for a mere change. */
@@ -91,7 +91,7 @@ export function* verdictProblems(
     ...openIncidents({ incidents }).map(
       (incident, index) => [incident.findings, { incident, rank: index + 1 }] as const,
     ),
-    // The checks already say that the log mixes HSMs, or where it skips numbers.
+    // The checks already say that the log mixes HSMs, or may be an excerpt.
     [changes.filter(({ plain }) => !plain.lowered.includes('excerpt')), undefined] as const,
   ];
   const listed: (readonly [DescribedFinding, number, RankedIncident | undefined])[] = [];

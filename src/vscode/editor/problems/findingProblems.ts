@@ -11,7 +11,7 @@ import { allTabs } from '../../openTexts';
 import { LogSet } from '../../../answers/logSet';
 
 interface FindingSources {
-  readonly checks: Pick<Problems, 'onDidCheck' | 'isOff'>;
+  readonly checks: Pick<Problems, 'onDidCheck' | 'isOff' | 'applySeverity'>;
   readonly views: Pick<ViewedLogs, 'sourcesOf'>;
   /** Whether an explorer includes a document's events. */
   readonly explores: (explorer: vscode.Uri, log: vscode.Uri) => boolean;
@@ -108,6 +108,7 @@ export class FindingProblems implements vscode.Disposable {
           backgroundSlicing,
           run.signal,
         );
+        for (const problem of problems) this.sources.checks.applySeverity(one.uri, problem);
         if (keyOf(this.groupOf(one.uri)) === key) this.collection.set(one.uri, problems);
       }
     } catch (error) {

@@ -2,8 +2,7 @@ import * as vscode from 'vscode';
 import type { FetchedLookup, FetchedDocument } from '../endLenses';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { FindingDiagnostic } from './findingDiagnostic';
-import { partlyLoaded } from './problems';
-import { problemCode, problemSource } from './problemSource';
+import { partlyLoaded, problemCode, problemSource, uncheckedExcerpt } from './problemSource';
 
 /** Problems that retrying an incomplete fetch may resolve. */
 const resolvedByRetry: readonly string[] = [
@@ -16,7 +15,7 @@ const resolvedByRetry: readonly string[] = [
 /** Problems that loading older events may resolve. A gap between loaded events is not one. */
 const resolvedByOlder: readonly string[] = [partlyLoaded, 'late-start', 'filtered-log'];
 
-/** Quick fixes: fetch missing events, add a review or an exception, or hide the problem. */
+/** Quick fixes: fetch missing events, check an excerpt, add a review or an exception, or hide the problem. */
 export class ProblemFixes implements vscode.CodeActionProvider {
   constructor(
     private readonly fetched: FetchedLookup,
@@ -46,6 +45,7 @@ export class ProblemFixes implements vscode.CodeActionProvider {
       ]);
     const ofChecks = own.flatMap((problem) => {
       const code = problemCode(problem);
+      if (code === uncheckedExcerpt) return [wholeLogFix(uri, problem), hideFix(uri, problem)];
       const fetch =
         way?.resolves.includes(code) === true
           ? action(way.title, problem, { command: way.command, arguments: [uri] })
@@ -117,6 +117,13 @@ function fetchCommand({ hasOlder, isRange, missing }: FetchedDocument): FetchCom
     command: 'cloudhsm.openOlderEvents',
     resolves: resolvedByOlder,
   };
+}
+
+function wholeLogFix(uri: vscode.Uri, problem: vscode.Diagnostic): vscode.CodeAction {
+  return action(vscode.l10n.t('Check as a whole log'), problem, {
+    command: 'cloudhsm.checkWholeLog',
+    arguments: [uri],
+  });
 }
 
 function hideFix(uri: vscode.Uri, problem: vscode.Diagnostic): vscode.CodeAction {

@@ -6,6 +6,18 @@ export const problemSource = 'CloudHSM';
 /** The diagnostic source of the audit rules. */
 export const findingSource = 'CloudHSM audit';
 
+/** The diagnostic code for a partly loaded stream. */
+export const partlyLoaded = 'partly-loaded';
+
+/** The diagnostic code for a text that may be an excerpt, and so is not fully checked. */
+export const uncheckedExcerpt = 'excerpt';
+
+/** The diagnostic code for text outside any event. */
+export const otherText = 'other-text';
+
+/** The diagnostic code for content that could not be decoded. */
+export const notUnderstood = 'not-understood';
+
 /** A problem's code, as used in the settings and docs/checks.md. */
 export function problemCode({ code }: vscode.Diagnostic): string {
   return String(typeof code === 'object' ? code.value : code);

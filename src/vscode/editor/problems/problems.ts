@@ -9,13 +9,22 @@ import { checkByCode, type Severity } from '../../../cluster/check/checks';
 import { unclearParts } from '../../../answers/decoded/unclearParts';
 import type { Span } from '../../../log/event/auditEvent';
 import { hostSlicing, inSlices, type Steps } from '../../../log/slices';
+import { ownRecord, ownRecordSteps } from '../../../cluster/subjects/ownRecord';
 import { firstLine } from '../../../cluster/subjects/subjectPlaces';
 import type { ViewedLogs } from '../decoded/decodedViews';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { EventNames } from '../symbols/eventName';
 import { rangeOf } from '../eventRange';
 import { isAudit } from '../languages';
-import { problemAt } from './problemSource';
+import { isSkippedInExcerpt, uncheckedExcerptMessage } from './excerptRules';
+import {
+  otherText,
+  partlyLoaded,
+  problemAt,
+  problemCode,
+  uncheckedExcerpt,
+  notUnderstood,
+} from './problemSource';
 import { openDocument, sameUri } from '../../openTexts';
 
 /**
@@ -34,15 +43,6 @@ export interface Excerpts {
   readonly onDidChange: vscode.Event<vscode.Uri>;
 }
 
-/** The diagnostic code for a partly loaded stream. */
-export const partlyLoaded = 'partly-loaded';
-
-/** The diagnostic code for text outside any event. */
-const otherText = 'other-text';
-
-/** The diagnostic code for content that could not be decoded. */
-const unclear = 'not-understood';
-
 const debounceMs = 400;
 
 /** VS Code's limit per file. */
@@ -56,6 +56,8 @@ export interface ProblemRules {
   /** The unvalidated setting for a file: a map from code or `*` to level. */
   levels(uri: vscode.Uri): unknown;
   isHidden(uri: vscode.Uri, code: string): boolean;
+  /** Whether the user asked for all checks, although the text may be an excerpt. */
+  isCheckedAsWhole?(uri: vscode.Uri): boolean;
   readonly onDidChange: vscode.Event<void>;
 }
 
@@ -67,6 +69,8 @@ export class Problems implements vscode.Disposable {
   private readonly collection = vscode.languages.createDiagnosticCollection('cloudhsm');
   /** The pending, running or finished check of each open log, by URI. */
   private readonly checks = new Map<string, AbortController>();
+  /** The number of events in each log that may be an excerpt, by URI. */
+  private readonly excerptSizes = new Map<string, number>();
   private readonly checked = new vscode.EventEmitter<{ uri: vscode.Uri; log?: AuditLog }>();
   /**
    * Fires after problems are published. `log` is absent if the text was closed or cannot be
@@ -104,9 +108,15 @@ export class Problems implements vscode.Disposable {
     this.checkAll();
   }
 
-  /** Whether problems with a code are hidden in a file, or turned off in the settings. */
+  /** Whether problems with a code are hidden, turned off in the settings, or skipped in an excerpt. */
   isOff(uri: vscode.Uri, code: string): boolean {
     return this.level(uri, code, 'information') === 'off';
+  }
+
+  /** Gives a problem the severity that the settings have for its code, if any. */
+  applySeverity(uri: vscode.Uri, problem: vscode.Diagnostic): void {
+    const level = problem.code && this.configuredLevel(uri, problemCode(problem));
+    if (level) problem.severity = severities[level];
   }
 
   dispose(): void {
@@ -167,6 +177,7 @@ export class Problems implements vscode.Disposable {
   private forget(uri: vscode.Uri): void {
     this.checks.get(uri.toString())?.abort();
     this.checks.delete(uri.toString());
+    this.excerptSizes.delete(uri.toString());
     this.collection.delete(uri);
     this.checked.fire({ uri });
   }
@@ -177,6 +188,7 @@ export class Problems implements vscode.Disposable {
       return level === 'off' ? [] : [problemAt(rangeOf(place), words, severities[level], code)];
     };
     if (isContainer(log)) {
+      this.excerptSizes.delete(uri.toString());
       const place = firstOtherLine(log, 0, 0, Math.min(log.content.length, headLength));
       const words = vscode.l10n.t(
         'This text holds events in a table or in JSON and is not checked in this form. Run “Open Log Decoded” to read them, or check the file on the command line.',
@@ -191,6 +203,9 @@ export class Problems implements vscode.Disposable {
       filtered: excerpt === 'search',
       ...(this.excerpts.isOneStream(uri) && { oneStream: 'known' }),
     });
+    const mayBeExcerpt = excerpt === undefined && (yield* this.mayBeExcerpt(uri, log, findings));
+    if (mayBeExcerpt) this.excerptSizes.set(uri.toString(), log.length);
+    else this.excerptSizes.delete(uri.toString());
     const listed = findings
       // The excerpt remark already covers these.
       .filter((finding) => excerpt === undefined || !isOfPart(finding))
@@ -206,21 +221,46 @@ export class Problems implements vscode.Disposable {
     }
     const left = listed.length - worst.length;
     if (left > 0) shown.unshift(moreRemark(log, left));
-    const parts = this.isOff(uri, unclear) ? [] : unclearParts({ log });
+    const parts = this.isOff(uri, notUnderstood) ? [] : unclearParts({ log });
     for (const { row, sentence } of parts.toReversed())
-      shown.unshift(...remark(unclear, 'warning', firstLine(log, row), sentence));
+      shown.unshift(...remark(notUnderstood, 'warning', firstLine(log, row), sentence));
     const other = this.isOff(uri, otherText) ? undefined : yield* otherTextSteps(log);
     if (other) shown.unshift(...remark(otherText, 'warning', other.first, otherTextMessage(other)));
+    if (mayBeExcerpt && log.length > 0) {
+      const message = uncheckedExcerptMessage(log.length);
+      shown.unshift(...remark(uncheckedExcerpt, 'information', firstLine(log, 0), message));
+    }
     if (excerpt === undefined || log.length === 0) return shown;
     const words = vscode.l10n.t(excerptMessages[excerpt]);
     return [...remark(partlyLoaded, 'information', firstLine(log, 0), words), ...shown];
   }
 
-  private level(uri: vscode.Uri, code: string, own: Severity): Level {
-    if (this.rules.isHidden(uri, code)) return 'off';
+  /** Whether a text was pasted into a new tab, or is one that the explorer calls a possible excerpt. */
+  private *mayBeExcerpt(
+    uri: vscode.Uri,
+    log: AuditLog,
+    findings: readonly CheckFinding[],
+  ): Steps<boolean> {
+    if (this.rules.isCheckedAsWhole?.(uri) || this.excerpts.isOneStream(uri)) return false;
+    if (uri.scheme === 'untitled') return true;
+    // An intact log need not wait for its replay.
+    if (findings.length === 0) return false;
+    yield* ownRecordSteps(log);
+    return ownRecord(log).mayBeExcerpt;
+  }
+
+  private configuredLevel(uri: vscode.Uri, code: string): Level | undefined {
     const levels = Object(this.rules.levels(uri)) as Readonly<Record<string, unknown>>;
     const set = levels[code] ?? levels['*'];
-    return isLevel(set) ? set : own;
+    return isLevel(set) ? set : undefined;
+  }
+
+  private level(uri: vscode.Uri, code: string, own: Severity): Level {
+    if (this.rules.isHidden(uri, code)) return 'off';
+    const set = this.configuredLevel(uri, code);
+    if (set !== undefined) return set;
+    const eventCount = this.excerptSizes.get(uri.toString());
+    return eventCount !== undefined && isSkippedInExcerpt(code, eventCount) ? 'off' : own;
   }
 }
 

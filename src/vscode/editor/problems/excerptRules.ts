@@ -1,0 +1,38 @@
+/** What Problems leaves out of a pasted text, or of a file that may be an excerpt. */
+import * as vscode from 'vscode';
+import { checkByCode, type CheckCode } from '../../../cluster/check/checks';
+import { otherText, notUnderstood, uncheckedExcerpt } from './problemSource';
+
+/** A larger log keeps its incidents, because one removed event can make it look like an excerpt. */
+const maxUnauditedEvents = 50;
+
+/** The checks that find damage within one event, whatever surrounds it. */
+const damageChecks: readonly CheckCode[] = [
+  'time-mismatch',
+  'opcode-mismatch',
+  'response-mismatch',
+  'role-mismatch',
+  'cut-event',
+];
+
+const alwaysShown: readonly string[] = [...damageChecks, notUnderstood, uncheckedExcerpt];
+
+/** The audit rules about gaps and order. */
+const sequenceRules: readonly string[] = ['events-missing', 'clock-jumped'];
+
+/** @param code the code of a check, or the id of an audit rule */
+export function isSkippedInExcerpt(code: string, eventCount: number): boolean {
+  if (alwaysShown.includes(code)) return false;
+  const isCheck = code === otherText || checkByCode(code) !== undefined;
+  return isCheck || sequenceRules.includes(code) || eventCount <= maxUnauditedEvents;
+}
+
+export function uncheckedExcerptMessage(eventCount: number): string {
+  return eventCount <= maxUnauditedEvents
+    ? vscode.l10n.t(
+        'May be an excerpt: not checked for gaps, order, other text or incidents. Use the quick fix to check it.',
+      )
+    : vscode.l10n.t(
+        'May be an excerpt: not checked for gaps, order or other text. Use the quick fix to check it.',
+      );
+}
