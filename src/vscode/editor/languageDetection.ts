@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { eventClue } from '../../log/embedded/eventClue';
+import { hasEventClue } from '../../sources/files/packedClue';
 import { headLength, mayHoldEvents } from './eventDocuments';
 import { nextTurn } from '../lazy';
 import { auditLanguage, clientLanguage, isOwnLanguage } from './languages';
@@ -94,7 +94,7 @@ export class LanguageDetection implements vscode.Disposable {
     const end = document.positionAt(mayChange ? clientHeadLength : headLength);
     const text = document.getText(new vscode.Range(document.positionAt(0), end));
     const mayBeLog = mayChange && (rawClue.test(text) || clientClue.test(text));
-    const hasClue = eventClue.test(text);
+    const hasClue = hasEventClue(text);
     if ((!mayBeLog && !hasClue) || !this.host.enabled.valueFor(document.uri)) return;
     const language = mayBeLog && !isAssociated(document) ? await languageOf(text) : undefined;
     if (language !== undefined) await vscode.languages.setTextDocumentLanguage(document, language);
@@ -114,7 +114,7 @@ function mayAddLog({ document, contentChanges }: vscode.TextDocumentChangeEvent)
   if (!document.isUntitled && document.uri.scheme !== 'file') return false;
   return contentChanges.some(({ text, rangeOffset }) => {
     const head = text.slice(0, Math.max(0, clientHeadLength - rangeOffset));
-    return [rawClue, eventClue, clientClue].some((clue) => clue.test(head));
+    return rawClue.test(head) || clientClue.test(head) || hasEventClue(head);
   });
 }
 
