@@ -35,6 +35,8 @@ export const noteKinds = {
   'cut-list': { exitCode: 0, effect: 'cut-list' },
   'next-page': { exitCode: 0, effect: 'next-page' },
   'deleted-stream': { exitCode: 0, effect: 'deleted-stream' },
+  /** Events of `--cache` that are damaged, and that CloudWatch no longer has. */
+  'damaged-cache': { exitCode: 2, effect: 'damaged-cache' },
   /** Text between events. `strayFaults` finds what could be an event. */
   stray: { exitCode: 0, effect: 'stray-text', isInEvents: true },
   mixed: { exitCode: 0, effect: 'mixed-hsms', isInEvents: true },
@@ -59,6 +61,8 @@ export interface Note {
   readonly sentence: string;
   /** The HSM that it is about, if the file does not say. */
   readonly hsm?: string;
+  /** Identifies the damage, if no file does. A review covers only that. */
+  readonly sha256?: string;
 }
 
 /** Whether some input could not be read or understood, so that any answer may be wrong. */

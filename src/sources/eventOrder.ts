@@ -2,7 +2,8 @@ import type { StoredEvent } from './logGroup';
 
 const usecsPart = /usecs?[ \t]*:[ \t]*(\d{1,19})(?!\d)/;
 const sequencePart = /Sequence No[ \t]*:[ \t]*0x([0-9a-fA-F]{1,16})(?![0-9a-fA-F])/i;
-/** Both fields are in an event's first lines, so long messages need no full scan. */
+const rebootPart = /Reboot counter[ \t]*:[ \t]*0x([0-9a-f]{1,8})(?![0-9a-f])/i;
+/** These fields are in an event's first lines, so long messages need no full scan. */
 const headLength = 400;
 
 interface ExactPlace {
@@ -14,6 +15,11 @@ interface ExactPlace {
 export function sequenceOf({ message }: StoredEvent): bigint | undefined {
   const digits = sequencePart.exec(message.slice(0, headLength))?.[1];
   return digits === undefined ? undefined : BigInt(`0x${digits}`);
+}
+
+export function rebootCounterOf({ message }: StoredEvent): number | undefined {
+  const digits = rebootPart.exec(message.slice(0, headLength))?.[1];
+  return digits === undefined ? undefined : parseInt(digits, 16);
 }
 
 /** Parses the event's own time and sequence number, if present. */

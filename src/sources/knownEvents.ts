@@ -23,3 +23,16 @@ export function withoutKnown(
       return count === 0;
     });
 }
+
+/** Returns the events of an earlier reading that a later one lacks. Events expire by their timestamp. */
+export function eventsMissingFrom(
+  later: readonly StoredEvent[],
+  earlier: readonly StoredEvent[],
+): readonly StoredEvent[] {
+  const surplus = new Map<number, number>();
+  for (const { timestamp } of earlier) surplus.set(timestamp, (surplus.get(timestamp) ?? 0) + 1);
+  for (const { timestamp } of later) surplus.set(timestamp, (surplus.get(timestamp) ?? 0) - 1);
+  // Texts are compared only in the milliseconds that have lost events.
+  const hasLost = ({ timestamp }: StoredEvent): boolean => (surplus.get(timestamp) ?? 0) > 0;
+  return withoutKnown(later.filter(hasLost))(earlier.filter(hasLost));
+}

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { damageNotes } from '../../log/containers/notes/readingNotes';
-import type { Lapse } from '../../sources/fetch/cachedStreams';
+import type { Lapse } from '../../sources/archive/lapses';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import type { ReopenedBytes } from '../../sources/files/fileBytes';
 import { namesInPath } from '../../sources/files/pathNames';

@@ -2,12 +2,13 @@ import * as l10n from '@vscode/l10n';
 import { amount } from '../../cluster/findings/rules/values';
 import { systemClock } from '../../sources/clock';
 import { readGroupSafety } from '../../sources/clusterHealth/groupSafety';
-import { CachedStreams } from '../../sources/fetch/cachedStreams';
+import { CachedStreams } from '../../sources/archive/cachedStreams';
 import { unreadMessages } from '../../sources/fetch/fetchMessages';
 import { HumanError } from '../../sources/humanError';
 import { type LogSource, allStreams } from '../../sources/logSource';
 import { allTime, type TimeRange } from '../../sources/timeRange';
 import { ClientBatch } from '../../answers/input/clientBatch';
+import type { Note } from '../../answers/note';
 import type { ExpiringLog } from '../../answers/questions/filedLogs';
 import { groupRetention } from '../../answers/input/groupLog';
 import { UnfetchedParts } from '../../answers/input/inputErrors';
@@ -58,13 +59,7 @@ export function groupLog(
       return begun + (source?.clockAhead ?? 0);
     },
     lapses: () => cache?.lapses ?? [],
-    notes: () =>
-      (cache?.deleted ?? []).map(({ stream: hsm, sentence, hasExpired }) => ({
-        code: hasExpired ? 'skipped' : 'deleted-stream',
-        file: undefined,
-        hsm,
-        sentence,
-      })),
+    notes: () => (cache === undefined ? [] : cacheNotes(cache)),
     async hsms() {
       const health = await source?.health?.();
       return (await health?.facts(clusterOf(name)))?.hsms;
@@ -112,6 +107,15 @@ export function groupLog(
       }
     },
   };
+}
+
+function cacheNotes({ deleted, damage }: CachedStreams): readonly Note[] {
+  return [
+    ...deleted.map(({ stream: hsm, sentence, hasExpired }): Note => {
+      return { code: hasExpired ? 'skipped' : 'deleted-stream', file: undefined, hsm, sentence };
+    }),
+    ...damage.map((one): Note => ({ code: 'damaged-cache', file: undefined, ...one })),
+  ];
 }
 
 /** @param words whose one operand is the log group */

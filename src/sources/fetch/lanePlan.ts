@@ -31,10 +31,10 @@ export interface FetchTarget {
   readonly spool: StreamSpool;
   /**
    * What to read, instead of what the spool wants. Cached events that the service no longer has are
-   * kept there, and passed to `onExpired`.
+   * kept there, and passed to `onExpired` before they are written.
    */
   readonly topUps?: readonly TopUp[] | undefined;
-  readonly onExpired?: (event: StoredEvent) => void;
+  readonly onExpired?: (events: readonly StoredEvent[]) => Promise<void>;
   /** When the stream was cached, AWS no longer accepted events from before this time (Unix ms). */
   readonly finalBefore?: number;
   /** An earlier failure, after which the stream is not asked again. */

@@ -36,7 +36,7 @@ export async function lateParts(
   { refetchMs = maxLateMs, isThorough = false, written = new Set(), again }: LateOptions,
 ): Promise<Pick<FetchTarget, 'topUps' | 'finalBefore'>> {
   if (spool.readAt(range) === 0) return {};
-  const current = spool.rangesOf(written);
+  const current = spool.listSegments(written);
   if (again === undefined && uncovered(range, current).length === 0) return { topUps: [] };
   const hasReceived = (readAt: number): boolean => lastIngestionTime >= readAt;
   const { places, isNumbered } = await openPlaces(spool, range, (gap) => {
@@ -54,7 +54,7 @@ export async function lateParts(
     parts.concat(again ?? []).flatMap((one) => overlap(one, range) ?? []),
   )) {
     const before = (await spool.lastTime(part.from)) ?? 0;
-    const unknown = uncovered({ from: before, to: part.from }, spool.rangesOf());
+    const unknown = uncovered({ from: before, to: part.from }, spool.listSegments());
     topUps.push({ ...part, eventBefore: unknown.length === 0 ? before : part.from });
   }
   if (hasReceived(spool.readAt(topUps.at(-1) ?? range))) return { topUps };

@@ -3,10 +3,11 @@ import * as l10n from '@vscode/l10n';
 import type { Clock } from '../clock';
 import { charactersOf, inOrder } from '../eventOrder';
 import { asHumanError, HumanError } from '../humanError';
+import { eventsMissingFrom } from '../knownEvents';
 import type { EventPage, LogSource } from '../logSource';
-import type { StreamName } from '../logGroup';
+import type { StoredEvent, StreamName } from '../logGroup';
 import type { Spool } from '../spool/spool';
-import { isDiskFull, isFileGone, mapFiles } from '../spool/spoolFiles';
+import { ifMissing, isDiskFull, mapFiles } from '../spool/spoolFiles';
 import type { StreamSpool } from '../spool/streamSpool';
 import { endOfTime, overlap, spanOf, type TimeRange, uncovered } from '../timeRange';
 import { fewStreams } from './fetchPlan';
@@ -23,7 +24,8 @@ export interface FetchOptions {
   readonly newest?: number | undefined;
   /** IDs of the segments that are up to date. The fetch adds its own. */
   readonly written?: Set<string>;
-  readonly spool: Pick<Spool, 'makeRoom' | 'freeAll'>;
+  /** The cache that may evict events to make room. Without one, nothing is ever deleted. */
+  readonly spool?: Pick<Spool, 'makeRoom' | 'freeAll'>;
   readonly clock: Clock;
   /** In [0, 1). */
   readonly random: () => number;
@@ -149,7 +151,7 @@ export class RangeFetch {
     const open = this.plan.fetches.filter(({ gaps, failure }) => gaps.length > 0 && !failure);
     if (open.length === 0) return;
     try {
-      await spool.makeRoom();
+      await spool?.makeRoom();
       if (open.length > fewStreams) await this.readTogether(open);
     } catch (error) {
       if (!this.signal.aborted) this.fatal = asHumanError(error);
@@ -254,17 +256,34 @@ export class RangeFetch {
 
   private async keep(lane: Lane, taken: CoveredRange): Promise<void> {
     if (lane.fetch.topUps === undefined) await this.write(lane, taken);
-    else for await (const part of withExpired(lane, taken)) await this.write(lane, part);
+    else await this.writeWithExpired(lane, taken);
     this.events += taken.events.length;
     this.characters += charactersOf(taken.events);
   }
 
-  private async write(lane: Lane, { events, range }: CoveredRange): Promise<void> {
-    await this.writing(() => {
+  /** Adds the cached events that a page lacks, which can only have expired. */
+  private async writeWithExpired(lane: Lane, page: CoveredRange): Promise<void> {
+    const { spool } = lane.fetch;
+    const parts = spool.cut(page.range);
+    for (const range of lane.side === 'low' ? parts : parts.toReversed()) {
+      const events = inside(page.events, range.from, range.to);
+      // Another window may have evicted them.
+      const cached = await spool.collect(range).catch(ifMissing([]));
+      await this.write(lane, { events, range }, eventsMissingFrom(events, cached));
+    }
+  }
+
+  private async write(
+    lane: Lane,
+    { events, range }: CoveredRange,
+    expired: readonly StoredEvent[] = [],
+  ): Promise<void> {
+    await this.writing(async () => {
+      await lane.fetch.onExpired?.(expired);
       // The response has updated the clock skew.
       const { clockAhead = 0 } = this.options.source;
       lane.writer ??= lane.fetch.spool.writer(lane.askedAt + clockAhead);
-      return lane.writer.add(inOrder(events), range);
+      await lane.writer.add(inOrder(expired.concat(events)), range);
     });
     if ((lane.writer?.bytes ?? 0) >= segmentBytes) await this.writing(() => this.commit(lane));
   }
@@ -277,10 +296,10 @@ export class RangeFetch {
     lane.writer = undefined;
     if (this.uncounted < 4 * segmentBytes) return;
     this.uncounted = 0;
-    await this.options.spool.makeRoom();
+    await this.options.spool?.makeRoom();
   }
 
-  /** Runs a write. If the disk is full, frees space and retries once. Failure ends the fetch. */
+  /** Runs a write. If the disk is full, evicts what it may and retries once. Failure ends the fetch. */
   private async writing(write: () => Promise<void>): Promise<void> {
     if (this.fatal !== undefined) return write().catch(() => undefined); // keep what still fits
     try {
@@ -289,39 +308,12 @@ export class RangeFetch {
       if (error instanceof HumanError) this.fatal = error;
       else if (!isDiskFull(error)) this.fatal = diskFailed(error);
       else {
-        await this.options.spool.freeAll().catch(() => undefined);
+        await this.options.spool?.freeAll().catch(() => undefined);
         // Retry even if nothing was freed: another lane may just have freed it.
         await write().catch((again: unknown) => (this.fatal = diskFull(again)));
       }
       if (this.fatal !== undefined) this.abort.abort();
     }
-  }
-}
-
-/**
- * Adds the cached events that a page lacks, which can only have expired. The parts come in the
- * lane's direction.
- */
-async function* withExpired(
-  { fetch: { spool, onExpired }, side }: Lane,
-  page: CoveredRange,
-): AsyncGenerator<CoveredRange> {
-  const times = new Set(page.events.map(({ timestamp }) => timestamp));
-  const parts = spool.cut(page.range);
-  for (const range of side === 'low' ? parts : parts.toReversed()) {
-    const events = inside(page.events, range.from, range.to);
-    try {
-      for await (const cached of spool.events(range)) {
-        for (const event of cached.filter(({ timestamp }) => !times.has(timestamp))) {
-          events.push(event);
-          onExpired?.(event);
-        }
-      }
-    } catch (error) {
-      // Another window has evicted them.
-      if (!isFileGone(error)) throw error;
-    }
-    yield { events, range };
   }
 }
 

@@ -5,7 +5,7 @@ import { accountOf, groupName } from '../cloudwatch/arn';
 import { HumanError } from '../humanError';
 import type { Cluster, KnownStream, LogStream } from '../logGroup';
 import type { LogSource } from '../logSource';
-import { folderName, type Spool } from '../spool/spool';
+import { folderName, type SpoolDirectory } from '../spool/spoolDirectory';
 import { groupKey, type StreamLabel } from '../spool/streamLabel';
 import { allTime, endOfTime, type TimeRange } from '../timeRange';
 
@@ -38,7 +38,7 @@ export class StreamFolders {
 
   /** @param labels has every folder of the cache */
   private constructor(
-    private readonly disk: Spool,
+    private readonly disk: SpoolDirectory,
     private readonly options: FolderOptions,
     private readonly group: readonly [region: string, endpoint: string, logGroup: string],
     private readonly labels: Map<string, StreamLabel | undefined>,
@@ -49,7 +49,7 @@ export class StreamFolders {
     this.byStream = groupedBy(labelled, ([, { name }]) => name);
   }
 
-  static async of(disk: Spool, options: FolderOptions): Promise<StreamFolders> {
+  static async of(disk: SpoolDirectory, options: FolderOptions): Promise<StreamFolders> {
     const { source, cluster } = options;
     const { region = '', endpoint = '' } = (await source.service?.()) ?? {};
     const group = [region, endpoint, groupName(cluster.logGroup)] as const;
@@ -75,23 +75,20 @@ export class StreamFolders {
     return own[0] ?? folderOfIdentity(this.group, stream);
   }
 
-  /** Records whose a folder is, and any new lapse. Returns all its lapses. */
-  async label(
-    folder: string,
-    stream: KnownStream,
-    lapse?: TimeRange,
-  ): Promise<readonly TimeRange[]> {
+  /** Records which stream a folder holds. */
+  async label(folder: string, stream: KnownStream): Promise<void> {
     const { name, arn = '', creationTime } = stream;
     const saved = this.labels.get(folder);
     const aliases = [...new Set(saved?.aliases).add(folderName(this.options.alias(stream)))];
-    const lapses = (saved?.lapses ?? []).concat(lapse ?? []);
-    const isNew = creationTime !== undefined && aliases.length !== saved?.aliases.length;
-    if (isNew || lapse !== undefined) {
-      const label = { group: JSON.stringify(this.group), name, arn, creationTime, aliases, lapses };
-      await this.disk.writeLabel(folder, label);
-      this.labels.set(folder, label);
-    }
-    return lapses;
+    if (creationTime === undefined || aliases.length === saved?.aliases.length) return;
+    const lapses = this.labelledLapses(folder);
+    const label = { group: JSON.stringify(this.group), name, arn, creationTime, aliases, lapses };
+    await this.disk.writeLabel(folder, label);
+    this.labels.set(folder, label);
+  }
+
+  labelledLapses(folder: string): readonly TimeRange[] {
+    return this.labels.get(folder)?.lapses ?? [];
   }
 
   /** Whether the cache has a stream only as it was read through another endpoint. */
@@ -128,7 +125,7 @@ export class StreamFolders {
       // A damaged folder cannot show it, and is not repaired, because it is evidence.
       const last = await spool.lastTime(endOfTime).catch(() => Infinity);
       keptSince ??= await this.keptSince(now);
-      const hasExpired = last === undefined || last < keptSince;
+      const hasExpired = !spool.hasDamage && (last === undefined || last < keptSince);
       deleted.push({ stream: label.name, sentence, hasExpired });
     }
     return deleted;

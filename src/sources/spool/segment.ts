@@ -3,7 +3,7 @@ import * as path from 'node:path';
 import { firstAtLeast } from '../../log/ordering/binarySearch';
 import type { StoredEvent } from '../logGroup';
 import type { TimeRange } from '../timeRange';
-import type { SpoolFiles } from './spoolFiles';
+import { FileTooShort, ifMissing, isFileGone, type SpoolFiles } from './spoolFiles';
 
 /** Metadata encoded in a segment's file name. Segments are immutable. */
 export interface SegmentName extends TimeRange {
@@ -26,6 +26,9 @@ export function indexFileName({ from, to, readAt, events, bytes, id }: SegmentNa
 export function textFileName({ id }: Pick<SegmentName, 'id'>): string {
   return `${id}.text`;
 }
+
+/** Ends the name of a damaged file that an archive keeps. */
+export const setAsideSuffix = '.damaged';
 
 /** Returns undefined if the file is not an index. */
 export function parseIndexFileName(name: string): SegmentName | undefined {
@@ -58,8 +61,6 @@ export function encodeIndex({ timestamps, offsets, lengths }: SegmentIndex): Uin
   );
 }
 
-const checksumBytes = 32;
-
 /** Starts a segment's checksum. It is fed the text, and then passed to `checksumOf`. */
 export function newChecksum(): Hash {
   return createHash('sha256');
@@ -70,29 +71,41 @@ export function checksumOf(text: Hash, name: SegmentName, index: Uint8Array): Bu
   return text.copy().update(index).update(indexFileName(name)).digest();
 }
 
-/** Whether a segment's text, index and name are as they were written. Rejects if unreadable. */
-export async function isIntact(
+/**
+ * Checks that a segment's text, index and name are as they were written. It is `removed` if another
+ * process has replaced it. Rejects if a file cannot be opened, which says nothing about its content.
+ */
+export async function checkSegment(
   files: SpoolFiles,
   folder: string,
   name: SegmentName,
-): Promise<boolean> {
+): Promise<'intact' | 'damaged' | 'noChecksum' | 'removed'> {
   const length = name.events * indexBytesPerEvent;
-  const indexFile = indexFileName(name);
-  const textFile = textFileName(name);
-  if ((await files.size(path.join(folder, indexFile))) !== length + checksumBytes) return false;
-  const index = await files.read(path.join(folder, indexFile), 0, length + checksumBytes);
-  const text = newChecksum();
-  if (name.bytes > 0) text.update(await files.read(path.join(folder, textFile), 0, name.bytes));
-  return checksumOf(text, name, index.subarray(0, length)).equals(index.subarray(length));
+  const indexFile = path.join(folder, indexFileName(name));
+  const textFile = path.join(folder, textFileName(name));
+  try {
+    const index = await files.read(indexFile, 0, await files.size(indexFile));
+    if (index.length === length) return 'noChecksum';
+    const text = newChecksum();
+    if (name.bytes > 0) text.update(await files.read(textFile, 0, name.bytes));
+    const checksum = checksumOf(text, name, index.subarray(0, length));
+    return checksum.equals(index.subarray(length)) ? 'intact' : 'damaged';
+  } catch (error) {
+    if (!isFileGone(error) && !(error instanceof FileTooShort)) throw error;
+    // Whoever removes a segment begins with its index.
+    const hasIndex = await files.size(indexFile).then(() => true, ifMissing(false));
+    return hasIndex ? 'damaged' : 'removed';
+  }
 }
 
 export async function readIndex(
   files: SpoolFiles,
   folder: string,
   name: SegmentName,
+  fileName = indexFileName(name),
 ): Promise<SegmentIndex> {
   const { events } = name;
-  const file = path.join(folder, indexFileName(name));
+  const file = path.join(folder, fileName);
   const bytes = await files.read(file, 0, events * indexBytesPerEvent);
   // Copy to get 8-byte alignment.
   const { buffer } = Uint8Array.from(bytes);

@@ -44,6 +44,9 @@ export class SegmentWriter {
    * @param range must be adjacent to the range written so far
    */
   async add(events: readonly StoredEvent[], range: TimeRange): Promise<void> {
+    const { from, to } = this.covered ?? range;
+    // After a failed write, a later page would make the segment claim the events between them.
+    if (range.from > to || range.to < from) throw new RangeError('The page is not adjacent.');
     if (events.length > 0) {
       const { bytes, lengths } = encoded(events);
       await this.append(bytes);
@@ -53,12 +56,11 @@ export class SegmentWriter {
         lengths,
         offset: this.bytes,
       };
-      if (this.covered !== undefined && range.from < this.covered.from) this.pages.unshift(rows);
+      if (range.from < from) this.pages.unshift(rows);
       else this.pages.push(rows);
       this.bytes += bytes.length;
       this.count += events.length;
     }
-    const { from, to } = this.covered ?? range;
     this.covered = { from: Math.min(from, range.from), to: Math.max(to, range.to) };
   }
 

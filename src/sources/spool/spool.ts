@@ -1,29 +1,28 @@
-import { createHash, randomUUID } from 'node:crypto';
 import * as path from 'node:path';
 import * as l10n from '@vscode/l10n';
 import { getOrAdd } from '../../log/maps';
-import { type Clock, systemClock } from '../clock';
 import { HumanError } from '../humanError';
-import { parseIndexFileName, sizeOf } from './segment';
-import { readLabel, type StreamLabel, writeLabel } from './streamLabel';
-import { mapFiles, nodeSpoolFiles, type SpoolFiles } from './spoolFiles';
-import { allTime, type TimeRange } from '../timeRange';
-import { StreamSpool, usedFile } from './streamSpool';
+import { checkSegment, parseIndexFileName, sizeOf } from './segment';
+import {
+  abandonedAfterMs,
+  type DirectoryOptions,
+  diskDirectory,
+  folderName,
+  inUseMs,
+  SpoolDirectory,
+  uncommittedFiles,
+} from './spoolDirectory';
+import { mapFiles } from './spoolFiles';
+import { allTime, overlap, type TimeRange } from '../timeRange';
+import { type StreamSpool, usedFile } from './streamSpool';
 
-export interface SpoolOptions {
-  readonly folder: string;
-  readonly files: SpoolFiles;
-  readonly clock: Clock;
+export interface SpoolOptions extends DirectoryOptions {
   /** Returns the current size limit in bytes. */
   readonly limit: () => number;
-  /** Returns an ID that is unique across windows. */
-  readonly newId: () => string;
 }
 
-/** A text file without an index is considered orphaned after this long. */
-const leftoverMs = 86_400_000;
-/** Another window may still be writing to a stream used this recently. */
-const inUseMs = 600_000;
+/** A stream up to this size is checked whole when it is opened; a larger one, range by range. */
+const checkedWholeBytes = 16 << 20;
 
 /** A stream in use in this window, with one range per `open` call. */
 interface OpenStream {
@@ -49,17 +48,16 @@ interface MeasuredStream {
 }
 
 /**
- * Disk cache of fetched streams, one folder each. Over the size limit, it evicts the least recently
+ * The window's cache: a copy of what CloudWatch has. Over the size limit, it evicts the least recently
  * used streams, then the segments of open streams that are outside the ranges in use.
  */
-export class Spool {
+export class Spool extends SpoolDirectory<SpoolOptions> {
   private readonly streams = new Map<string, OpenStream>();
   /** Last use of the streams that this window has released, in Unix ms. */
   private readonly releasedAt = new Map<string, number>();
-
+  /** IDs of the segments that this window has found to be usable. */
+  private readonly checked = new Set<string>();
   private freeing: Promise<void> | undefined;
-
-  constructor(private readonly options: SpoolOptions) {}
 
   /**
    * Opens a stream and pins it until the matching `release`.
@@ -75,27 +73,9 @@ export class Spool {
     const entry = getOrAdd(this.streams, name, () => ({ spool: this.spoolIn(name), ranges: [] }));
     entry.ranges.push(range);
     await entry.spool.refresh();
+    await this.discardUnusable(entry.spool, range);
     if (entry.spool.bytes > 0) await entry.spool.touch();
     return entry.spool;
-  }
-
-  /** Looks into a folder without pinning or changing it. */
-  async peek(name: string): Promise<StreamSpool> {
-    const spool = this.spoolIn(name);
-    await spool.refresh();
-    return spool;
-  }
-
-  /** The name of every folder, with its label if it has one. */
-  async labels(): Promise<Map<string, StreamLabel | undefined>> {
-    const { folder, files } = this.options;
-    const names = await files.list(folder);
-    const labels = await mapFiles(names, (name) => readLabel(files, path.join(folder, name)));
-    return new Map(names.map((name, at) => [name, labels[at]]));
-  }
-
-  writeLabel(name: string, label: StreamLabel): Promise<void> {
-    return writeLabel(this.options.files, path.join(this.options.folder, name), label);
   }
 
   /** Keeps a stream open while `work` runs. */
@@ -153,9 +133,16 @@ export class Spool {
     return this.freeing;
   }
 
-  private spoolIn(name: string): StreamSpool {
-    const { folder, files, clock, newId } = this.options;
-    return new StreamSpool(files, path.join(folder, name), newId, () => clock.now());
+  /** Drops the segments that are damaged or cannot be opened, so that they are fetched again. */
+  private async discardUnusable(spool: StreamSpool, range: TimeRange): Promise<void> {
+    const { files } = this.options;
+    const needed = spool.bytes <= checkedWholeBytes ? allTime : range;
+    for (const segment of spool.listSegments()) {
+      if (this.checked.has(segment.id) || overlap(segment, needed) === undefined) continue;
+      const state = await checkSegment(files, spool.folder, segment).catch(() => 'damaged');
+      if (state === 'intact' || state === 'noChecksum') this.checked.add(segment.id);
+      else await spool.remove(segment);
+    }
   }
 
   private async free(): Promise<void> {
@@ -214,23 +201,14 @@ export class Spool {
   private async sweepLeftovers(folder: string, names: readonly string[]): Promise<number> {
     const { files, clock } = this.options;
     let written = 0;
-    const ids = new Set(names.flatMap((name) => parseIndexFileName(name)?.id ?? []));
-    for (const name of names) {
-      const left =
-        name.endsWith('.part') || (name.endsWith('.text') && !ids.has(name.slice(0, -5)));
-      if (!left) continue;
+    for (const name of uncommittedFiles(names)) {
       const file = path.join(folder, name);
       const touched = await files.touched(file);
-      if (touched < clock.now() - leftoverMs) await files.remove(file);
+      if (touched < clock.now() - abandonedAfterMs) await files.remove(file);
       else written = Math.max(written, touched);
     }
     return written;
   }
-}
-
-/** The name of a stream's folder in the spool. */
-export function folderName(key: readonly string[]): string {
-  return createHash('sha256').update(JSON.stringify(key)).digest('hex').slice(0, 32);
 }
 
 /**
@@ -238,7 +216,7 @@ export function folderName(key: readonly string[]): string {
  * @param limit returns the current size limit in bytes
  */
 export function diskSpool(folder: string, limit: () => number): Spool {
-  return new Spool({ folder, limit, files: nodeSpoolFiles, clock: systemClock, newId: randomUUID });
+  return new Spool({ ...diskDirectory(folder), limit });
 }
 
 /** @param total bytes in use or about to be written */

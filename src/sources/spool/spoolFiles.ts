@@ -15,7 +15,7 @@ import {
 import * as path from 'node:path';
 import { renameFile } from '../files/renameFile';
 
-/** What `--cache` creates. The spool removes leftover files, so it holds nothing of the user's. */
+/** What `--cache` creates. Leftover files are removed from it, so it holds nothing of the user's. */
 export const cacheFolder = 'cloudhsm-logs-cache';
 
 /**
@@ -29,7 +29,8 @@ export interface SpoolFiles {
   truncate(file: string, length: number): Promise<void>;
   /** Writes atomically, by renaming a temporary file. */
   write(file: string, bytes: Uint8Array): Promise<void>;
-  /** Rejects if the file is too short. */
+  rename(file: string, newPath: string): Promise<void>;
+  /** @throws FileTooShort */
   read(file: string, position: number, length: number): Promise<Buffer>;
   /** In bytes. Rejects if the file does not exist. */
   size(file: string): Promise<number>;
@@ -41,6 +42,8 @@ export interface SpoolFiles {
   remove(path: string): Promise<void>;
 }
 
+export class FileTooShort extends RangeError {}
+
 export const nodeSpoolFiles: SpoolFiles = {
   list: (folder) => readdir(folder).catch(ifMissing([])),
   makeFolder: async (folder) => {
@@ -48,17 +51,14 @@ export const nodeSpoolFiles: SpoolFiles = {
   },
   append: (file, bytes) => appendFile(file, bytes),
   truncate: (file, length) => truncate(file, length),
-  write: async (file, bytes) => {
-    const beside = path.join(path.dirname(file), `${randomUUID()}.part`);
-    await writeFile(beside, bytes);
-    await renameFile(beside, file);
-  },
+  write: (file, bytes) => writeByRenaming(file, bytes, { flush: false }),
+  rename: (file, newPath) => renameFile(file, newPath),
   read: async (file, position, length) => {
     const handle = await open(file, constants.O_RDONLY);
     try {
       const buffer = Buffer.allocUnsafe(length);
       const { bytesRead } = await handle.read(buffer, 0, length, position);
-      if (bytesRead < length) throw new RangeError(`${file} ends early`);
+      if (bytesRead < length) throw new FileTooShort(`${file} ends early`);
       return buffer;
     } finally {
       await handle.close();
@@ -77,6 +77,32 @@ export const nodeSpoolFiles: SpoolFiles = {
   remove: (file) => rm(file, { recursive: true, force: true, maxRetries: 3 }),
 };
 
+/** Waits for each write to reach the disk, so that a power failure cannot take a segment and its replacement. */
+export const durableSpoolFiles: SpoolFiles = {
+  ...nodeSpoolFiles,
+  append: (file, bytes) => appendFile(file, bytes, { flush: true }),
+  write: (file, bytes) => writeByRenaming(file, bytes, { flush: true }),
+};
+
+async function writeByRenaming(
+  file: string,
+  bytes: Uint8Array,
+  options: { readonly flush: boolean },
+): Promise<void> {
+  const beside = path.join(path.dirname(file), `${randomUUID()}.part`);
+  try {
+    await writeFile(beside, bytes, options);
+    await renameFile(beside, file);
+  } catch (error) {
+    await rm(beside, { force: true });
+    throw error;
+  }
+}
+
+export async function readWholeText(files: SpoolFiles, file: string): Promise<string> {
+  return String(await files.read(file, 0, await files.size(file)));
+}
+
 const maxOpenFiles = 32;
 
 /** Works on several files at once, but on too few to run out of file handles. */
@@ -90,9 +116,11 @@ export async function mapFiles<Item, Result>(
   return results;
 }
 
-function ifMissing<Value>(value: Value): (error: NodeJS.ErrnoException) => Value {
+/** Makes a `catch` handler that returns a value if the file does not exist. */
+export function ifMissing<Value>(value: Value): (error: unknown) => Value {
   return (error) => {
-    if (error.code === 'ENOENT' || error.code === 'ENOTDIR') return value;
+    const { code } = Object(error) as NodeJS.ErrnoException;
+    if (code === 'ENOENT' || code === 'ENOTDIR') return value;
     throw error;
   };
 }

@@ -1,9 +1,9 @@
-/** A small file beside a cached stream that says whose it is, and what expired before it was read. */
+/** A small file beside a cached stream that says whose it is. */
 import * as path from 'node:path';
 import type { TimeRange } from '../timeRange';
-import type { SpoolFiles } from './spoolFiles';
+import { ifMissing, readWholeText, type SpoolFiles } from './spoolFiles';
 
-const fileName = 'stream.json';
+export const labelFileName = 'stream.json';
 
 export interface StreamLabel {
   /** A JSON array of the region, the endpoint and the log group. Up to 0.4.0 it had every service's endpoint. */
@@ -14,18 +14,30 @@ export interface StreamLabel {
   readonly creationTime?: number | undefined;
   /** Hashes of the settings that have led to this stream, to find it when it cannot be listed. */
   readonly aliases: readonly string[];
-  /** From a cached event that had expired to the next event that could still be read. Unix ms. */
+  /** What releases up to 0.5.0 recorded: see `archive/lapses.ts`. Unix ms. */
   readonly lapses: readonly TimeRange[];
 }
 
-/** Undefined if it is damaged or missing, as in older caches. It is then written anew. */
+export class DamagedLabel extends Error {}
+
+/**
+ * Returns undefined if there is no label, as in older caches.
+ * @throws DamagedLabel, or the error of the file system
+ */
 export async function readLabel(
   files: SpoolFiles,
   folder: string,
 ): Promise<StreamLabel | undefined> {
-  const file = path.join(folder, fileName);
+  const file = path.join(folder, labelFileName);
+  const text = await readWholeText(files, file).catch(ifMissing(undefined));
+  if (text === undefined) return undefined;
+  const label = parseLabel(text);
+  if (label === undefined) throw new DamagedLabel(file);
+  return label;
+}
+
+function parseLabel(text: string): StreamLabel | undefined {
   try {
-    const text = String(await files.read(file, 0, await files.size(file)));
     const label = { aliases: [], ...JSON.parse(text) } as StreamLabel;
     const { name, arn, aliases, lapses } = label;
     const isValid =
@@ -43,7 +55,7 @@ export async function writeLabel(
   label: StreamLabel,
 ): Promise<void> {
   await files.makeFolder(folder);
-  await files.write(path.join(folder, fileName), Buffer.from(JSON.stringify(label)));
+  await files.write(path.join(folder, labelFileName), Buffer.from(JSON.stringify(label)));
 }
 
 export function groupKey({ group }: Pick<StreamLabel, 'group'>): readonly string[] {

@@ -1,19 +1,21 @@
 import * as path from 'node:path';
 import { firstAtLeast } from '../../log/ordering/binarySearch';
+import { inOrder } from '../eventOrder';
+import { eventsMissingFrom } from '../knownEvents';
 import type { StoredEvent } from '../logGroup';
 import { allTime, overlap, type TimeRange, uncovered } from '../timeRange';
 import {
   indexFileName,
-  isIntact,
   parseIndexFileName,
   readIndex,
   textFileName,
   type SegmentName,
+  setAsideSuffix,
   sizeOf,
   segmentEvents,
 } from './segment';
 import { SegmentWriter } from './segmentWriter';
-import { isFileGone, type SpoolFiles } from './spoolFiles';
+import { ifMissing, isFileGone, type SpoolFiles } from './spoolFiles';
 
 /**
  * How late an event may be ingested. A range read sooner than this is shown, but refetched on the
@@ -44,6 +46,12 @@ function touching(pieces: readonly Piece[]): readonly (readonly Piece[])[] {
   return runs;
 }
 
+async function flatten(batches: AsyncIterable<readonly StoredEvent[]>): Promise<StoredEvent[]> {
+  const all: (readonly StoredEvent[])[] = [];
+  for await (const batch of batches) all.push(batch);
+  return all.flat();
+}
+
 /**
  * The cached segments of one stream. Segments are immutable, so several windows can read and write
  * concurrently. Where they overlap, the most recently read one wins.
@@ -54,6 +62,8 @@ export class StreamSpool {
   private readonly removed = new Set<string>();
   /** When this window used it last, Unix ms. */
   usedAt: number | undefined;
+  /** Whether the folder has segments that cannot be read. */
+  hasDamage = false;
 
   /**
    * @param newId returns an ID that is unique across windows
@@ -77,9 +87,11 @@ export class StreamSpool {
     const before = new Set(this.segments.map(({ id }) => id));
     const names = await this.files.list(this.folder);
     const found: SegmentName[] = [];
+    this.hasDamage = names.some((name) => name.endsWith(setAsideSuffix));
     for (const segment of names.flatMap((name) => parseIndexFileName(name) ?? [])) {
       // Segments are immutable, so one check is enough.
       if (before.has(segment.id) || (await this.isWhole(segment))) found.push(segment);
+      else this.hasDamage = true;
     }
     const ids = new Set(found.map(({ id }) => id));
     const since = this.segments.filter(({ id }) => !before.has(id) && !ids.has(id));
@@ -115,8 +127,8 @@ export class StreamSpool {
     );
   }
 
-  /** The ranges of these segments, or of all. */
-  rangesOf(ids?: ReadonlySet<string>): readonly TimeRange[] {
+  /** The segments with these IDs, or all. */
+  listSegments(ids?: ReadonlySet<string>): readonly SegmentName[] {
     return this.segments.filter(({ id }) => ids?.has(id) ?? true);
   }
 
@@ -180,6 +192,17 @@ export class StreamSpool {
     }
   }
 
+  /** Reads a range that fits in memory. */
+  collect(range: TimeRange): Promise<StoredEvent[]> {
+    return flatten(this.events(range));
+  }
+
+  async count(range: TimeRange): Promise<number> {
+    let sum = 0;
+    for await (const events of this.events(range)) sum += events.length;
+    return sum;
+  }
+
   /** Cuts a range where its segments meet, so that the events of each part fit in memory. */
   cut({ from, to }: TimeRange): readonly TimeRange[] {
     const [, ...later] = this.pieces({ from, to });
@@ -187,18 +210,22 @@ export class StreamSpool {
     return starts.map((start, at) => ({ from: start, to: starts[at + 1] ?? to }));
   }
 
-  /** Removes the segments that fail their checksum or have none. Returns their number. */
-  async removeDamaged(): Promise<number> {
-    let damaged = 0;
-    for (const segment of this.segments) {
-      // One that is gone was replaced by another process.
-      const state = await isIntact(this.files, this.folder, segment).catch((error: unknown) =>
-        isFileGone(error) ? 'gone' : false,
-      );
-      if (state === false) damaged++;
-      if (state !== true) await this.remove(segment);
+  /**
+   * Rewrites each range in which a superseded segment has events that its successor lacks. That happens
+   * if it was restored from a backup, or written by another process at the same time.
+   */
+  async restoreSuperseded(): Promise<void> {
+    for (const segment of this.segments.filter(({ events }) => events > 0)) {
+      for (const { segment: successor, ...range } of this.pieces(segment)) {
+        if (successor.id === segment.id) continue;
+        const hidden = await this.readPiece({ segment, ...range }).catch(ifMissing([]));
+        if (hidden.length === 0) continue;
+        const visible = await this.collect(range);
+        const missing = eventsMissingFrom(visible, hidden);
+        if (missing.length === 0) continue;
+        await this.add(inOrder([...missing, ...visible]), range, successor.readAt + 1);
+      }
     }
-    return damaged;
   }
 
   /** Returns the segments outside all the ranges, least recently read first. */
@@ -259,12 +286,7 @@ export class StreamSpool {
       if (run.length < 2) continue;
       // Use the latest `readAt`, so that the new segment supersedes its sources.
       const writer = this.writer(Math.max(...run.map(({ segment: { readAt } }) => readAt)));
-      for (const { segment, from, to } of run) {
-        const events: StoredEvent[] = [];
-        for await (const batch of segmentEvents(this.files, this.folder, segment, { from, to }))
-          events.push(...batch);
-        await writer.add(events, { from, to });
-      }
+      for (const piece of run) await writer.add(await this.readPiece(piece), piece);
       await this.commit(writer);
     }
   }
@@ -274,6 +296,10 @@ export class StreamSpool {
     this.segments = this.segments.filter(({ id }) => id !== segment.id);
     await this.files.remove(path.join(this.folder, indexFileName(segment)));
     await this.files.remove(path.join(this.folder, textFileName(segment)));
+  }
+
+  private readPiece({ segment, ...range }: Piece): Promise<StoredEvent[]> {
+    return flatten(segmentEvents(this.files, this.folder, segment, range));
   }
 
   /** The segments' ranges, each cut off at a time (Unix ms). */

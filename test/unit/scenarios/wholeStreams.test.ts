@@ -7,7 +7,7 @@ import * as path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import fc from 'fast-check';
 import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSource';
-import { CachedStreams } from '../../../src/sources/fetch/cachedStreams';
+import { CachedStreams } from '../../../src/sources/archive/cachedStreams';
 import { HumanError } from '../../../src/sources/humanError';
 import { allStreams } from '../../../src/sources/logSource';
 import { type Endpoint, startEndpoint } from '../../endpoint/server';

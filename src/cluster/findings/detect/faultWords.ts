@@ -51,6 +51,11 @@ const words: Readonly<Record<FaultKind, Words>> = {
     'Find out in CloudTrail who deleted it, and keep its folder in the cache as evidence.',
     'A planned clean-up of old log streams.',
   ],
+  'damaged-cache': [
+    'part of the cache is damaged, and cannot be fetched again',
+    'Copy a backup of the cache over it. If there is none, keep the damaged files as evidence.',
+    'A failing disk, or an incomplete copy of the cache.',
+  ],
   'copied-group': [
     'the cluster may have been deleted, or the log group may be a copy',
     'If the cluster was deleted, mark this as reviewed. Otherwise use a connection to its own account and region that allows cloudhsm:DescribeClusters, or add --no-cloudtrail.',

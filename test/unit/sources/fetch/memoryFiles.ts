@@ -1,5 +1,5 @@
 import * as path from 'node:path';
-import type { SpoolFiles } from '../../../../src/sources/spool/spoolFiles';
+import { FileTooShort, type SpoolFiles } from '../../../../src/sources/spool/spoolFiles';
 
 interface MemoryFile {
   readonly bytes: Buffer;
@@ -32,10 +32,11 @@ export function memoryFiles(): SpoolFiles {
     truncate: (file, length) =>
       answer(() => put(file, Buffer.from(found(file).bytes.subarray(0, length)))),
     write: (file, bytes) => answer(() => put(file, Buffer.from(bytes))),
+    rename: (file, newPath) => answer(() => void files.set(newPath, found(file)).delete(file)),
     read: (file, position, length) =>
       answer(() => {
         const { bytes } = found(file);
-        if (bytes.length < position + length) throw new RangeError(`${file} ends early`);
+        if (bytes.length < position + length) throw new FileTooShort(`${file} ends early`);
         return Buffer.from(bytes.subarray(position, position + length));
       }),
     size: (file) => answer(() => found(file).bytes.length),

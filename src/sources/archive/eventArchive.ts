@@ -1,0 +1,89 @@
+import * as path from 'node:path';
+import * as l10n from '@vscode/l10n';
+import { printable } from '../../log/text/printable';
+import { HumanError } from '../humanError';
+import {
+  checkSegment,
+  indexFileName,
+  parseIndexFileName,
+  setAsideSuffix,
+  textFileName,
+} from '../spool/segment';
+import { inUseMs, SpoolDirectory } from '../spool/spoolDirectory';
+import { ifMissing, isDiskFull } from '../spool/spoolFiles';
+import { DamagedLabel, labelFileName, readLabel, type StreamLabel } from '../spool/streamLabel';
+import type { StreamSpool } from '../spool/streamSpool';
+
+/**
+ * The folder of `--cache`, which has the only copy of the events that CloudWatch has expired. It
+ * deletes a segment only after finding all its events in others. A file that cannot be opened is an error.
+ */
+export class EventArchive extends SpoolDirectory {
+  /** The paths of the folders whose label is damaged, and has not been written again. */
+  readonly unidentified = new Set<string>();
+  /** Whether this run has found a damaged segment. */
+  hasNewDamage = false;
+
+  /** Opens a stream's folder, after setting aside the segments that fail their checksum. */
+  async openVerified(name: string): Promise<StreamSpool> {
+    const { files } = this.options;
+    const folder = path.join(this.options.folder, name);
+    const names = await files.list(folder);
+    for (const segment of names.flatMap((file) => parseIndexFileName(file) ?? [])) {
+      const state = await checkSegment(files, folder, segment);
+      if (state === 'intact' || state === 'removed') continue;
+      this.hasNewDamage = true;
+      // The index goes last, so that the next run finishes the job of one that is killed here.
+      await this.setAside(path.join(folder, textFileName(segment)));
+      await this.setAside(path.join(folder, indexFileName(segment)));
+    }
+    return this.peek(name);
+  }
+
+  /** Makes every stored event readable, and then removes the segments that hold only duplicates. */
+  async consolidate(spool: StreamSpool): Promise<void> {
+    await spool.restoreSuperseded();
+    try {
+      await spool.compact();
+      await spool.sweep(this.options.clock.now() - inUseMs);
+    } catch {
+      // That can fail on a full disk or beside another run, and only saves space.
+    }
+  }
+
+  override async writeLabel(name: string, label: StreamLabel): Promise<void> {
+    const folder = path.join(this.options.folder, name);
+    if (this.unidentified.delete(folder)) await this.setAside(path.join(folder, labelFileName));
+    await super.writeLabel(name, label);
+  }
+
+  protected override async readLabel(folder: string): Promise<StreamLabel | undefined> {
+    try {
+      return await readLabel(this.options.files, folder);
+    } catch (error) {
+      if (!(error instanceof DamagedLabel)) throw error;
+      this.unidentified.add(folder);
+      return undefined;
+    }
+  }
+
+  private async setAside(file: string): Promise<void> {
+    const { files, newId } = this.options;
+    await files.rename(file, `${file}.${newId()}${setAsideSuffix}`).catch(ifMissing(undefined));
+  }
+}
+
+/**
+ * Explains an error of the file system, and returns any other as it is.
+ * @param folder as the user named it
+ */
+export function explainArchiveError(cause: unknown, folder: string): unknown {
+  const { code, syscall, path: file = folder } = Object(cause) as NodeJS.ErrnoException;
+  if (syscall === undefined) return cause;
+  let advice = l10n.t('Check the folder, or choose another.');
+  if (isDiskFull(cause)) advice = l10n.t('The disk is full. Free up space outside the cache.');
+  if (code === 'EACCES' || code === 'EPERM')
+    advice = l10n.t('Give this user permission to read and write {0}.', printable(file, 1024));
+  const fact = l10n.t('The cache in {0} cannot be used ({1}).', printable(folder, 1024), `${code}`);
+  return new HumanError(`${fact} ${advice}`, undefined, { cause });
+}

@@ -1,0 +1,70 @@
+/**
+ * Finds the events that expired between two runs, so that an audit does not take them for removed.
+ *
+ * If the last event that an earlier run saw has expired, its successors may have expired too. That is
+ * recorded at once, as an empty file named after its time, so no failure or second run can lose it.
+ */
+import * as path from 'node:path';
+import { rebootCounterOf, sequenceOf } from '../eventOrder';
+import type { StoredEvent } from '../logGroup';
+import type { SpoolFiles } from '../spool/spoolFiles';
+import type { StreamSpool } from '../spool/streamSpool';
+import { allTime, endOfTime, type TimeRange } from '../timeRange';
+
+/** A time in which a stream's events expired before the cache could fetch them. Unix ms. */
+export interface Lapse extends TimeRange {
+  readonly stream: string;
+}
+
+const markerName = /^expired-(\d+)$/;
+
+/**
+ * Returns the times of the events at which earlier runs ended. There are several if a run failed
+ * after it had fetched the newest events.
+ */
+export async function findLastSeen(spool: StreamSpool): Promise<Set<number>> {
+  // A time that no segment covers was damaged or deleted, and must not pass for a lapse.
+  const outdated = spool.wanted(allTime, () => 0).flatMap((part) => spool.covered(part));
+  const times = new Set<number>();
+  for (const { to } of outdated) {
+    const time = await spool.lastTime(to);
+    if (time !== undefined) times.add(time);
+  }
+  return times;
+}
+
+/** @param time of an expired event that `findLastSeen` returned, in Unix ms */
+export function markExpired(files: SpoolFiles, spool: StreamSpool, time: number): Promise<void> {
+  return files.append(path.join(spool.folder, `expired-${time}`), new Uint8Array());
+}
+
+/** @param labelled the lapses in the stream's label, where releases up to 0.5.0 recorded them */
+export async function findLapses(
+  files: SpoolFiles,
+  spool: StreamSpool,
+  labelled: readonly TimeRange[],
+): Promise<readonly TimeRange[]> {
+  const names = await files.list(spool.folder);
+  const marked = names.flatMap((name) => markerName.exec(name)?.[1] ?? []).map(Number);
+  const lapses: TimeRange[] = [];
+  for (const from of new Set([...labelled.map((lapse) => lapse.from), ...marked])) {
+    const last = (await spool.collect({ from, to: from + 1 })).at(-1);
+    const next = await firstEventAfter(spool, from);
+    if (last && next && !isSuccessor(last, next)) lapses.push({ from, to: next.timestamp });
+  }
+  return lapses;
+}
+
+async function firstEventAfter(spool: StreamSpool, time: number): Promise<StoredEvent | undefined> {
+  for await (const [event] of spool.events({ from: time + 1, to: endOfTime })) return event;
+  return undefined;
+}
+
+/** Whether the numbers leave no room between two events. After a restart, they begin again at 0. */
+function isSuccessor(event: StoredEvent, next: StoredEvent): boolean {
+  const sequence = sequenceOf(event);
+  if (sequence === undefined) return true;
+  const restarts = (rebootCounterOf(next) ?? 0) - (rebootCounterOf(event) ?? 0);
+  if (sequenceOf(next) === 0n) return restarts <= 1;
+  return restarts === 0 && sequenceOf(next) === sequence + 1n;
+}

@@ -1,0 +1,119 @@
+/** Checks whether the events in an archive's unusable files have been fetched again. */
+import { createHash } from 'node:crypto';
+import * as path from 'node:path';
+import { withoutKnown } from '../knownEvents';
+import {
+  parseIndexFileName,
+  readIndex,
+  type SegmentName,
+  setAsideSuffix,
+  textFileName,
+} from '../spool/segment';
+import {
+  abandonedAfterMs,
+  type DirectoryOptions,
+  inUseMs,
+  uncommittedFiles,
+} from '../spool/spoolDirectory';
+import { ifMissing, readWholeText, type SpoolFiles } from '../spool/spoolFiles';
+import type { StreamSpool } from '../spool/streamSpool';
+import { allTime, type TimeRange } from '../timeRange';
+
+/** Events that only the damaged segments of a stream had. */
+export interface ArchiveLoss {
+  readonly events: number;
+  /** Of the segments' IDs, so that a review of this loss does not cover the next. */
+  readonly sha256: string;
+}
+
+/** An audit event's time to the microsecond, by which it can be recognised in a text without an index. */
+const printedTime = /usecs?[ \t]*:[ \t]*\d+(?=\D)/g;
+
+/** Call once the stream is up to date. Returns undefined if nothing is lost. */
+export async function findLoss(
+  files: SpoolFiles,
+  spool: StreamSpool,
+): Promise<ArchiveLoss | undefined> {
+  const names = (await files.list(spool.folder)).filter((name) => name.endsWith(setAsideSuffix));
+  const lostBySegment = new Map<string, number>();
+  for (const index of names) {
+    const segment = parseIndexFileName(index.split('.', 2).join('.'));
+    if (segment === undefined) continue;
+    const text = names.find((name) => name.startsWith(textFileName(segment)));
+    const lost = await countLost(files, spool, segment, { index, text });
+    if (lost > 0) lostBySegment.set(segment.id, lost);
+  }
+  if (lostBySegment.size === 0) return undefined;
+  const ids = [...lostBySegment.keys()].sort().join();
+  return {
+    events: [...lostBySegment.values()].reduce((sum, lost) => sum + lost),
+    sha256: createHash('sha256').update(ids).digest('hex'),
+  };
+}
+
+/** Usually only one of a segment's two files is damaged, and the other says which events it had. */
+async function countLost(
+  files: SpoolFiles,
+  spool: StreamSpool,
+  segment: SegmentName,
+  names: { readonly index: string; readonly text: string | undefined },
+): Promise<number> {
+  const counts: number[] = [];
+  const text = names.text && (await readWholeText(files, path.join(spool.folder, names.text)));
+  const printed = text?.match(printedTime) ?? [];
+  if (printed.length === segment.events) counts.push(await countAbsent(spool, segment, printed));
+
+  const index = await readIndex(files, spool.folder, segment, names.index).catch(() => undefined);
+  if (index?.timestamps.every((time) => time >= Math.max(1, segment.from) && time < segment.to)) {
+    const timeOnly = (timestamp: number) => ({ timestamp, message: '' });
+    const dropIndexed = withoutKnown(Array.from(index.timestamps, timeOnly));
+    let lost = segment.events;
+    for await (const events of spool.events(segment))
+      lost -= events.length - dropIndexed(events.map((one) => timeOnly(one.timestamp))).length;
+    counts.push(lost);
+  }
+  if (counts.length > 0) return Math.min(...counts);
+  // Only the name is left, which says how many events the range had when it was read.
+  const to = Math.min(segment.to, segment.readAt + 1);
+  return segment.events - (await spool.count({ from: segment.from, to }));
+}
+
+/**
+ * Removes what killed runs have left, if the stream has all its events.
+ * @returns the paths of the texts with other events: they expired after that run, or lost their index
+ */
+export async function checkLeftovers(
+  { files, clock }: Pick<DirectoryOptions, 'files' | 'clock'>,
+  spool: StreamSpool,
+): Promise<readonly string[]> {
+  const unique: string[] = [];
+  for (const name of uncommittedFiles(await files.list(spool.folder))) {
+    const file = path.join(spool.folder, name);
+    const ageMs = clock.now() - (await files.touched(file));
+    if (ageMs < inUseMs) continue;
+    const text = name.endsWith('.text')
+      ? await readWholeText(files, file).catch(ifMissing(''))
+      : '';
+    const printed = text.match(printedTime) ?? [];
+    // The lines of a client log cannot be recognised, so they stay.
+    if (text !== '' && printed.length === 0) continue;
+    if ((await countAbsent(spool, allTime, printed)) > 0) unique.push(file);
+    else if (ageMs > abandonedAfterMs) await files.remove(file);
+  }
+  return unique;
+}
+
+/** Counts the printed times that no event in a range has. */
+async function countAbsent(
+  spool: StreamSpool,
+  range: TimeRange,
+  printed: readonly string[],
+): Promise<number> {
+  const absent = new Set(printed);
+  for await (const events of spool.events(range)) {
+    if (absent.size === 0) break;
+    for (const time of events.flatMap(({ message }) => message.match(printedTime) ?? []))
+      absent.delete(time);
+  }
+  return printed.filter((time) => absent.has(time)).length;
+}
