@@ -4,11 +4,9 @@ import { RangeFetch, type FetchProgress, type Unread } from './rangeFetch';
 import type { LogSource } from '../logSource';
 import type { KnownStream } from '../logGroup';
 import type { TimeRange } from '../timeRange';
-import { rmSync } from 'node:fs';
-import { mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import * as path from 'node:path';
 import * as l10n from '@vscode/l10n';
+import { makeTemporaryFolder, type TemporaryPath } from '../files/temporaryPath';
 import { HumanError } from '../humanError';
 import { diskSpool } from '../spool/spool';
 import type { OnTrouble } from './retries';
@@ -35,11 +33,8 @@ export class FetchedRange {
   async *events(): AsyncGenerator<readonly StreamEvent[], void, undefined> {
     const { streams, range, onProgress } = this.asked;
     if (streams.length === 0) return;
-    const folder = await scratchFolder();
-    const remove = (): void => rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
-    // A closed pipe (`| head`) exits the process mid-fetch.
-    process.once('exit', remove);
-    const spool = diskSpool(folder, () => Infinity);
+    const folder = scratchFolder();
+    const spool = diskSpool(folder.path, () => Infinity);
     try {
       const into = [];
       for (const stream of streams) into.push({ stream, spool: await spool.open([stream.name]) });
@@ -53,22 +48,20 @@ export class FetchedRange {
       yield* orderedFetch(fetching, into, range, onProgress);
       this.unread = fetching.unread;
     } finally {
-      process.off('exit', remove);
-      remove();
+      folder.remove();
     }
   }
 }
 
-async function scratchFolder(): Promise<string> {
-  const parent = tmpdir();
+function scratchFolder(): TemporaryPath {
   try {
-    return await mkdtemp(path.join(parent, 'cloudhsm-logs-'));
+    return makeTemporaryFolder();
   } catch (cause) {
     const { code } = Object(cause) as { readonly code?: unknown };
     throw new HumanError(
       l10n.t(
         'What is fetched cannot be put into the folder for temporary files, {0} ({1}). Make room there, or set {2} to another folder.',
-        parent,
+        tmpdir(),
         String(code),
         process.platform === 'win32' ? 'TEMP' : 'TMPDIR',
       ),
