@@ -31,7 +31,7 @@ interface DetectionHost {
 
 /**
  * Detects audit logs and client logs by content, when they open and when a log is pasted. Respects a
- * language chosen by the user, directly or in `files.associations`.
+ * language chosen by the user, directly or in `files.associations`, and one assigned by a file's name.
  */
 export class LanguageDetection implements vscode.Disposable {
   /** The language of each open document once it was looked at. An earlier change is another extension's. */
@@ -96,8 +96,10 @@ export class LanguageDetection implements vscode.Disposable {
     const mayBeLog = mayChange && (rawClue.test(text) || clientClue.test(text));
     const hasClue = hasEventClue(text);
     if ((!mayBeLog && !hasClue) || !this.host.enabled.valueFor(document.uri)) return;
-    const language = mayBeLog && !isAssociated(document) ? await languageOf(text) : undefined;
-    if (language !== undefined) await vscode.languages.setTextDocumentLanguage(document, language);
+    const language =
+      mayBeLog && !isAssociated(document) ? await detectLanguage(document, text) : undefined;
+    if (language !== undefined && !isAssignedByName(document))
+      await vscode.languages.setTextDocumentLanguage(document, language);
     else if (hasClue && (await textKind()).holdsEvents(text)) this.host.onEvents(document.uri);
   }
 }
@@ -120,29 +122,58 @@ function mayAddLog({ document, contentChanges }: vscode.TextDocumentChangeEvent)
 
 const textKind = () => import(/* webpackChunkName: "language" */ '../../answers/input/textKind.js');
 
-async function languageOf(head: string): Promise<string | undefined> {
-  const mayBeAudit = rawClue.test(head);
-  if (mayBeAudit && (await textKind()).isRawLog(head)) return auditLanguage;
-  // The responses in wrapped events read like a client's errors.
-  if (mayBeAudit && (await textKind()).holdsEvents(head)) return undefined;
-  return clientClue.test(head) && (await isClientLog(head)) ? clientLanguage : undefined;
-}
-
-async function isClientLog(head: string): Promise<boolean> {
-  const { looksLikeClientLog } = await import(
-    /* webpackChunkName: "client" */ '../../log/client/lines/looksLikeClientLog.js'
+async function detectLanguage(
+  document: vscode.TextDocument,
+  head: string,
+): Promise<string | undefined> {
+  const isLogFile = document.languageId === 'log' || /\.log$/i.test(document.uri.path);
+  if (rawClue.test(head)) {
+    const { isRawLog, holdsEvents } = await textKind();
+    const { isMostlyWritten } = await import(
+      /* webpackChunkName: "language" */ '../../log/text/writtenLines.js'
+    );
+    if (isRawLog(head) && (isLogFile || !isMostlyWritten(head))) return auditLanguage;
+    // The responses in wrapped events read like a client's errors.
+    if (holdsEvents(head)) return undefined;
+  }
+  if (!clientClue.test(head)) return undefined;
+  const { hasClientLogForm } = await import(
+    /* webpackChunkName: "client" */ '../../log/client/lines/logForm.js'
   );
-  return looksLikeClientLog(head);
+  return (await hasClientLogForm(head, isLogFile)) ? clientLanguage : undefined;
 }
 
 /** Whether the user's `files.associations` matches this file. Its defaults come from extensions. */
 function isAssociated(document: vscode.TextDocument): boolean {
-  const { globalValue, workspaceValue, workspaceFolderValue } =
-    vscode.workspace.getConfiguration('files', document).inspect<object>('associations') ?? {};
-  return Object.keys({ ...globalValue, ...workspaceValue, ...workspaceFolderValue }).some(
-    (glob) => {
-      const pattern = glob.includes('/') ? glob : `**/${glob}`;
-      return vscode.languages.match({ pattern }, document) > 0;
-    },
-  );
+  const { globalValue, workspaceValue, workspaceFolderValue } = associationsOf(document) ?? {};
+  const globs = Object.keys({ ...globalValue, ...workspaceValue, ...workspaceFolderValue });
+  return globs.some((glob) => matchesGlob(document, glob));
+}
+
+/** The part of an extension's package.json that assigns languages to files. */
+interface LanguageManifest {
+  readonly contributes?: {
+    readonly languages?: readonly {
+      readonly filenames?: readonly string[];
+      readonly filenamePatterns?: readonly string[];
+    }[];
+  };
+}
+
+/** Whether an extension knows a file by its name, like `CMakeLists.txt`, and not just by its ending. */
+function isAssignedByName(document: vscode.TextDocument): boolean {
+  return vscode.extensions.all
+    .flatMap(({ packageJSON }) => (packageJSON as LanguageManifest).contributes?.languages ?? [])
+    .flatMap(({ filenames, filenamePatterns }) => [filenames ?? [], filenamePatterns ?? []].flat())
+    .concat(Object.keys(associationsOf(document)?.defaultValue ?? {}))
+    .some((glob) => /(?:^|\/)[^*/][^/]*$/.test(glob) && matchesGlob(document, glob));
+}
+
+function associationsOf(document: vscode.TextDocument) {
+  return vscode.workspace.getConfiguration('files', document).inspect<object>('associations');
+}
+
+function matchesGlob(document: vscode.TextDocument, glob: string): boolean {
+  const pattern = glob.includes('/') ? glob : `**/${glob}`;
+  return vscode.languages.match({ pattern }, document) > 0;
 }

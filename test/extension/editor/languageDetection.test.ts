@@ -111,6 +111,12 @@ describe('the language of a file', () => {
     await discard();
   });
 
+  it('stays plain text in a document that mentions an error or quotes an event', async () => {
+    const notes = 'This is what we know so far.\n'.repeat(30);
+    await stays(await opened('detect/Changes.txt', '- handle CKR_ARGUMENTS_BAD\n'), 'plaintext');
+    await stays(await opened('detect/notes.txt', `Notes\n\n${audit}${notes}`), 'plaintext');
+  });
+
   it('stays that of the file when the content is something else', async () => {
     await stays(await opened('detect/other.log', other), 'log');
     await stays(await opened('detect/other.txt', other), 'plaintext');

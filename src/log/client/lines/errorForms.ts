@@ -92,6 +92,10 @@ export function isCommand(text: string): boolean {
   return command.test(afterTime(text));
 }
 
+export function isStackFrame(text: string): boolean {
+  return frame.test(text);
+}
+
 function formOf(text: string, recordLevel?: string): ErrorForm | undefined {
   if (isCommand(text) || question.test(text)) return undefined;
   if (freeText.test(text)) return 'indented';

@@ -1,0 +1,83 @@
+/**
+ * Tells a log from a document or source code that mentions or quotes one. Only the editor asks,
+ * because it sees every file. The command line reads whatever it is given.
+ */
+import { hostSlicing, inSlices, type Steps } from '../../slices';
+import { lineFormLength, markedLine, proseWord, sourceCodeLine } from '../../text/writtenLines';
+import { ownFailure } from '../reference/messages';
+import { isCommand, isStackFrame } from './errorForms';
+import { headerTime } from './headerTime';
+import { looksLikeClientLog, withoutDecoration } from './looksLikeClientLog';
+
+/** Whether a program `printed` a line, or a person has `written` it. */
+type Origin = 'printed' | 'written' | 'unknown';
+
+/** A pasted error may come with a greeting and a question. */
+const maxWrittenPerPrinted = 2;
+
+const linesPerStep = 200;
+
+/** How loggers and runtimes begin a line, whatever follows. */
+const loggedForms = [
+  /\] ThreadId\(\d+\) \[|^\[cloudhsm_\w+::|^(?!Date: ).{0,100}\d:\d\d:\d\d/,
+  /^(?:\S+ +){0,3}[[<]?(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL|SEVERE)\b|\blevel=\w/,
+  /^\s*(?:\[?\{ ?"|"(?:error_code|data|@?message|\w+-coverage)" ?:)/,
+  /^\s*(?:Exception in thread |Caused by: |Traceback \(|[\w.$]+(?:Exception|Error|\.exceptions\.\w+)(?::|$))/,
+];
+
+/** How tools report a result or an error. */
+const toolForms = [
+  /^\s*(?:Cfm[23]\w+(?:\(\))? returned|Node id \d|C_\w+ (?:failed|returned)|LIQUIDSECURITY: )| on server \d+\(/,
+  /^\W*(?:(?:fatal|panic|warning):|failed |unable to |cannot |could not |an error occurred)|^\w+ (?:cannot|could not) /i,
+  /(?:error|exception|failed|failure)(?: [^\s:]+){0,4} ?: ?\S|: (?:(?:CKR|RET)_\w+ ?(?:$|[(:])|pkcs11: |error|failed|cannot|unable|invalid)/i,
+  /\b(?:returned|failed with(?: error)?) (?:CKR|RET)_\w+ ?(?:$|[(:])/,
+];
+
+/**
+ * Whether a text is a client's log, an application's log or a tool's output about an HSM.
+ * @param isLogFile whether its name says that it is a log. Its sentences are then taken for output.
+ */
+export function hasClientLogForm(text: string, isLogFile = false): Promise<boolean> {
+  return inSlices(logFormSteps(text, isLogFile), hostSlicing);
+}
+
+function* logFormSteps(text: string, isLogFile: boolean): Steps<boolean> {
+  if (!looksLikeClientLog(text)) return false;
+  const lines = withoutDecoration(text).trim().split(/\r?\n/);
+  if (isCommand(lines[0] ?? '')) return true;
+  const origins = yield* classifyLines(lines);
+  const count = (origin: Origin): number => origins.filter((one) => one === origin).length;
+  const [printed, written] = [count('printed'), count('written')];
+  // Commands between sentences are instructions.
+  if (printed === 0) return written === 0 && lines.some(isCommand);
+  if (isLogFile) return true;
+  if (written > maxWrittenPerPrinted * printed) return false;
+  return looksLikeClientLog(lines.filter((_, index) => origins[index] !== 'written').join('\n'));
+}
+
+function* classifyLines(lines: readonly string[]): Steps<readonly Origin[]> {
+  const origins: Origin[] = [];
+  let isInItem = false;
+  for (const whole of lines) {
+    const line = whole.slice(0, lineFormLength);
+    // An indented line continues an item of a list.
+    isInItem = markedLine.test(line) || (isInItem && /^\s+\S/.test(line) && !isStackFrame(line));
+    origins.push(isInItem ? 'written' : classifyLine(line));
+    if (origins.length % linesPerStep === 0) yield;
+  }
+  return origins;
+}
+
+function classifyLine(line: string): Origin {
+  if (headerTime(line) !== undefined) return 'printed';
+  if (sourceCodeLine.test(line)) return 'written';
+  if (isStackFrame(line)) return 'printed';
+  const proseAt = line.search(proseWord);
+  // An error may go on as a sentence, but a sentence that leads to one quotes it.
+  const isPrinted = [...loggedForms, ...toolForms, ownFailure].some((form) => {
+    const at = line.search(form);
+    return at >= 0 && (proseAt < 0 || at <= proseAt);
+  });
+  if (isPrinted) return 'printed';
+  return proseAt < 0 ? 'unknown' : 'written';
+}
