@@ -38,6 +38,8 @@ export type Fault =
 export interface FaultScope {
   /** For example `GetLogEvents`. Default: all. */
   readonly operation?: string;
+  /** The region in the signature. Default: all. */
+  readonly region?: string;
   /** How many requests of the operation it lets through first. */
   readonly after?: number;
   /** How many requests it affects. */
@@ -94,11 +96,12 @@ export class Faults {
    * fires and is counted.
    * @param hasToken whether the request has a page token
    */
-  draw(operation: string, hasToken: boolean): DrawnFaults {
+  draw(operation: string, hasToken: boolean, region?: string): DrawnFaults {
     let latencyMs = 0;
     let fault: DrawnFaults['fault'];
     for (const rule of this.rules) {
       if (rule.fault.kind !== 'latency' && fault !== undefined) continue;
+      if (rule.scope.region !== undefined && rule.scope.region !== region) continue;
       if (!this.hits(rule, operation, hasToken)) continue;
       rule.left -= 1;
       this.happened += 1;

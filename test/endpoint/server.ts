@@ -1,6 +1,7 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { once, setMaxListeners } from 'node:events';
+import { getOrAdd } from '../../src/log/maps';
 import type { Account } from './account';
 import { systemClock, type Clock } from './clock';
 import { type Dialect, missingCall, spoken, understood } from './dialect';
@@ -38,6 +39,8 @@ export interface EndpointOptions extends Partial<Account> {
   readonly listLagMs?: number;
   /** Other keys get `UnrecognizedClientException`. Default: accept any key. */
   readonly accessKeyIds?: readonly string[];
+  /** Answers from `storeIn` the signature's region. Default: from `store`, whatever the region. */
+  readonly isRegional?: boolean;
   /** Rate limits. Default: none. */
   readonly quotas?: OperationQuotas;
   /** Default: as in AWS. */
@@ -67,6 +70,8 @@ export interface Endpoint {
   /** `http://127.0.0.1:<port>` */
   readonly url: string;
   readonly store: LogStore;
+  /** The logs of a region, for `isRegional`. Those of the endpoint's own region are `store`. */
+  readonly storeIn: (region: string) => LogStore;
   /** Metrics, alarms, CloudTrail events and clusters. */
   readonly surroundings: Surroundings;
   readonly faults: Faults;
@@ -90,6 +95,9 @@ export async function startEndpoint(options: EndpointOptions = {}): Promise<Endp
   };
   const pageLimits = { ...SERVICE_PAGE, ...options.pageLimits };
   const store = new LogStore(() => clock.now());
+  const stores = new Map([[account.region, store]]);
+  const storeIn = (region: string) =>
+    getOrAdd(stores, region, () => new LogStore(() => clock.now()));
   const surroundings = new Surroundings();
   const faults = new Faults(options.random ?? seededRandom(1));
   const quotas = new Quotas(options.quotas ?? {});
@@ -109,9 +117,10 @@ export async function startEndpoint(options: EndpointOptions = {}): Promise<Endp
     const emptyPage = fault?.kind === 'emptyPage';
     const now = clock.now();
     const queryEnd = queryEndOf(fault);
+    const region = (options.isRegional ? request.region : undefined) ?? account.region;
     const output = dispatch(request, {
-      account,
-      store,
+      account: { ...account, region },
+      store: storeIn(region),
       surroundings,
       live,
       queries,
@@ -130,7 +139,7 @@ export async function startEndpoint(options: EndpointOptions = {}): Promise<Endp
     requests.push({ ...request, at: clock.now() });
     const requestId = formatRequestId(requests.length);
     options.onRequest?.(request);
-    const { latencyMs, fault } = faults.draw(request.operation, hasToken(request));
+    const { latencyMs, fault } = faults.draw(request.operation, hasToken(request), request.region);
     const wait = latencyMs + (options.latencyMs ?? 0);
     if (wait > 0) await clock.sleep(wait, stopping.signal);
     let answer: ServiceAnswer | undefined;
@@ -184,7 +193,7 @@ export async function startEndpoint(options: EndpointOptions = {}): Promise<Endp
   idle?.touch();
   const { port } = server.address() as AddressInfo;
   const url = `http://127.0.0.1:${port}`;
-  return { url, store, surroundings, faults, live, queries, requests, stop };
+  return { url, store, storeIn, surroundings, faults, live, queries, requests, stop };
 }
 
 function hasToken({ input }: ServiceRequest): boolean {
