@@ -54,7 +54,6 @@ export class LazyTree implements vscode.TreeDataProvider<Node>, vscode.Disposabl
   async select(node: Node | undefined): Promise<void> {
     const tree = await this.tree();
     tree.selected = node;
-    announceSelection(tree);
   }
 
   dispose(): void {
@@ -64,11 +63,7 @@ export class LazyTree implements vscode.TreeDataProvider<Node>, vscode.Disposabl
 
   private async tree(): Promise<ClusterTree> {
     const tree = await this.load();
-    this.subscription ??= tree.onDidChangeTreeData((node) => {
-      this.changes.fire(node);
-      // The selected row may have become a favourite.
-      if (tree.selected !== undefined) announceSelection(tree);
-    });
+    this.subscription ??= tree.onDidChangeTreeData((node) => this.changes.fire(node));
     return tree;
   }
 }
@@ -77,10 +72,4 @@ export class LazyTree implements vscode.TreeDataProvider<Node>, vscode.Disposabl
 async function windowCaughtUp(): Promise<void> {
   await nextTurn();
   await vscode.commands.executeCommand('noop');
-}
-
-/** Lets the Command Palette list a row's commands only while such a row is selected. */
-function announceSelection(tree: ClusterTree): void {
-  const kind = tree.selected && tree.getTreeItem(tree.selected).contextValue;
-  void vscode.commands.executeCommand('setContext', 'cloudhsm.selectedRow', kind);
 }
