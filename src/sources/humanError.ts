@@ -20,7 +20,17 @@ export type Remedy =
  */
 export type ErrorNature = 'passing' | 'placeLost' | 'signIn' | 'unavailable';
 
+/** An error in the 30 or so characters that fit a row of the sidebar. */
+export interface ErrorSummary {
+  readonly cause: string;
+  /** Replaces "Try again" if the user has to do something first. */
+  readonly retryLabel?: string;
+  /** The IAM action that was denied. */
+  readonly missingAction?: string;
+}
+
 interface HumanErrorOptions extends ErrorOptions {
+  readonly summary?: ErrorSummary | undefined;
   readonly terminal?: string | undefined;
   readonly connection?: string | undefined;
   readonly nature?: ErrorNature | undefined;
@@ -32,7 +42,8 @@ interface HumanErrorOptions extends ErrorOptions {
  */
 export class HumanError extends Error {
   override readonly name: string = 'HumanError';
-  /** The command to run for the `signIn` remedy. */
+  readonly summary: ErrorSummary | undefined;
+  /** The command that signs in or completes the profile. */
   readonly terminal: string | undefined;
   /** The name of the connection, for the `changeRegion` remedy. */
   readonly connection: string | undefined;
@@ -49,6 +60,7 @@ export class HumanError extends Error {
     options?: HumanErrorOptions,
   ) {
     super(message, options);
+    this.summary = options?.summary;
     this.terminal = options?.terminal;
     this.connection = options?.connection;
     this.nature = options?.nature;
@@ -64,6 +76,6 @@ export function asHumanError(error: unknown): HumanError {
   return new HumanError(
     l10n.t('Something went wrong unexpectedly. The log has the details.'),
     'showLog',
-    { cause: error },
+    { cause: error, summary: { cause: l10n.t('Unexpected error') } },
   );
 }

@@ -85,6 +85,7 @@ export class MfaSessions {
         printable(device),
       ),
       'retry',
+      { summary: { cause: l10n.t('MFA code needed'), retryLabel: l10n.t('Enter the code…') } },
     );
   }
 }

@@ -1,3 +1,5 @@
+import type { AwsConnection } from '../connections/connection';
+
 /** An entry in the region picker. Unlisted regions can be typed. */
 export interface Region {
   readonly name: string;
@@ -46,6 +48,22 @@ export const regions: readonly Region[] = [
   { name: 'cn-northwest-1', place: 'Ningxia' },
   { name: 'eusc-de-east-1', place: 'European Sovereign Cloud, Brandenburg' },
 ];
+
+/**
+ * The regions of a connection's partition, outside of which its credentials are not valid. Empty if
+ * there is no other, or if the connection has its own endpoint, which serves one region.
+ */
+export function regionsToSearch({ region, endpoint }: AwsConnection): readonly string[] {
+  const others = regions
+    .map(({ name }) => name)
+    .filter((name) => name !== region && partitionPrefix(name) === partitionPrefix(region));
+  return endpoint === undefined && others.length > 0 ? [region, ...others] : [];
+}
+
+/** Undefined for the commercial partition. */
+function partitionPrefix(region: string): string | undefined {
+  return /^(us-gov|cn|eusc|[a-z]+-iso[a-z]?)-/.exec(region)?.[1];
+}
 
 export function isKnownRegion(name: string): boolean {
   return regions.some((region) => region.name === name);

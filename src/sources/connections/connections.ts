@@ -53,6 +53,11 @@ export class Connections {
     return this.all().find((connection) => connection.name === name);
   }
 
+  /** Whether there is a connection with these settings, under any name. */
+  has(connection: AwsConnection): boolean {
+    return this.all().some((one) => isDeepStrictEqual(one, { ...connection, name: one.name }));
+  }
+
   /** @throws HumanError if the connection is invalid or its name is taken */
   add(connection: AwsConnection): Promise<void> {
     return this.change((entries) => {

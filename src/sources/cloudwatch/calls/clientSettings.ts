@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import type { MetadataBearer, MiddlewareStack } from '@smithy/types';
+import type { AwsCredentialIdentityProvider, MetadataBearer, MiddlewareStack } from '@smithy/types';
 import { MfaSessions } from '../mfaSessions';
 import type { ProxyChoice } from './proxyChoice';
 import type { ServiceConnection } from './serviceConnection';
@@ -17,6 +17,8 @@ const timeouts = {
 export interface ClientOptions {
   /** How often the user has asked for the credentials to be read again. A client caches them. */
   readonly renewals?: () => number;
+  /** Replaces the credentials of the connection's profile. */
+  readonly credentials?: AwsCredentialIdentityProvider;
   /** Omit if there is no way to prompt for a code. */
   readonly mfa?: MfaSessions | undefined;
   /**
@@ -32,7 +34,7 @@ export interface ClientOptions {
  */
 export async function clientSettings(
   connection: ServiceConnection,
-  { mfa = new MfaSessions(), proxy, renewals }: ClientOptions = {},
+  { mfa = new MfaSessions(), proxy, renewals, credentials }: ClientOptions = {},
 ) {
   const { region, profile, endpoint } = connection;
   const { own } = await profileSettings(profile);
@@ -54,7 +56,7 @@ export async function clientSettings(
     ...transport,
     logger: quietLogger,
     ...(profile !== undefined && { profile }),
-    credentials: await mfa.credentials(connection, transport, renewals?.()),
+    credentials: credentials ?? (await mfa.credentials(connection, transport, renewals?.())),
     ...(endpoint !== undefined && { endpoint }),
     ignoreConfiguredEndpointUrls: true, // `serviceConnection` resolved them
   };

@@ -51,6 +51,7 @@ export async function serviceConnection(
           services,
         ),
         'retry',
+        { summary: { cause: l10n.t('Invalid AWS configuration') } },
       );
     }
     const url = section[`${id.toLowerCase()}.endpoint_url`];
@@ -83,6 +84,7 @@ function withEndpoint(
       endpointSetBy,
     ),
     'retry',
+    { summary: { cause: l10n.t('Invalid endpoint') } },
   );
 }
 

@@ -80,5 +80,12 @@ function unquoted(part: string): string {
 
 /** Never quote the line, which may hold a secret. A tail waits until the mistake is corrected. */
 export function mistakeAt(place: string, advice: string): HumanError {
-  return new HumanError(printable(`${place}: ${advice}`, 1000), 'retry', { nature: 'signIn' });
+  const summary = {
+    cause: l10n.t('Invalid AWS configuration'),
+    retryLabel: l10n.t('Correct it, then try again'),
+  };
+  return new HumanError(printable(`${place}: ${advice}`, 1000), 'retry', {
+    nature: 'signIn',
+    summary,
+  });
 }

@@ -52,7 +52,8 @@ async function run({ name, place, values }: Profile, input: ProcessInput) {
   );
   const said = errors.trim().split('\n').at(-1);
   const message = said ? l10n.t('{0} The process said: {1}', advice, said) : advice;
-  throw new HumanError(printable(message, 1000), 'retry', { nature: 'signIn' });
+  const summary = { cause: l10n.t('Credential process failed') };
+  throw new HumanError(printable(message, 1000), 'retry', { nature: 'signIn', summary });
 }
 
 /** Source: AWS SDKs and Tools Reference Guide, "Process credential provider". */

@@ -18,6 +18,7 @@ import {
   roleRefused,
   signedOut,
 } from './credentialsAdvice';
+import { summarizeAwsError } from './errorSummaries';
 import {
   endpointRemedy,
   endpointSettingName,
@@ -54,11 +55,12 @@ export function humanAwsError(thrown: unknown, call: AwsCall, profile?: ProfileI
   const error = awsErrorOf(thrown);
   const kind = awsErrorKind(error, call.connection);
   const given = advice(kind, error, call, profile);
-  const { message, remedy, terminal } =
+  const { message, remedy, terminal, summary } =
     typeof given === 'string' ? { message: given, remedy: 'retry' as const } : given;
   // Names come from files and settings and may contain anything.
   return new HumanError(printable(message, maxSentenceLength), remedy, {
     cause: thrown,
+    summary: summary ?? summarizeAwsError(kind),
     terminal,
     connection: call.connection.name,
     nature: natures[kind],
@@ -249,7 +251,8 @@ function accessDenied(error: AwsError, { operation, connection, logGroup }: AwsC
     ? 'A policy denies {0} on {1}. Ask the account administrator, or change {2}.'
     : 'The credentials in use do not allow {0} on {1}. Ask for that permission, or change {2}.';
   const message = l10n.t(sentence, action, place, formatSetting(connection, 'profile'));
-  return { message, remedy: 'editConnection' };
+  const summary = { ...summarizeAwsError('accessDenied'), missingAction: action };
+  return { message, remedy: 'editConnection', summary };
 }
 
 /** Returns the error's name or code if it looks like one. A server can send anything. */

@@ -1,8 +1,9 @@
 import * as l10n from '@vscode/l10n';
 import { unprintable } from '../../../log/text/printable';
 import { type AwsConnection, connectionLabel, formatSetting } from '../../connections/connection';
-import type { Remedy } from '../../humanError';
+import type { ErrorSummary, Remedy } from '../../humanError';
 import type { AwsError } from './awsErrorKind';
+import { summarizeAwsError } from './errorSummaries';
 import type { ProfileInUse } from '../profiles';
 
 /** An error message. On its own, it comes with the button to try again. */
@@ -14,6 +15,7 @@ interface AdviceWithRemedy {
   readonly remedy: Remedy;
   /** A command to run in a terminal. */
   readonly terminal?: string;
+  readonly summary?: ErrorSummary;
 }
 
 export function noSuchProfile(connection: AwsConnection, name: string): AdviceWithRemedy {
@@ -25,6 +27,7 @@ export function noSuchProfile(connection: AwsConnection, name: string): AdviceWi
       argument(name),
     ),
     remedy: 'editConnection',
+    summary: { cause: l10n.t('Profile not found') },
   };
 }
 
@@ -46,6 +49,7 @@ export function missingCredentials(
           argument(named),
         ),
         remedy: 'editConnection',
+        terminal: `aws configure sso --profile ${argument(named)}`,
       };
     case 'webIdentity':
       return l10n.t(
@@ -72,6 +76,7 @@ export function missingCredentials(
         argument(named),
       ),
       remedy: 'editConnection',
+      terminal: `aws configure --profile ${argument(named)}`,
     };
   }
   return {
@@ -112,6 +117,7 @@ export function signedOut(
         : l10n.t('The AWS sign-in of profile "{0}" has expired. Run: {1}', named, terminal),
     remedy: 'signIn',
     terminal,
+    summary: summarizeAwsError('signedOut'),
   };
 }
 
@@ -134,12 +140,19 @@ export function expiredCredentials(
         'The web identity has expired. Renew the file that AWS_WEB_IDENTITY_TOKEN_FILE or web_identity_token_file names, then try again.',
       );
     case 'environment':
-      return l10n.t(
-        'The AWS credentials of the environment have expired. Put new ones into {0}, {1} and {2}, and start again.',
-        'AWS_ACCESS_KEY_ID',
-        'AWS_SECRET_ACCESS_KEY',
-        'AWS_SESSION_TOKEN',
-      );
+      return {
+        message: l10n.t(
+          'The AWS credentials of the environment have expired. Put new ones into {0}, {1} and {2}, and start again.',
+          'AWS_ACCESS_KEY_ID',
+          'AWS_SECRET_ACCESS_KEY',
+          'AWS_SESSION_TOKEN',
+        ),
+        remedy: 'retry',
+        summary: {
+          cause: l10n.t('Keys expired'),
+          retryLabel: l10n.t('Renew them, restart VS Code'),
+        },
+      };
     case 'container':
     case 'instance':
     case 'keys':

@@ -52,6 +52,7 @@ export function noService({ operation, connection }: AwsCall): Advice {
       formatSetting(connection, 'region'),
     ),
     remedy: 'changeRegion',
+    summary: { cause: l10n.t('CloudHSM not reachable'), retryLabel: l10n.t('Try again') },
   };
 }
 

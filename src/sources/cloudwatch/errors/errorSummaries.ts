@@ -1,0 +1,39 @@
+import * as l10n from '@vscode/l10n';
+import type { ErrorSummary } from '../../humanError';
+import type { AwsErrorKind } from './awsErrorKind';
+
+const summaries: Readonly<Record<AwsErrorKind, readonly [cause: string, retryLabel?: string]>> = {
+  noCredentials: ['No credentials'],
+  signedOut: ['Sign-in expired'],
+  expiredCredentials: ['Keys expired', 'Renew them, then try again'],
+  mfaNeeded: ['MFA code needed'],
+  mfaRefused: ['MFA code rejected', 'Enter the next code…'],
+  roleRefused: ['No access to the role'],
+  unknownKey: ['Keys rejected in this region', 'Renew them, then try again'],
+  wrongSignature: ['Wrong secret key or clock', 'Correct it, then try again'],
+  clockSkew: ['System clock is wrong', 'Correct it, then try again'],
+  accessDenied: ['No permission'],
+  noSuchRegion: ['No such region'],
+  noSuchHost: ['Endpoint not found'],
+  noNetwork: ['No network', 'Reconnect, then try again'],
+  refused: ['Network connection refused'],
+  noAnswer: ['Network not responding', 'Check it, then try again'],
+  untrustedCertificate: ['TLS certificate not trusted'],
+  noTls: ['Endpoint does not use TLS'],
+  throttled: ['Too many requests', 'Try again in a minute'],
+  logGroupGone: ['Log group not found'],
+  logStreamGone: ['Log stream not found'],
+  placeExpired: ['The list has expired'],
+  serviceFailure: ['The service failed', 'Try again in a minute'],
+  proxyLogin: ['Proxy needs a password', 'Set http.proxy, then try again'],
+  unknownCall: ['Endpoint lacks this API'],
+  gatewayFailure: ['Proxy cannot reach AWS', 'Try again in a minute'],
+  notCloudWatch: ['The answer is not from AWS', 'Check the proxy, then try again'],
+  other: ['The request failed'],
+};
+
+/** The usual summary of a kind of failure. Advice that knows more brings its own. */
+export function summarizeAwsError(kind: AwsErrorKind): ErrorSummary {
+  const [cause, retryLabel] = summaries[kind];
+  return { cause: l10n.t(cause), ...(retryLabel && { retryLabel: l10n.t(retryLabel) }) };
+}
