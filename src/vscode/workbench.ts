@@ -86,7 +86,7 @@ export interface Workbench extends Context {
 
 /** Called on first use of the sidebar, a virtual file, a command or an audit log. */
 export function openWorkbench(host: WorkbenchHost): Workbench {
-  const { log, report, showTreeMessage, state, globalState, storage, extensionUri, version } = host;
+  const { log, report, state, globalState, storage, extensionUri, version } = host;
   log.info(vscode.l10n.t('CloudHSM Log Explorer {0}. Warnings and errors appear here.', version));
   const audit = new AuditDocuments(openSavedText);
   const hiddenProblems = new HiddenProblems(state, storageKeyOf);
@@ -265,7 +265,13 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     }),
     teamRules.onDidChange(host.onSharingChanged),
     sample.onDidChange(() => tree.connectionsChanged()),
-    tree.message.onDidChange(showTreeMessage),
+    // The user may have signed in or reconnected in another program.
+    vscode.window.onDidChangeWindowState(({ focused, active }) => {
+      if (!focused || !active) return;
+      tree
+        .retryFailed(({ remedy, nature }) => remedy === 'signIn' || nature === 'passing')
+        .catch(report);
+    }),
   ];
   const queryRuns = new QueryRuns();
   /** Cached, because a command may keep state between runs. */
@@ -303,6 +309,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     largeLogs,
     log,
     profiles,
+    clientOptions,
     renewCredentials: () => renewals++,
     locale: new Locale(clock, vscode.env.language),
     report,

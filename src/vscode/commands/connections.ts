@@ -4,11 +4,12 @@ import { withoutLinks } from '../../log/text/withoutLinks';
 import { plainLabel } from '../editor/plainLabel';
 import { connectionOf, type ConnectionNode, type MessageNode } from '../sidebar/nodes';
 import { type AwsProfile, defaultRegion } from '../../sources/cloudwatch/profiles';
-import { regions } from '../../sources/cloudwatch/regions';
+import { regionsToSearch } from '../../sources/cloudwatch/regions';
 import {
   type AwsConnection,
   profileAsName,
   regionName,
+  sampleConnectionName,
 } from '../../sources/connections/connection';
 import { checkConnections } from '../../sources/connections/connectionCheck';
 import { HumanError } from '../../sources/humanError';
@@ -16,7 +17,8 @@ import { typeInTerminal } from '../remedies';
 import type { CommandFactory, Context } from './context';
 import { pickOrType } from './pickers/pickOrType';
 import { withCancellableProgress } from './progress';
-import { pickConnectionRow } from './pickers/rowPick';
+import { pickRegions, searchAndPickRegions } from './pickers/regionPick';
+import { pickAmong, pickConnectionRow } from './pickers/rowPick';
 import { tryConnection } from './tryConnection';
 import { sampleUri } from './views/explore';
 import { askText, confirm } from '../prompts';
@@ -32,35 +34,68 @@ function stepTitle(step: number): string {
  * Endpoint and prefix are rarely needed, so they can only be set in the settings.
  */
 export const addConnection: CommandFactory = (context) => async () => {
-  const { connections, profiles } = context;
-  const profile = await askForProfile(await profiles());
+  const profile = await askForProfile(await context.profiles());
   if (profile === undefined) return;
-  const region = await askForRegion(stepTitle(2), await defaultRegion(profile.name));
+  const usualRegion = (await defaultRegion(profile.name)) ?? '';
+  const draft: AwsConnection = {
+    name: proposeName(context, profile.name),
+    region: regionName.test(usualRegion) ? usualRegion : 'us-east-1',
+    ...(profile.name === undefined ? {} : { profile: profile.name }),
+  };
+  const [region, ...others] = await pickRegions(context, stepTitle(2), draft);
   if (region === undefined) return;
-  const problemOf = (name: string): string | undefined =>
-    checkConnections([...connections.all(), { name, region }]).problems[0];
-  // Without the region, which can be changed, and which the row shows anyway.
-  let value = profileAsName(profile.name);
-  for (let count = 2; problemOf(value) !== undefined; count++)
-    value = `${profileAsName(profile.name)} ${count}`;
+  if (others.length > 0) return addRegions(context, draft, [region, ...others]);
   const name = await askText({
     title: stepTitle(3),
     prompt: vscode.l10n.t('The name to show in the sidebar.'),
-    value,
+    value: draft.name,
     validateInput: (text) => {
-      const problem = problemOf(text);
+      const problem = checkName(context, text);
       return problem === undefined ? undefined : withoutLinks(problem);
     },
   });
   if (name === undefined) return;
-  const connection: AwsConnection = {
-    name,
-    region,
-    ...(profile.name === undefined ? {} : { profile: profile.name }),
-  };
-  context.tree.startExpanded(name);
-  await connections.add(connection);
+  await context.connections.add({ ...draft, name, region });
   await tryConnection(context, name);
+};
+
+/** @returns why a new connection cannot have this name */
+function checkName({ connections }: Context, name: string): string | undefined {
+  return checkConnections([...connections.all(), { name, region: 'us-east-1' }]).problems[0];
+}
+
+/** An unused name. It omits the region, which can be changed, and which the row shows anyway. */
+function proposeName(context: Context, profile: string | undefined): string {
+  let name = profileAsName(profile);
+  for (let count = 2; checkName(context, name) !== undefined; count++)
+    name = `${profileAsName(profile)} ${count}`;
+  return name;
+}
+
+/** Adds and tries a copy of a connection in each of these regions that does not have one. */
+async function addRegions(context: Context, original: AwsConnection, regions: readonly string[]) {
+  const added: string[] = [];
+  for (const region of regions) {
+    const copy = { ...original, name: proposeName(context, original.profile), region };
+    if (context.connections.has(copy)) continue;
+    await context.connections.add(copy);
+    added.push(copy.name);
+  }
+  await Promise.all(added.map((name) => tryConnection(context, name)));
+}
+
+/** Looks for clusters in all regions with a connection's credentials, and adds those picked. */
+export const findClusters: CommandFactory = (context) => async (chosen?: MessageNode) => {
+  const roots = context.tree.connectionNodes();
+  const searchable = roots.filter(({ aws }) => aws && regionsToSearch(aws).length > 0);
+  if (searchable.length === 0) {
+    const sentence = 'No connection can reach other regions. Add one without a custom endpoint.';
+    throw new HumanError(vscode.l10n.t(sentence), 'addConnection');
+  }
+  const title = vscode.l10n.t('Look in all regions with which connection?');
+  const root = chosen ? connectionOf(chosen) : await pickAmong(context, searchable, title);
+  if (root?.aws === undefined) return;
+  await addRegions(context, root.aws, await searchAndPickRegions(context, root.aws));
 };
 
 /** Asks for another region for a connection, given by its row, a row below it or its name. */
@@ -75,12 +110,14 @@ export const changeRegion: CommandFactory =
     if (connection === undefined) {
       throw new HumanError(vscode.l10n.t('There is no connection "{0}".', name), 'addConnection');
     }
-    const region = await askForRegion(
+    const [region, ...others] = await pickRegions(
+      context,
       vscode.l10n.t('Change the region of {0} from {1}', printable(name), connection.region),
-      await defaultRegion(connection.profile),
+      connection,
     );
     if (region === undefined) return;
     await context.connections.setRegion(name, region);
+    await addRegions(context, connection, others);
     await tryConnection(context, name);
   };
 
@@ -111,20 +148,6 @@ async function askForProfile(
   return items.find(({ label }) => label === chosen);
 }
 
-/** @param preferred is listed first */
-function askForRegion(title: string, preferred: string | undefined): Promise<string | undefined> {
-  const items = regions.map(({ name, place }) => ({ label: name, description: place }));
-  const first = items.filter(({ label }) => label === preferred);
-  return pickOrType({
-    title,
-    placeholder: vscode.l10n.t('Which region? Choose one or type its name.'),
-    items: [...first, ...items.filter(({ label }) => label !== preferred)],
-    typed: (text) => (regionName.test(text) ? text : undefined),
-    refusal: (text) =>
-      vscode.l10n.t('“{0}” is not a region. Use a name such as eu-central-1.', text),
-  });
-}
-
 export const editConnections: CommandFactory = () => () =>
   vscode.commands.executeCommand('workbench.action.openSettings', 'cloudhsm.connections');
 
@@ -145,6 +168,7 @@ export const removeConnection: CommandFactory = (context) => async (node?: Conne
 /** Shows the bundled sample in the sidebar and the explorer, turning its setting on if needed. */
 export const showSample: CommandFactory = (context) => async () => {
   if (!context.sample.value) await context.sample.write(true);
+  context.tree.expand(sampleConnectionName);
   await vscode.commands.executeCommand('cloudhsm.clusters.focus');
   await vscode.commands.executeCommand('cloudhsm.explore', await sampleUri(context));
 };

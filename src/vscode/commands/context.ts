@@ -18,6 +18,7 @@ import type { QueryDocuments } from '../queries/queryDocuments';
 import type { QueryRuns } from '../queries/queryRuns';
 import type { ResultDocuments } from '../queries/resultDocuments';
 import type { ClusterTree } from '../sidebar/clusterTree';
+import type { ClientOptions } from '../../sources/cloudwatch/calls/clientSettings';
 import type { AwsProfile } from '../../sources/cloudwatch/profiles';
 import type { TeamRules } from './record/teamRules';
 import type { Connections } from '../../sources/connections/connections';
@@ -67,6 +68,7 @@ export interface Context {
   readonly log: vscode.LogOutputChannel;
   /** The profiles of the AWS configuration files. */
   readonly profiles: () => Promise<readonly AwsProfile[]>;
+  readonly clientOptions: ClientOptions;
   /** Makes every connection read its credentials again before its next request. */
   readonly renewCredentials: () => void;
 }

@@ -6,12 +6,14 @@ import {
   type MoreNode,
   type Node,
   type StreamNode,
+  connectionOf,
   listOf,
 } from '../sidebar/nodes';
 import { consoleLink, groupName } from '../../sources/cloudwatch/arn';
 import { HumanError } from '../../sources/humanError';
 import type { CommandFactory, Context } from './context';
 import { pickAmong, pickListRow, pickLogRow } from './pickers/rowPick';
+import { tryConnection } from './tryConnection';
 import { askText } from '../prompts';
 
 /** The Command Palette passes no row. With none selected, as from a key, commands ask for one. */
@@ -42,6 +44,17 @@ export const refreshRow: CommandFactory =
 
 /** Reloads the whole tree. Ignores the focused row, which a button above the tree passes. */
 export const refresh: CommandFactory = (context) => () => refreshRow(context)();
+
+/** Reloads a row's list, and the failed lists of other connections with the same credentials. */
+export const retry: CommandFactory = (context) => async (node?: Node) => {
+  const own = node && connectionOf(node);
+  const hasFailedTest = own?.testError !== undefined;
+  await Promise.all([
+    refreshRow(context)(node as never),
+    context.tree.retryFailed((_, { aws }) => aws?.profile === own?.aws?.profile),
+  ]);
+  if (hasFailedTest) await tryConnection(context, own.name);
+};
 
 /** Fetches the next page of a list. */
 export const loadMore: CommandFactory = (context) => async (chosen?: MoreNode) => {

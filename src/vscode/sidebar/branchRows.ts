@@ -1,8 +1,5 @@
-import * as vscode from 'vscode';
-import { printable } from '../../log/text/printable';
 import { nextTurn } from '../lazy';
 import { groupedBy } from '../../log/maps';
-import { connectionLabel } from '../../sources/connections/connection';
 import { asHumanError } from '../../sources/humanError';
 import { unloggedClusters, noLogsReasons, hsmsWithoutStreams } from './resourceState';
 import type { Favourites } from './favourites';
@@ -11,25 +8,21 @@ import {
   type AlarmNode,
   type ClusterNode,
   type ConnectionNode,
-  connectionOf,
   type EndpointNode,
   type FilterNode,
   type HealthNode,
   type HsmNode,
-  type MessageNode,
   type MetricNode,
   type Node,
   type NoLogsNode,
   type StreamNode,
 } from './nodes';
-import { nodeId } from './treeItems';
-import type { TreeMessage } from './treeMessage';
+import { withRemedies } from './messageItems';
 import type { TreeNodes } from './treeNodes';
 
 interface BranchRowsOptions {
   readonly nodes: TreeNodes;
   readonly favourites: Favourites;
-  readonly message: TreeMessage;
   /** Called when a node or its children have changed. */
   readonly changed: (node: Node) => void;
   /** Logs an error. */
@@ -66,11 +59,13 @@ export class BranchRows {
     if (node.clusters.error !== undefined) return [...endpoints, ...listed];
     this.readFacts(node);
     const unlogged = this.unloggedNodes(node);
+    const { testError: error } = node;
+    const failure = error ? withRemedies({ kind: 'message', parent: node, error, index: 0 }) : [];
     // Clusters without logs replace the empty-list message.
-    const others = listed.filter(({ kind }) => kind !== 'message');
+    const others = listed.filter(({ kind }) => kind !== 'message' && kind !== 'action');
     return unlogged.length === 0
-      ? [...endpoints, ...listed]
-      : [...endpoints, ...others, ...this.options.favourites.first(unlogged)];
+      ? [...endpoints, ...failure, ...listed]
+      : [...endpoints, ...failure, ...others, ...this.options.favourites.first(unlogged)];
   }
 
   private async endpointNodes(parent: ConnectionNode): Promise<readonly EndpointNode[]> {
@@ -134,20 +129,16 @@ export class BranchRows {
     const { items, hasMore, error: cause } = await list.shown();
     if (list.isStopped) return [];
     const error = cause === undefined ? undefined : asHumanError(cause);
-    const { name, aws } = connectionOf(parent);
-    const connection = printable(aws === undefined ? name : connectionLabel(aws));
-    const failure = error && vscode.l10n.t('{0}: {1}', connection, printable(error.message, 2048));
-    this.options.message.set(nodeId(parent), failure);
     const { filter: text } = list;
     const head: readonly FilterNode[] =
       text === undefined ? [] : [{ kind: 'filter', parent, text, count: items.length }];
     const shown = [...head, ...items];
     if (error !== undefined) {
       this.options.report(cause);
-      return [...shown, ...withOffer({ kind: 'message', parent, error })];
+      return [...shown, ...withRemedies({ kind: 'message', parent, error })];
     }
     if (hasMore) return [...shown, { kind: 'more', parent }];
-    return shown.length > 0 ? shown : withOffer({ kind: 'message', parent, error: undefined });
+    return shown.length > 0 ? shown : withRemedies({ kind: 'message', parent, error: undefined });
   }
 
   private async healthNodes(node: HealthNode): Promise<Node[]> {
@@ -160,12 +151,9 @@ export class BranchRows {
     // The source lists an alarm once for each of its metrics.
     const byName = groupedBy(health.alarms, ({ name }) => name).values();
     return [
-      ...health.errors.map((error, index): MessageNode => ({
-        kind: 'message',
-        parent: node,
-        error,
-        index,
-      })),
+      ...health.errors.flatMap((error, index) =>
+        withRemedies({ kind: 'message', parent: node, error, index }),
+      ),
       ...health.readings.map((reading): MetricNode => ({
         kind: 'metric',
         parent: node,
@@ -175,14 +163,4 @@ export class BranchRows {
       ...Array.from(byName, (alarms): AlarmNode => ({ kind: 'alarm', parent: node, alarms })),
     ];
   }
-}
-
-/** A message, and below it a row to sign in or to change the region, if that would help. */
-function withOffer(message: MessageNode): MessageNode[] {
-  const { error, parent } = message;
-  const isWithoutClusters = error === undefined && parent?.kind === 'connection';
-  const offers = isWithoutClusters ? 'changeRegion' : error?.remedy;
-  return offers === 'signIn' || offers === 'changeRegion'
-    ? [message, { ...message, offers }]
-    : [message];
 }

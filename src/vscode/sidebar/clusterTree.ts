@@ -10,15 +10,15 @@ import type { Favourites } from './favourites';
 import {
   type ClusterNode,
   type ConnectionNode,
-  type MessageNode,
   type Node,
   type StreamNode,
+  connectionOf,
   listOf,
   listOwner,
 } from './nodes';
 import type { TreeTimeFormat } from './itemText';
 import { connectionId, nodeId, treeItem } from './treeItems';
-import { TreeMessage } from './treeMessage';
+import { withRemedies } from './messageItems';
 import { TreeNodes } from './treeNodes';
 
 /** The connections that the tree shows. */
@@ -28,7 +28,6 @@ export type TreeConnections = Pick<Connections, 'all' | 'problems' | 'source'>;
 export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Disposable {
   private readonly changes = new vscode.EventEmitter<Node | undefined>();
   readonly onDidChangeTreeData = this.changes.event;
-  readonly message = new TreeMessage();
   /** The row on which commands from the Command Palette act. */
   selected: Node | undefined;
   private readonly nodes: TreeNodes;
@@ -36,6 +35,8 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
   private roots: readonly ConnectionNode[] | undefined;
   /** The ids of the nodes that are expanded. */
   private readonly opened = new Set<string>();
+  /** How often `setExpanded` has changed each connection, by id. */
+  private readonly toggles = new Map<string, number>();
 
   /**
    * @param openLog the click command for clusters and streams, which reads the selection
@@ -54,29 +55,32 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
     this.rows = new BranchRows({
       nodes: this.nodes,
       favourites,
-      message: this.message,
       changed: (node) => this.changes.fire(node),
       report,
       now: time.now,
     });
+    this.setExpanded(sampleConnectionName, connections.all().length === 0);
   }
 
   getTreeItem(node: Node): vscode.TreeItem {
     const item = treeItem(node, this.openLog, this.time);
     if (node.kind === 'connection' && this.opened.has(nodeId(node)))
       item.collapsibleState = vscode.TreeItemCollapsibleState.Expanded;
+    // VS Code applies `collapsibleState` only to a row with a new id.
+    const toggles = this.toggles.get(nodeId(node));
+    if (toggles !== undefined) item.id = `${nodeId(node)} ${toggles}`;
     return node.kind === 'cluster' || node.kind === 'stream'
       ? this.favourites.mark(node, item)
       : item;
   }
 
   async getChildren(node?: Node): Promise<Node[]> {
-    if (node === undefined) return [...this.connectionNodes(), ...this.problemNodes()];
+    if (node === undefined) return this.topRows();
     this.opened.add(nodeId(node));
     return this.rows.under(node);
   }
 
-  /** The root nodes, starting with the sample if it is shown. */
+  /** The connections, followed by the sample if it is shown. */
   connectionNodes(): readonly ConnectionNode[] {
     return (this.roots ??= this.freshConnections());
   }
@@ -134,24 +138,41 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
     await this.redraw(node.kind === 'cluster' ? node.connection : node.parent);
   }
 
-  /** Call it before the connection is added. */
-  startExpanded(connection: string): void {
-    this.opened.add(connectionId(connection));
+  /** Expands a connection or the sample. */
+  expand(connection: string): void {
+    if (this.setExpanded(connection, true)) this.changes.fire(undefined);
   }
 
-  /** Whether a connection's rows already report this error. */
-  async shows(connection: string, { message }: HumanError): Promise<boolean> {
-    const root = this.connectionNodes().find(({ name }) => name === connection);
-    if (root === undefined || !this.opened.has(nodeId(root))) return false;
-    const { error } = await root.clusters.shown();
-    return error instanceof HumanError && error.message === message;
+  /** Shows under a connection why its test failed. */
+  async showTestError(root: ConnectionNode, error: HumanError): Promise<void> {
+    root.testError = error;
+    await this.redraw(root);
   }
 
-  /** Follows which nodes are expanded, and reloads stale health when it is shown again. */
+  /** Reloads the lists whose error may have lost its cause. */
+  async retryFailed(
+    mayBeOver: (error: HumanError, connection: ConnectionNode) => boolean,
+  ): Promise<void> {
+    const retry = async (node: ConnectionNode | ClusterNode): Promise<void> => {
+      const list = listOf(node);
+      const { error } = list;
+      if (!(error instanceof HumanError && mayBeOver(error, connectionOf(node)))) return;
+      if (list.loaded.length > 0) return this.refresh(node);
+      list.reset();
+      await this.fetchRows(node);
+      // Redrawing the same error would lose a click on its remedy.
+      if (String(list.error) !== String(error)) this.changes.fire(node);
+    };
+    await Promise.all(this.openedLists().map(retry));
+  }
+
+  /** Follows which nodes are expanded, so that stale health and failed lists are read again. */
   async expanded(node: Node, isExpanded = true): Promise<void> {
     if (isExpanded) this.opened.add(nodeId(node));
     else this.opened.delete(nodeId(node));
     if (isExpanded && node.kind === 'health' && (await node.list.expire())) this.changes.fire(node);
+    const hasList = node.kind === 'connection' || node.kind === 'cluster';
+    if (!isExpanded && hasList && listOf(node).error !== undefined) await this.refresh(node);
   }
 
   /** Follows the settings. A connection that has not changed keeps its rows. */
@@ -163,6 +184,9 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
     for (const root of before) if (!this.roots.includes(root)) this.stop(root);
     const kept = new Set(this.roots.map(nodeId));
     for (const id of before.map(nodeId)) if (!kept.has(id)) this.opened.delete(id);
+    const isConnected = this.roots.some(({ aws }) => aws !== undefined);
+    const wasConnected = before.some(({ aws }) => aws !== undefined);
+    if (!isConnected || !wasConnected) this.setExpanded(sampleConnectionName, !isConnected);
     this.changes.fire(undefined);
   }
 
@@ -201,8 +225,17 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
   }
 
   dispose(): void {
-    this.message.dispose();
     this.changes.dispose();
+  }
+
+  /** @returns whether that is a change */
+  private setExpanded(connection: string, isExpanded: boolean): boolean {
+    const id = connectionId(connection);
+    if (this.opened.has(id) === isExpanded) return false;
+    if (isExpanded) this.opened.add(id);
+    else this.opened.delete(id);
+    this.toggles.set(id, (this.toggles.get(id) ?? 0) + 1);
+    return true;
   }
 
   /** Aborts the fetches of a node and clears its error message. */
@@ -211,11 +244,11 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
       for (const cluster of node.clusters.loaded) this.stop(cluster);
       node.clusters.stop();
       node.facts.reset();
+      node.testError = undefined;
     } else {
       node.streams.stop();
       node.health?.list.reset();
     }
-    this.message.set(nodeId(node), undefined);
   }
 
   private freshConnections(): readonly ConnectionNode[] {
@@ -223,17 +256,22 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
       ? [this.nodes.connection(sampleConnectionName, undefined)]
       : [];
     return [
-      ...sample,
       ...this.connections.all().map((aws) => this.nodes.connection(aws.name, aws)),
+      ...sample,
     ];
   }
 
-  private problemNodes(): readonly MessageNode[] {
-    return this.connections.problems().map((problem, index) => ({
-      kind: 'message',
-      parent: undefined,
-      error: new HumanError(problem, 'editConnection'),
-      index,
-    }));
+  private topRows(): Node[] {
+    const roots = this.connectionNodes();
+    const inAws = roots.filter(({ aws }) => aws !== undefined);
+    const sample = roots.filter(({ aws }) => aws === undefined);
+    const problems = this.connections.problems().flatMap((problem, index) => {
+      const error = new HumanError(problem, 'editConnection');
+      return withRemedies({ kind: 'message', parent: undefined, error, index });
+    });
+    const rows = [...inAws, ...problems, ...sample];
+    // An empty tree shows the welcome view, which has its own button.
+    if (inAws.length > 0 || rows.length === 0) return rows;
+    return [{ kind: 'action', parent: undefined, command: 'addConnection' }, ...rows];
   }
 }

@@ -21,6 +21,8 @@ export interface ConnectionNode {
   readonly facts: ClusterFactsList;
   /** The overrides from the environment or a profile. Reads local files only. */
   readonly endpoints: () => Promise<readonly EndpointOverride[]>;
+  /** Why the test of a new or changed connection failed. A refresh clears it. */
+  testError?: HumanError | undefined;
 }
 
 export interface ClusterNode {
@@ -115,8 +117,23 @@ export interface MessageNode {
   readonly error: HumanError | undefined;
   /** Distinguishes sibling messages. */
   readonly index?: number;
-  /** Makes the row a button for the message above it. Inline buttons show only under the mouse. */
-  readonly offers?: 'signIn' | 'changeRegion';
+}
+
+/** A row that runs a command. Inline buttons show only under the mouse. */
+export interface ActionNode {
+  readonly kind: 'action';
+  readonly parent: MessageNode['parent'];
+  readonly command:
+    | 'addConnection'
+    | 'changeRegion'
+    | 'editConnections'
+    | 'findClusters'
+    | 'openManual'
+    | 'retry'
+    | 'showLog'
+    | 'signIn';
+  /** The message above it, if the command is its remedy. */
+  readonly message?: MessageNode;
 }
 
 export type Node =
@@ -132,7 +149,8 @@ export type Node =
   | FilterNode
   | EndpointNode
   | MoreNode
-  | MessageNode;
+  | MessageNode
+  | ActionNode;
 
 /** Undefined at the top of the tree. */
 export function parentOf(node: Node): Node | undefined {
@@ -140,7 +158,7 @@ export function parentOf(node: Node): Node | undefined {
   return node.kind === 'cluster' ? node.connection : node.parent;
 }
 
-/** A node's connection; undefined for a message about the settings. */
+/** A node's connection; undefined for the other rows at the top. */
 export function connectionOf(node: StreamNode | ClusterNode | ConnectionNode): ConnectionNode;
 export function connectionOf(node: Node): ConnectionNode | undefined;
 export function connectionOf(node: Node): ConnectionNode | undefined {

@@ -1,18 +1,11 @@
 import * as vscode from 'vscode';
 import { printable } from '../../log/text/printable';
-import { connectionLabel, defaultLogGroupPrefix } from '../../sources/connections/connection';
+import { connectionLabel } from '../../sources/connections/connection';
 import { alarmItem, healthItem, metricItem, readingItem } from './healthItems';
 import { clusterItem, hsmItem, hsmTooltipLines, noLogsItem } from './clusterItem';
+import { actionItem, messageItem } from './messageItems';
 import { streamState } from './resourceState';
-import type {
-  ConnectionNode,
-  EndpointNode,
-  FilterNode,
-  MessageNode,
-  MoreNode,
-  Node,
-  StreamNode,
-} from './nodes';
+import type { ConnectionNode, EndpointNode, FilterNode, MoreNode, Node, StreamNode } from './nodes';
 import { type TreeTimeFormat, setAccessibleLabel, icon } from './itemText';
 
 /** Renders a node. Names are untrusted and always shown as plain text. */
@@ -54,7 +47,9 @@ function itemOf(node: Node, openLog: vscode.Command, time: TreeTimeFormat): vsco
     case 'more':
       return moreItem(node);
     case 'message':
-      return node.offers === undefined ? messageItem(node) : offerItem(node);
+      return messageItem(node);
+    case 'action':
+      return actionItem(node);
   }
 }
 
@@ -87,11 +82,10 @@ export function nodeId(node: Node): string {
       return `no logs ${node.reason} ${nodeId(node.parent)}`;
     case 'endpoint':
       return `endpoint ${JSON.stringify([node.endpoint.url, node.endpoint.setBy])} ${nodeId(node.parent)}`;
-    case 'message': {
-      if (node.parent === undefined) return `message ${node.index}`;
-      const count = node.index === undefined ? '' : ` ${node.index}`;
-      return `${node.offers ?? 'message'}${count} ${nodeId(node.parent)}`;
-    }
+    case 'message':
+      return `message ${node.index ?? ''} ${node.parent ? nodeId(node.parent) : ''}`;
+    case 'action':
+      return `${node.command} ${node.message ? nodeId(node.message) : ''}`;
   }
 }
 
@@ -103,9 +97,7 @@ function connectionItem(node: ConnectionNode): vscode.TreeItem {
   const { name, aws } = node;
   const item = new vscode.TreeItem(
     aws === undefined ? vscode.l10n.t('Sample cluster') : printable(connectionLabel(aws)),
-    aws === undefined
-      ? vscode.TreeItemCollapsibleState.Expanded
-      : vscode.TreeItemCollapsibleState.Collapsed,
+    vscode.TreeItemCollapsibleState.Collapsed,
   );
   item.contextValue = aws === undefined ? 'sample' : 'connection';
   if (aws === undefined)
@@ -214,45 +206,4 @@ function moreItem(node: MoreNode): vscode.TreeItem {
     arguments: [node],
   };
   return item;
-}
-
-function messageItem(node: MessageNode): vscode.TreeItem {
-  const { error, parent } = node;
-  const sentence = printable(error?.message ?? emptySentence(parent), 2048);
-  const item = new vscode.TreeItem((error && failureLabel(parent)) ?? sentence);
-  item.accessibilityInformation = { label: sentence };
-  item.contextValue = error === undefined ? 'message' : `error.${error.remedy ?? 'none'}`;
-  item.iconPath =
-    error === undefined ? icon('info') : icon('error', 'problemsErrorIcon.foreground');
-  item.tooltip = sentence;
-  return item;
-}
-
-/** The error of a list is shown in full above the tree, so its row does not repeat it. */
-function failureLabel(parent: MessageNode['parent']): string | undefined {
-  if (parent?.kind === 'connection') return vscode.l10n.t('Cannot list clusters');
-  return parent?.kind === 'cluster' ? vscode.l10n.t('Cannot list streams') : undefined;
-}
-
-function offerItem(node: MessageNode): vscode.TreeItem {
-  const [title, iconId] =
-    node.offers === 'signIn'
-      ? [vscode.l10n.t('Sign in…'), 'sign-in']
-      : [vscode.l10n.t('Change the region…'), 'globe'];
-  const item = new vscode.TreeItem(title);
-  item.contextValue = 'offer';
-  item.iconPath = icon(iconId);
-  item.command = { command: `cloudhsm.${node.offers}`, title, arguments: [node] };
-  return item;
-}
-
-function emptySentence(parent: MessageNode['parent']): string {
-  if (parent?.kind === 'health') return '';
-  if (parent?.kind === 'cluster') {
-    return vscode.l10n.t('No log streams yet: the first HSM writes one when it starts.');
-  }
-  return vscode.l10n.t(
-    'No log group begins with {0} in this region. Check the region and the prefix.',
-    parent?.aws?.logGroupPrefix ?? defaultLogGroupPrefix,
-  );
 }

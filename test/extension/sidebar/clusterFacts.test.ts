@@ -156,16 +156,14 @@ describe('what CloudHSM says of the clusters in the tree', () => {
     it(`falls back to the log groups if DescribeClusters fails: ${kind}`, async () => {
       endpoint.store.seed(logGroup, 'hsm-a', []);
       endpoint.faults.add({ kind }, { operation: 'DescribeClusters' });
-      const { tree, prod, row, rows, known, reported } = await opened();
-      let said = false;
-      tree.message.onDidChange(() => (said = true));
+      const { prod, row, rows, known, reported } = await opened();
       await known;
       const cluster = await row(id, prod);
       assert.match(cluster.item.tooltip as string, /\nState and HSMs are not known: .+\.$/);
       const [, stream] = await rows(cluster);
       assert.equal(stream!.item.description, 'no events listed');
       assert.equal(reported.length, 1, 'the log has it');
-      assert.equal(said, false, 'it is no failure of the tree');
+      assert.equal((await rows(prod)).length, 1, 'it is no failure of the tree');
     });
   }
 

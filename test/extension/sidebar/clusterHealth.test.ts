@@ -174,11 +174,13 @@ describe('the health of a cluster in the tree', () => {
     const { tree, health, children, item, reported } = treeOf(source);
     const node = await health();
     const messages = (await children(node)).filter(({ kind }) => kind === 'message');
-    const sentences = messages.map((message) => item(message).label as string);
+    const sentences = messages.map((message) => item(message).tooltip as string);
     assert.match(sentences[0] ?? '', /do not allow cloudwatch:DescribeAlarms on CloudWatch/);
     assert.match(sentences[1] ?? '', /do not allow cloudhsm:DescribeClusters on AWS CloudHSM/);
     assert.equal(new Set(messages.map((message) => item(message).id)).size, 2);
-    assert.equal((await children(node)).length, 12);
+    const labels = (await children(node)).map((row) => item(row).label);
+    assert.deepEqual(labels.slice(0, 2), ['No permission', 'Allow cloudwatch:DescribeAlarms']);
+    assert.equal(labels.length, 14);
     assert.equal(reported.length > 0, true);
 
     endpoint.faults.clear();

@@ -67,7 +67,11 @@ describe('the tree of clusters', () => {
       },
     });
     const { row, rows } = treeOf({ prod: source });
-    assert.deepEqual(labels(await rows(await row('prod'))), [set.url, 'Cannot list clusters']);
+    assert.deepEqual(labels(await rows(await row('prod'))), [
+      set.url,
+      'Nothing answers.',
+      'Try again',
+    ]);
   });
 
   it('distinguishes certificate streams and other streams from HSM streams', async () => {
@@ -177,7 +181,7 @@ describe('the tree of clusters', () => {
     const settings = [{ name: 'prod', region: 'us-east-1' }];
     const { tree, row, rows } = treeOf(sources, { settings });
     await rows(await row('prod'));
-    tree.startExpanded('test');
+    tree.expand('test');
     settings.push({ name: 'test', region: 'us-east-1' }, { name: 'other', region: 'us-east-1' });
     tree.connectionsChanged();
     const { Collapsed, Expanded } = vscode.TreeItemCollapsibleState;
@@ -262,20 +266,47 @@ describe('the tree of clusters', () => {
     assert.deepEqual(labels(await rows(cluster)), ['hsm-a', 'hsm-b', 'hsm-c']);
   });
 
-  it('shows the latest connection failure above the tree until that connection recovers', async () => {
-    const prod = new FakeSource([['a']]);
-    const test = new FakeSource([['b']]);
-    const { tree, row, rows } = treeOf({ prod, test });
-    const said: (string | undefined)[] = [];
-    tree.message.onDidChange((sentence) => said.push(sentence));
-    const failing = [await row('prod'), await row('test')];
-    for (const source of [prod, test]) source.failure = new HumanError('The network is gone.');
-    for (const connection of failing) await rows(connection);
-    await tree.refresh(failing[1]?.node);
-    await rows(failing[1]);
-    const first = 'prod: The network is gone.';
-    const second = 'test: The network is gone.';
-    assert.deepEqual(said, [first, second, first]);
+  it('offers to connect until there is a connection, and then collapses the sample', async () => {
+    const settings: unknown[] = [];
+    const { tree, rows } = treeOf({}, { settings, showSample: true });
+    const states = async () =>
+      (await rows()).map(({ label, item }) => [label, item.collapsibleState]);
+    const { None, Collapsed, Expanded } = vscode.TreeItemCollapsibleState;
+    assert.deepEqual(await states(), [
+      ['Connect to AWS…', None],
+      ['Sample cluster', Expanded],
+    ]);
+    settings.push({ name: 'prod', region: 'us-east-1' });
+    tree.connectionsChanged();
+    assert.deepEqual(await states(), [
+      ['prod', Collapsed],
+      ['Sample cluster', Collapsed],
+    ]);
+  });
+
+  it('forgets an error when its connection is collapsed', async () => {
+    const source = new FakeSource([['cluster-a']]);
+    const { tree, row, rows } = treeOf({ prod: source });
+    const prod = await row('prod');
+    source.failure = new HumanError('The network is gone.');
+    await row('The network is gone.', prod);
+    await tree.expanded(prod.node, false);
+    assert.deepEqual(labels(await rows(prod)), ['cluster-a']);
+  });
+
+  it('retries only the lists whose error may be over', async () => {
+    const sources = { prod: new FakeSource([['a']]), test: new FakeSource([['b']]) };
+    sources.prod.failure = new HumanError('Signed out.', 'signIn');
+    sources.test.failure = new HumanError('Denied.');
+    const { tree, rows, changed } = treeOf(sources);
+    const firstRows = async () =>
+      Promise.all((await rows()).map(async (root) => labels(await rows(root))[0]));
+    assert.deepEqual(await firstRows(), ['Signed out.', 'Denied.']);
+    await tree.retryFailed(({ remedy }) => remedy === 'signIn');
+    assert.deepEqual(await firstRows(), ['a', 'Denied.']);
+    sources.test.failure = new HumanError('Denied.');
+    await tree.retryFailed(() => true);
+    assert.deepEqual(changed, tree.connectionNodes().slice(0, 1), 'the same error is not redrawn');
   });
 
   it('ignores a list that fails after its connection was removed', async () => {
@@ -283,21 +314,18 @@ describe('the tree of clusters', () => {
     const settings = [{ name: 'prod', region: 'us-east-1' }];
     const { tree, row, rows, reported } = treeOf({ prod: source }, { settings });
     const prod = await row('prod');
-    const said: (string | undefined)[] = [];
-    tree.message.onDidChange((sentence) => said.push(sentence));
     source.failure = new HumanError('The network is gone.', 'retry');
     const late = rows(prod);
     settings.pop();
     tree.connectionsChanged();
     assert.deepEqual(await late, []);
-    assert.deepEqual(said, []);
     assert.deepEqual(reported, []);
   });
 
   it('gives different ids to two invalid connections with the same label', async () => {
     const settings = ['prod', 'prod', 'prod'].map((name) => ({ name, region: 'us-east-1' }));
     const { rows } = treeOf({}, { settings });
-    const [, second, third] = await rows();
+    const [, second, , third] = await rows();
     assert.equal(second!.label, third!.label);
     assert.notEqual(second!.item.id, third!.item.id);
   });
@@ -305,26 +333,32 @@ describe('the tree of clusters', () => {
   it('explains why a list is empty', async () => {
     const { row, rows } = treeOf({ prod: new FakeSource([[]]), test: new FakeSource([['c']]) });
     const [message] = await rows(await row('prod'));
-    assert.match(message!.label, /^No log group begins with \/aws\/cloudhsm\/ in this region\./);
+    assert.equal(message!.label, 'No clusters in this region');
     assert.equal(message!.item.contextValue, 'message');
     const [none] = await rows(await row('c', await row('test')));
     assert.match(none!.label, /^No log streams yet/);
   });
 
-  it('offers a row to sign in, and one to change a region without clusters', async () => {
+  it('offers a row to sign in, and one to look beyond a region without clusters', async () => {
     const failure = new HumanError('Signed out.', 'signIn', { terminal: 'aws login' });
     const { row, rows } = treeOf({
       empty: new FakeSource([[]]),
       out: Object.assign(new FakeSource([[]]), { failure }),
     });
     for (const [name, label, command] of [
-      ['empty', 'Change the region…', 'cloudhsm.changeRegion'],
+      ['empty', 'Look in all regions…', 'cloudhsm.findClusters'],
       ['out', 'Sign in…', 'cloudhsm.signIn'],
     ] as const) {
       const [message, offer] = await rows(await row(name));
       assert.deepEqual([offer?.label, offer?.item.command?.command], [label, command]);
       assert.notEqual(offer?.item.id, message?.item.id);
     }
+  });
+
+  it('offers no search of all regions to a connection with its own endpoint', async () => {
+    const settings = [{ name: 'prod', region: 'us-east-1', endpoint: 'http://127.0.0.1:4566' }];
+    const { row, rows } = treeOf({ prod: new FakeSource([[]]) }, { settings });
+    assert.deepEqual(labels(await rows(await row('prod'))).slice(1), ['Change the region…']);
   });
 
   it('keeps its rows when a later page fails, and retries on refresh', async () => {
@@ -335,7 +369,7 @@ describe('the tree of clusters', () => {
     source.failure = new HumanError('The network is gone.', 'retry');
     await tree.loadMore((more.node as MoreNode).parent);
     const [, message] = await rows(prod);
-    assert.deepEqual(labels(await rows(prod)), ['cluster-a', 'Cannot list clusters']);
+    assert.deepEqual(labels(await rows(prod)), ['cluster-a', 'The network is gone.', 'Try again']);
     await tree.refresh(message!.node);
     await rows(prod);
     await tree.loadMore((more.node as MoreNode).parent);
@@ -345,13 +379,13 @@ describe('the tree of clusters', () => {
   it('shows an error for each invalid connection in the settings', async () => {
     const settings = [{ name: 'prod', region: 'us-east-1' }, { name: 'x' }, 'y'];
     const { rows } = treeOf({}, { settings });
-    const [prod, noRegion, noObject] = await rows();
+    const [prod, noRegion, remedy, noObject] = await rows();
     assert.equal(prod!.item.contextValue, 'connection');
     assert.equal(
       noRegion!.label,
       'Connection "x" has no region. Give it one, such as eu-central-1.',
     );
-    assert.equal(noRegion!.item.contextValue, 'error.editConnection');
+    assert.equal(remedy!.item.command?.command, 'cloudhsm.editConnections');
     assert.match(noObject!.label, /^Connection 3 is not an object/);
     assert.notEqual(noRegion!.item.id, noObject!.item.id);
   });
@@ -361,12 +395,12 @@ describe('the tree of clusters', () => {
     const { row, rows, reported } = treeOf({ prod: source });
     const error = new TypeError("Cannot read properties of undefined (reading 'x')");
     source.failure = error;
-    const [message] = await rows(await row('prod'));
+    const [message, remedy] = await rows(await row('prod'));
     assert.equal(
       message!.item.tooltip,
       'Something went wrong unexpectedly. The log has the details.',
     );
-    assert.equal(message!.item.contextValue, 'error.showLog');
+    assert.equal(remedy!.item.command?.command, 'cloudhsm.showLog');
     assert.deepEqual(reported, [error]);
   });
 
@@ -383,11 +417,8 @@ describe('the tree of clusters', () => {
     const at = (url: string): LogSource =>
       new CloudWatchSource({ name: 'prod', region: 'us-east-1', endpoint: url });
     const failureOf = async (source: LogSource) => {
-      const { tree, row, rows, reported } = treeOf({ prod: source });
-      let above: string | undefined;
-      tree.message.onDidChange((message) => (above = message));
+      const { row, rows, reported } = treeOf({ prod: source });
       const children = await rows(await row('prod'));
-      assert.equal(children.filter(({ item }) => item.contextValue !== 'offer').length, 1);
       const [{ item }] = children as [Row];
       const label = item.tooltip as string;
       assert.doesNotMatch(label, /\n|\bat .*:\d+:\d+|Exception|arn:aws|Error:/);
@@ -396,33 +427,52 @@ describe('the tree of clusters', () => {
         /^[A-Z\d].*(\.|: aws [\w -]+)$/,
         'a sentence, or one that ends in a command',
       );
-      assert.deepEqual([above, item.label], [`prod: ${label}`, 'Cannot list clusters']);
       assert.equal(reported.length, 1, 'the log has it');
-      return { label, contextValue: item.contextValue };
+      return { label, rows: labels(children).join(' / ') };
     };
 
-    for (const [kind, sentence, contextValue] of [
+    for (const [kind, sentence, rows] of [
       [
         'accessDenied',
         /^The credentials in use do not allow logs:DescribeLogGroups on the log groups of region us-east-1\. Ask for that permission/,
-        'error.editConnection',
+        'No permission / Allow logs:DescribeLogGroups',
       ],
       [
         'expiredToken',
         /^The AWS credentials of the environment have expired\. Put new ones into/,
-        'error.retry',
+        'Keys expired / Renew them, restart VS Code',
       ],
-      ['unrecognizedClient', /^AWS does not accept the access key/, 'error.changeRegion'],
-      ['throttling', /sends too many .* Wait a minute, then try again\.$/, 'error.retry'],
-      ['internalFailure', /internal error\. Try again in a minute/, 'error.retry'],
-      ['serviceUnavailable', /internal error\. Try again in a minute/, 'error.retry'],
-      ['dropBeforeAnswer', /then try again\.$/, 'error.retry'],
+      [
+        'unrecognizedClient',
+        /^AWS does not accept the access key/,
+        'Keys rejected in this region / Renew them, then try again / Change the region…',
+      ],
+      [
+        'throttling',
+        /sends too many .* Wait a minute, then try again\.$/,
+        'Too many requests / Try again in a minute',
+      ],
+      [
+        'internalFailure',
+        /internal error\. Try again in a minute/,
+        'The service failed / Try again in a minute',
+      ],
+      [
+        'serviceUnavailable',
+        /internal error\. Try again in a minute/,
+        'The service failed / Try again in a minute',
+      ],
+      [
+        'dropBeforeAnswer',
+        /then try again\.$/,
+        'Network not responding / Check it, then try again',
+      ],
     ] as const) {
       it(`says what is wrong and what to do: ${kind}`, async () => {
         endpoint.faults.add({ kind });
         const shown = await failureOf(at(endpoint.url));
         assert.match(shown.label, sentence);
-        assert.equal(shown.contextValue, contextValue);
+        assert.equal(shown.rows, rows);
       });
     }
 
@@ -430,7 +480,7 @@ describe('the tree of clusters', () => {
       endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeLogStreams' });
       const { row, rows } = treeOf({ prod: at(endpoint.url) });
       const [, message] = await rows(await row('cluster-a', await row('prod')));
-      assert.equal(message!.label, 'Cannot list streams');
+      assert.equal(message!.label, 'No permission');
       assert.match(
         message!.item.tooltip as string,
         /allow logs:DescribeLogStreams on \/aws\/cloudhsm\/cluster-a\./,
@@ -439,12 +489,19 @@ describe('the tree of clusters', () => {
 
     it('names the address that does not answer', async () => {
       const port = await freePort();
-      const { label, contextValue } = await failureOf(at(`http://127.0.0.1:${port}`));
+      const { label, rows } = await failureOf(at(`http://127.0.0.1:${port}`));
       assert.match(
         label,
         new RegExp(`^Nothing answers at 127\\.0\\.0\\.1:${port}\\. Start the server`),
       );
-      assert.equal(contextValue, 'error.editConnection');
+      assert.equal(rows, 'Network connection refused / Edit the connection…');
+    });
+
+    it('says that there is no network when no name resolves', async () => {
+      const offline = Object.assign(new Error('getaddrinfo'), { code: 'ENOTFOUND' });
+      const open = () => Promise.reject(offline);
+      const source = new CloudWatchSource({ name: 'prod', region: 'us-east-1' }, { open });
+      assert.equal((await failureOf(source)).rows, 'No network / Reconnect, then try again');
     });
 
     it('says how to sign in when the sign-in has expired', async () => {
@@ -467,12 +524,12 @@ describe('the tree of clusters', () => {
             }),
         },
       );
-      const { label, contextValue } = await failureOf(source);
+      const { label, rows } = await failureOf(source);
       assert.match(
         label,
         /sign-in of profile "audit" has expired\. Run: aws sso login --profile audit/,
       );
-      assert.equal(contextValue, 'error.signIn');
+      assert.equal(rows, 'Sign-in expired / Sign in…');
     });
 
     it('recovers after a refresh', async () => {

@@ -9,6 +9,7 @@ import {
   removeConnection,
 } from '../../../src/vscode/commands/connections';
 import type { Context } from '../../../src/vscode/commands/context';
+import { retry } from '../../../src/vscode/commands/tree';
 import { type Endpoint, startEndpoint } from '../../endpoint/server';
 import { answer, stopAnswering } from '../answers';
 import { FakePick } from '../fakePick';
@@ -53,6 +54,7 @@ describe('a connection that is added or moved to another region', () => {
       sourceOf,
       profiles: () => Promise.resolve([]),
       tree: sidebar.tree,
+      renewCredentials: () => undefined,
       log: { warn: () => undefined },
     } as unknown as Context;
   });
@@ -91,13 +93,19 @@ describe('a connection that is added or moved to another region', () => {
     await changeRegion(context)('default' as never);
   }
 
+  const rows = async () =>
+    (await sidebar.rows(await sidebar.row('default'))).map(({ label }) => label);
+
   it('is tried, and offers another region if it has no clusters', async () => {
     await add('us-west-2');
-    assert.match(said[0]?.[0] ?? '', /reaches AWS, but no log group in us-west-2 begins with/);
-    assert.equal(said[0]?.[1], 'Change Region…');
+    assert.deepEqual(await rows(), [
+      'No clusters in this region',
+      'Look in all regions…',
+      'Change the region…',
+    ]);
     await moveTo('eu-west-1');
     assert.deepEqual(stored, [{ name: 'default', region: 'eu-west-1' }]);
-    assert.match(said[1]?.[0] ?? '', /"default" works\.$/);
+    assert.deepEqual(said, [['The connection "default" works.']]);
   });
 
   it('is offered a name that is not yet in use', async () => {
@@ -117,8 +125,14 @@ describe('a connection that is added or moved to another region', () => {
     it(`is not announced as working if it may not call ${operation}`, async () => {
       endpoint.faults.add({ kind: 'accessDenied' }, { operation });
       await add('eu-west-1');
-      assert.equal(said.length, 1);
-      assert.match(said[0]?.[0] ?? '', new RegExp(`do not allow logs:${operation} on `));
+      assert.deepEqual(said, []);
+      assert.deepEqual(await rows(), ['No permission', `Allow logs:${operation}`, 'cluster-a']);
+      const { node } = await sidebar.row('default');
+      await retry(context)(node as never);
+      assert.equal((await rows())[0], 'No permission');
+      endpoint.faults.clear();
+      await retry(context)(node as never);
+      assert.deepEqual(await rows(), ['cluster-a']);
     });
   }
 
@@ -127,13 +141,15 @@ describe('a connection that is added or moved to another region', () => {
     assert.match(said[0]?.[0] ?? '', /Reading was not tested: cluster-new has no log stream yet/);
   });
 
-  it('shows an error as a notification only while its rows are hidden', async () => {
+  it('is expanded to show an error, without a notification', async () => {
     endpoint.faults.add({ kind: 'accessDenied' });
     await add('eu-west-1');
     assert.equal(said.length, 0);
     await sidebar.tree.expanded((await sidebar.row('default')).node, false);
     await moveTo('eu-north-1');
-    assert.deepEqual(said, [['Signed out.', 'Sign In']]);
+    const { item } = await sidebar.row('default');
+    assert.equal(item.collapsibleState, vscode.TreeItemCollapsibleState.Expanded);
+    assert.deepEqual([said, await rows()], [[], ['Signed out.', 'Sign in…']]);
     assert.deepEqual(stored, [{ name: 'default', region: 'eu-north-1' }]);
   });
 });

@@ -30,8 +30,6 @@ describe('a connection to CloudWatch Logs in the window', () => {
       endpoint.store.seed(`/aws/cloudhsm/${busy}`, name, [event]);
     }
     (await start()).faults.add({ kind: 'accessDenied' });
-    (await start()).faults.add({ kind: 'expiredToken' });
-    (await start()).faults.add({ kind: 'throttling' });
     await start();
   });
   afterEach(() => Promise.all(endpoints.splice(0).map(({ stop }) => stop())));
@@ -45,13 +43,11 @@ describe('a connection to CloudWatch Logs in the window', () => {
   const window = useWindow(() => ({
     settings: {
       'cloudhsm.showSample': false,
-      'cloudhsm.connections': [prod, 'denied', 'expired', 'throttled', 'no clusters'].map(
-        (name, index) => ({
-          name,
-          region: 'us-east-1',
-          endpoint: endpoints[index]?.url,
-        }),
-      ),
+      'cloudhsm.connections': [prod, 'denied', 'no clusters'].map((name, index) => ({
+        name,
+        region: 'us-east-1',
+        endpoint: endpoints[index]?.url,
+      })),
     },
   }));
 
@@ -167,40 +163,17 @@ describe('a connection to CloudWatch Logs in the window', () => {
     assert.equal(await count(next), manyStreams + 1);
   });
 
-  for (const [name, sentence] of [
-    ['denied', /^The credentials in use do not allow logs:DescribeLogGroups on /],
-    [
-      'expired',
-      /^The AWS credentials of the environment have expired\. Put new ones into .+, and start again\.$/,
-    ],
-    ['throttled', /too many in region us-east-1\. Wait a minute, then try again\.$/],
-  ] as const) {
-    it(`shows an error above the tree, and offers to try again, if it fails (${name})`, async () => {
-      const { page } = window();
-      await expand(name);
-      const row = await window().treeRow('Cannot list clusters');
-      const above = await page.locator('.part.sidebar .message', { hasText: name }).innerText();
-      const label = above.replace(`${name}: `, '').trim();
-      assert.match(label, sentence);
-      assert.doesNotMatch(label, /Exception|\bat .*:\d+:\d+|arn:aws/);
-      await row.hover();
-      await picture(window(), `error-${name}`);
-      const buttons = row.locator('.actions .action-label');
-      assert.match((await buttons.last().getAttribute('aria-label')) ?? '', /^Try Again/);
-    });
-  }
-
   it('recovers after «Try Again»', async () => {
     const denied = endpoints[1];
     assert.ok(denied);
     await expand('denied');
-    await window().treeRow('Cannot list clusters');
+    await window().treeRow('No permission');
     denied.faults.clear();
     denied.store.seed('/aws/cloudhsm/cluster-granted', 'hsm-a', []);
-    await rowAction(window(), 'Cannot list clusters', 'Try Again');
+    await rowAction(window(), 'No permission', 'Try Again');
     await window().treeRow('cluster-granted');
     assert.deepEqual(
-      (await window().treeRows()).filter(({ label }) => label.startsWith('Cannot list')),
+      (await window().treeRows()).filter(({ label }) => label === 'No permission'),
       [],
     );
   });

@@ -19,7 +19,7 @@ describe('the sample cluster in the window', () => {
   it('appears in the extension’s own side bar', async () => {
     await window().showSideBar('CloudHSM');
     await window().treeRow(cluster);
-    const [sample, first] = await window().treeRows();
+    const [, sample, first] = await window().treeRows();
     assert.deepEqual(sample, {
       level: 1,
       label: 'Sample cluster',
@@ -151,7 +151,7 @@ describe('the sample cluster in the window', () => {
     await window().showSideBar('CloudHSM');
     await (await window().treeRow('Sample cluster')).click();
     await window().page.locator('.tab.active', { hasText: cluster }).waitFor();
-    assert.equal((await window().treeRows())[0]?.expanded, true);
+    assert.equal((await window().treeRows())[1]?.expanded, true);
   });
 
   it('gives way to a welcome view when it is hidden and there is no connection', async () => {

@@ -1,0 +1,189 @@
+import * as vscode from 'vscode';
+import { printable } from '../../../log/text/printable';
+import { serviceConnection } from '../../../sources/cloudwatch/calls/serviceConnection';
+import { defaultRegion } from '../../../sources/cloudwatch/profiles';
+import { regions, regionsToSearch } from '../../../sources/cloudwatch/regions';
+import {
+  openRegionSearch,
+  type RegionResult,
+  type SearchRegion,
+} from '../../../sources/cloudwatch/regionSearch';
+import {
+  type AwsConnection,
+  defaultLogGroupPrefix,
+  regionName,
+} from '../../../sources/connections/connection';
+import { asHumanError } from '../../../sources/humanError';
+import { plainLabel } from '../../editor/plainLabel';
+import { confirm, createPick, withKeyboard } from '../../prompts';
+import type { Context } from '../context';
+import { withCancellableProgress } from '../progress';
+import { pickOrType } from './pickOrType';
+
+type RegionContext = Pick<Context, 'clientOptions' | 'connections' | 'log'>;
+
+/**
+ * Asks for a region, and offers to look for clusters in all of them.
+ * @returns several after a search, and none on Escape
+ */
+export async function pickRegions(
+  context: RegionContext,
+  title: string,
+  connection: AwsConnection,
+): Promise<readonly string[]> {
+  const preferred = await defaultRegion(connection.profile);
+  const items = regions.map(({ name, place }) => ({ label: name, description: place }));
+  const search = {
+    label: `$(search) ${vscode.l10n.t('Look in all regions…')}`,
+    description: vscode.l10n.t('finds your clusters'),
+  };
+  const chosen = await pickOrType({
+    title,
+    placeholder: vscode.l10n.t('Which region? Choose one or type its name.'),
+    items: [
+      ...items.filter(({ label }) => label === preferred),
+      ...(regionsToSearch(connection).length > 0 ? [search] : []),
+      ...items.filter(({ label }) => label !== preferred),
+    ],
+    typed: (text) => (regionName.test(text) ? text : undefined),
+    refusal: (text) =>
+      vscode.l10n.t('“{0}” is not a region. Use a name such as eu-central-1.', text),
+  });
+  if (chosen !== search.label) return chosen === undefined ? [] : [chosen];
+  const found = await searchAndPickRegions(context, connection);
+  return found.length > 0 ? found : pickRegions(context, title, connection);
+}
+
+/** Says what will be sent, looks for clusters in all regions, and returns those that the user picks. */
+export async function searchAndPickRegions(
+  context: RegionContext,
+  connection: AwsConnection,
+): Promise<readonly string[]> {
+  const { endpoint } = await serviceConnection(connection, 'logs');
+  const { profile, logGroupPrefix = defaultLogGroupPrefix } = connection;
+  const count = regionsToSearch(connection).length;
+  const question = vscode.l10n.t('Look for clusters in {0} regions?', count);
+  const detail = vscode.l10n.t(
+    'For each region, this sends a DescribeLogGroups request for {0} to {1}, with {2}. It reads no events and changes nothing. The requests may appear in CloudTrail, even in regions that you do not use.',
+    logGroupPrefix,
+    printable(endpoint ?? 'CloudWatch Logs'),
+    profile === undefined
+      ? vscode.l10n.t('your default credentials')
+      : vscode.l10n.t('profile "{0}"', printable(profile)),
+  );
+  const yes = vscode.l10n.t('Look in All Regions');
+  if (!(await withKeyboard(() => confirm(question, detail, yes)))) return [];
+  // Before the list opens, because a prompt for an MFA code would close it.
+  const search = await withCancellableProgress(vscode.l10n.t('Signing in'), async (signal) => {
+    const opened = await openRegionSearch(connection, context.clientOptions);
+    signal.throwIfAborted();
+    return opened;
+  });
+  return pickFromResults(context, connection, search);
+}
+
+/** Lists regions with clusters as they answer. Cancel keeps the list, and closing it cancels. */
+async function pickFromResults(
+  { connections, log }: RegionContext,
+  connection: AwsConnection,
+  search: SearchRegion,
+): Promise<readonly string[]> {
+  const names = regionsToSearch(connection);
+  const results: RegionResult[] = [];
+  const pick = createPick(formatTally(results, names.length));
+  pick.placeholder = vscode.l10n.t('Select the regions to add');
+  pick.canSelectMany = true;
+  pick.matchOnDetail = true;
+  pick.busy = true;
+  const closing = new AbortController();
+  const picked = awaitSelection(pick).finally(() => closing.abort());
+  await withKeyboard(() => pick.show());
+  const show = (result: RegionResult): void => {
+    if (closing.signal.aborted) return;
+    const { region, outcome, error, clusters } = result;
+    results.push(result);
+    pick.title = formatTally(results, names.length);
+    pick.busy = results.length < names.length;
+    const reason = error === undefined ? outcome : asHumanError(error).message;
+    if (outcome !== 'checked') log.warn(vscode.l10n.t('{0} was not checked: {1}', region, reason));
+    if (clusters.length === 0) return;
+    const { selectedItems, activeItems } = pick; // new items clear both
+    pick.items = [...pick.items, regionItem(result, connections.has({ ...connection, region }))];
+    pick.selectedItems = selectedItems;
+    pick.activeItems = activeItems.length > 0 ? activeItems : pick.items.slice(0, 1);
+  };
+  await withCancellableProgress(vscode.l10n.t('Looking for clusters'), (cancel) => {
+    const signal = AbortSignal.any([cancel, closing.signal]);
+    return Promise.all(names.map((region) => search(region, signal).then(show)));
+  });
+  if (pick.items.length === 0 && !closing.signal.aborted) {
+    pick.hide();
+    await showNothingFound(results, connection);
+  }
+  return picked;
+}
+
+/** The ticked labels, or else the active one; none on Escape. */
+function awaitSelection(pick: vscode.QuickPick<vscode.QuickPickItem>): Promise<readonly string[]> {
+  return new Promise((resolve) => {
+    pick.onDidAccept(() => {
+      const chosen = pick.selectedItems.length > 0 ? pick.selectedItems : pick.activeItems;
+      if (chosen.length === 0) return;
+      resolve(chosen.map(({ label }) => label));
+      pick.hide();
+    });
+    pick.onDidHide(() => {
+      resolve([]);
+      pick.dispose();
+    });
+  });
+}
+
+function regionItem({ region, clusters }: RegionResult, isAdded: boolean): vscode.QuickPickItem {
+  const place = regions.find(({ name }) => name === region)?.place ?? region;
+  return {
+    label: region,
+    description: isAdded ? vscode.l10n.t('{0} · already in the sidebar', place) : place,
+    detail: plainLabel(clusters.map(({ name }) => name).join(', '), 400),
+  };
+}
+
+const uncheckedCounts: Readonly<Record<Exclude<RegionResult['outcome'], 'checked'>, string>> = {
+  disabled: '{0} disabled',
+  denied: '{0} denied',
+  silent: '{0} did not answer',
+  failed: '{0} failed',
+  cancelled: '{0} cancelled',
+};
+
+/** `Checked 17 of 34 regions · 15 disabled · 2 denied` */
+function formatTally(results: readonly RegionResult[], total: number): string {
+  const count = (wanted: string) => results.filter(({ outcome }) => outcome === wanted).length;
+  // Until some region accepts the keys, they may simply be invalid.
+  const areKeysValid = count('checked') + count('denied') > 0;
+  const texts = { ...uncheckedCounts, ...(!areKeysValid && { disabled: '{0} rejected the keys' }) };
+  const unchecked = Object.entries(texts)
+    .filter(([outcome]) => count(outcome) > 0)
+    .map(([outcome, text]) => vscode.l10n.t(text, count(outcome)));
+  const checked = vscode.l10n.t('Checked {0} of {1} regions', count('checked'), total);
+  return [checked, ...unchecked].join(' · ');
+}
+
+/** In a dialog, because a notification would stay after the user has found the clusters. */
+async function showNothingFound(results: readonly RegionResult[], connection: AwsConnection) {
+  if (results.some(({ outcome }) => outcome === 'cancelled')) return;
+  const { error } = results.find(({ region }) => region === connection.region) ?? {};
+  const [message, advice] = results.some(({ outcome }) => outcome === 'checked')
+    ? [
+        vscode.l10n.t('No clusters in the regions that were checked'),
+        vscode.l10n.t('If they are in another account, add a connection with its profile.'),
+      ]
+    : [
+        vscode.l10n.t('No region could be checked'),
+        error === undefined
+          ? vscode.l10n.t('Check the network, the VPN and the proxy, then try again.')
+          : asHumanError(error).message,
+      ];
+  const detail = `${formatTally(results, results.length)}\n\n${advice}`;
+  await withKeyboard(() => vscode.window.showInformationMessage(message, { modal: true, detail }));
+}

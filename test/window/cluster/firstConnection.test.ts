@@ -1,0 +1,187 @@
+import * as assert from 'node:assert/strict';
+import { writeFile } from 'node:fs/promises';
+import * as path from 'node:path';
+import { type Endpoint, startEndpoint } from '../../endpoint/server';
+import { type TemporaryFolder, temporaryFolder } from '../../host/temporaryFolder';
+import { until } from '../../host/until';
+import { companion } from '../companionRequest';
+import { openWindow } from '../openWindow';
+import { picture } from '../pictures';
+import { changeSettings } from '../userSettings';
+import type { VSCodeWindow } from '../vscodeWindow';
+
+const profiles = `
+[profile prod]
+aws_access_key_id = local
+aws_secret_access_key = local
+[profile blank]
+region = us-east-1
+[profile sso]
+sso_start_url = http://127.0.0.1/start
+sso_region = us-east-1
+sso_account_id = 111122223333
+sso_role_name = Auditor
+`;
+
+// Each test has its own window, whose environment sends every region to the local endpoint.
+describe('connecting to AWS in the sidebar', () => {
+  let endpoint: Endpoint;
+  let folder: TemporaryFolder;
+  let window: VSCodeWindow;
+
+  beforeEach(async () => {
+    endpoint = await startEndpoint({ isRegional: true });
+    folder = await temporaryFolder('aws');
+    const config = path.join(folder.path, 'config');
+    await writeFile(config, profiles);
+    const env = { AWS_ENDPOINT_URL: endpoint.url, AWS_CONFIG_FILE: config };
+    window = await openWindow({ env, companions: [companion] });
+    await window.showSideBar('CloudHSM');
+  });
+  afterEach(async () => {
+    await window.close();
+    await endpoint.stop();
+    await folder.remove();
+  });
+
+  const clickRow = async (label: string) => (await window.treeRow(label)).click();
+  const clickButton = (name: string) =>
+    window.page.getByRole('button', { name, exact: true }).click();
+  const shown = (text: string) =>
+    window.page.getByText(text).filter({ visible: true }).first().waitFor();
+  const seed = (region: string, cluster: string) =>
+    endpoint.storeIn(region).seed(`/aws/cloudhsm/${cluster}`, 'hsm-a', []);
+  const tick = (region: string) =>
+    window.page.locator('.quick-input-list').getByText(region).click();
+  const topRows = async () =>
+    (await window.treeRows())
+      .filter(({ level }) => level === 1)
+      .map(({ label, expanded }) => [label, expanded === true]);
+
+  it('finds clusters in all regions, adds those picked, and puts the sample last', async () => {
+    seed('eu-west-1', 'cluster-ireland');
+    seed('us-west-2', 'cluster-oregon');
+    seed('sa-east-1', 'cluster-unwanted');
+    endpoint.faults.add({ kind: 'unrecognizedClient' }, { region: 'ap-east-1' });
+    endpoint.faults.add({ kind: 'accessDenied' }, { region: 'eu-west-3' });
+    endpoint.faults.add({ kind: 'dropBeforeAnswer' }, { region: 'me-south-1' });
+    endpoint.faults.add({ kind: 'latency', milliseconds: 3000 }, { region: 'us-west-2', next: 1 });
+    endpoint.faults.add({ kind: 'latency', milliseconds: 600_000 }, { region: 'ca-west-1' });
+    await window.treeRow('cluster-sampledemo2');
+    assert.deepEqual(await topRows(), [
+      ['Connect to AWS…', false],
+      ['Sample cluster', true],
+    ]);
+    await clickRow('Connect to AWS…');
+    await window.pick('prod');
+    await shown('Look in all regions…');
+    await picture(window, 'regions-offer');
+    await window.pick('Look in all regions…');
+    await shown(`a DescribeLogGroups request for /aws/cloudhsm/ to ${endpoint.url}`);
+    await picture(window, 'regions-question');
+    assert.equal(endpoint.requests.length, 0);
+    await clickButton('Look in All Regions');
+    await tick('eu-west-1');
+    await tick('us-west-2');
+    await shown('Checked 30 of 34 regions · 1 disabled · 1 denied · 1 did not answer');
+    await picture(window, 'regions-found');
+    await clickButton('Cancel');
+    await shown('1 did not answer · 1 cancelled');
+    assert.equal(new Set(endpoint.requests.map(({ region }) => region)).size, 34);
+    assert.ok(endpoint.requests.every(({ operation }) => operation === 'DescribeLogGroups'));
+    await clickButton('OK');
+    await window.treeRow('cluster-ireland');
+    await window.treeRow('cluster-oregon');
+    await picture(window, 'regions-added');
+    assert.deepEqual(await topRows(), [
+      ['prod', true],
+      ['prod 2', true],
+      ['Sample cluster', false],
+    ]);
+    await clickRow('Sample cluster');
+    await window.treeRow('hsm-a4tzqk7wnme');
+  });
+
+  it('searches from an empty region, and tells no clusters from no answers', async () => {
+    await changeSettings(window, {
+      'cloudhsm.connections': [{ name: 'sandbox', region: 'us-gov-west-1' }],
+    });
+    await window.expandTreeRow('sandbox');
+    const search = async (outcome: string) => {
+      await clickRow('Look in all regions…');
+      await clickButton('Look in All Regions');
+      await shown(outcome);
+    };
+    await search('No clusters in the regions that were checked');
+    await window.page.keyboard.press('Escape');
+    endpoint.faults.add({ kind: 'unrecognizedClient' }, { next: 2 });
+    await search('No region could be checked');
+    await shown('Checked 0 of 2 regions · 2 rejected the keys');
+    await picture(window, 'regions-unchecked');
+    await window.page.keyboard.press('Escape');
+    seed('us-gov-east-1', 'cluster-east');
+    await search('cluster-east');
+    await window.page.keyboard.press('Enter');
+    await window.treeRow('cluster-east');
+  });
+
+  it('names each cause and its remedy in words that fit', async () => {
+    endpoint.faults.add({ kind: 'accessDenied' }, { region: 'eu-west-1' });
+    endpoint.faults.add({ kind: 'expiredToken' }, { region: 'eu-west-2' });
+    endpoint.faults.add({ kind: 'dropBeforeAnswer' }, { region: 'eu-west-3' });
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeLogStreams' });
+    seed('us-west-2', 'cluster-a');
+    const cases = [
+      ['noperm', 'prod', 'eu-west-1', 'No permission', 'Allow logs:DescribeLogGroups'],
+      ['temp', 'prod', 'eu-west-2', 'Keys expired', 'Renew them, then try again'],
+      ['offline', 'prod', 'eu-west-3', 'Network not responding', 'Check it, then try again'],
+      ['corp', 'sso', 'us-east-1', 'Sign-in expired', 'Sign in…'],
+      ['new', 'blank', 'us-east-1', 'No credentials', 'Sign in…'],
+      [
+        'sandbox',
+        'prod',
+        'us-east-1',
+        'No clusters in this region',
+        'Look in all regions…',
+        'Change the region…',
+      ],
+      [
+        'partial',
+        'prod',
+        'us-west-2',
+        'cluster-a',
+        'Health',
+        'No permission',
+        'Allow logs:DescribeLogStreams',
+      ],
+    ] as const;
+    const connections = cases.map(([name, profile, region]) => ({ name, profile, region }));
+    await changeSettings(window, { 'cloudhsm.connections': connections });
+    for (const { name } of connections) await window.expandTreeRow(name);
+    await window.expandTreeRow('cluster-a');
+    await window.page.mouse.move(1, 1);
+    await picture(window, 'causes');
+    const rows = (await window.treeRows()).filter(
+      ({ level, label }) => level > 1 && label !== endpoint.url,
+    );
+    assert.deepEqual(
+      rows.map(({ label }) => label),
+      cases.flatMap((one) => one.slice(3)),
+    );
+    const cut = await window.page
+      .locator('.part.sidebar .monaco-icon-label-container', { hasNotText: /127\.0|cluster-a/ })
+      .evaluateAll((labels: { scrollWidth: number; clientWidth: number; innerText: string }[]) =>
+        labels.filter((one) => one.scrollWidth > one.clientWidth).map((one) => one.innerText),
+      );
+    assert.deepEqual(cut, []);
+    assert.deepEqual(await window.notifications(), []);
+
+    await clickRow('Allow logs:DescribeLogGroups');
+    await window.page.locator('.tab.active', { hasText: 'connections.md' }).waitFor();
+    endpoint.faults.clear();
+    await clickRow('Renew them, then try again');
+    await until('the errors of that profile are gone', async () =>
+      (await window.treeRows()).every(({ label }) => !/permission|Keys|Network/.test(label)),
+    );
+  });
+});
