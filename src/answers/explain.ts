@@ -1,6 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { describeAuditName } from '../cluster/describe/describeAuditName';
-import { describeOpcode } from '../cluster/describe/describeName';
+import { describeAuditName, explainOpcode } from '../cluster/describe/describeAuditName';
 import { describeRule } from '../cluster/findings/rules/ruleWords';
 import { ClientFailures } from '../log/client/clientFailures';
 import { clientOutcome } from '../log/client/lineRoles';
@@ -26,7 +25,6 @@ import { opcodeName } from '../log/cloudwatchSearch/opcodeInput';
 import type { Description } from '../log/reference/description';
 import { opcodeByName, relativeOf } from '../log/reference/opcodes';
 import { responseByCode, responses } from '../log/reference/responses';
-import { formatHex } from '../log/text/exactNumber';
 
 /** What codes or a text mean. All text is plain, untrusted and without passwords. */
 export interface Explanations {
@@ -192,21 +190,15 @@ function describeCode(word: string, set?: ClientCode['set']): readonly Descripti
   };
   const named = set && describeIn(set);
   if (named !== undefined) return [named];
-  const opcode =
-    opcodeByName(opcodeName(word)) ??
-    (/^\w+…?$/.test(name) && relativeOf(name) ? { name } : undefined);
+  const opcode = opcodeByName(opcodeName(word));
+  const relative = /^\w+…?$/.test(name) ? relativeOf(name) : undefined;
   const message = messageNamed(name);
   const meanings = [
     describeIn('pkcs11'),
     describeIn('hsm'),
-    opcode && describeNamedOpcode(opcode),
+    opcode ? explainOpcode(opcode) : relative && explainOpcode(relative, name),
     describeMessageCode(name),
     message && describeClientMessage(message),
   ].filter((one) => one !== undefined);
   return meanings.length > 0 ? meanings : [describeAuditName(word) ?? []].flat();
-}
-
-function describeNamedOpcode({ name, code }: { name: string; code?: bigint }): Description {
-  const printed = code === undefined ? name : `${name} (${formatHex(code)})`;
-  return { title: l10n.t('Opcode {0}', printed), ...describeOpcode({ name, code }) };
 }

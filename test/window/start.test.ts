@@ -48,8 +48,8 @@ async function opensTutorial({ page }: VSCodeWindow): Promise<void> {
 
 async function hoversInLog(window: VSCodeWindow, opcode: string): Promise<void> {
   await window.page.locator('.statusbar-item', { hasText: 'CloudHSM Audit Log' }).waitFor();
-  assert.match(await window.hover(opcode), new RegExp(`Opcode ${opcode} `));
-  assert.match(await window.hover('CN_MGMT_CMD'), /Command type CN_MGMT_CMD \(0x0\)/);
+  assert.match(await window.hover(opcode), new RegExp(` · ${opcode} `));
+  assert.match(await window.hover('CN_MGMT_CMD'), /Management command · CN_MGMT_CMD \(0x0\)/);
 }
 
 async function dataFolders(scratch: string): Promise<readonly string[]> {

@@ -219,8 +219,16 @@ export class VSCodeWindow {
     throw new Error(`The last line is not ${String(wanted)}: ${last}`);
   }
 
-  /** The first rendered line that contains the text. */
-  async line(text: string): Promise<Locator> {
+  /** The first rendered line that contains the text, or the one with a 1-based number. */
+  async line(text: string, number?: number): Promise<Locator> {
+    if (number !== undefined) {
+      const margin = this.page.locator(
+        '.editor-group-container.active .margin-view-overlays > div',
+        { hasText: new RegExp(`^${number}$`) },
+      );
+      const top = /top: ?(\d+px)/.exec((await margin.getAttribute('style')) ?? '')?.[1];
+      return this.lines().and(this.page.locator(`[style*="top:${top}"], [style*="top: ${top}"]`));
+    }
     const hardSpaces = text.replaceAll(' ', '\u00a0');
     const line = this.lines()
       .filter({ hasText: hardSpaces })
@@ -264,7 +272,7 @@ export class VSCodeWindow {
    * Hovers over the middle of a text in a rendered line.
    * @returns the hover's text
    */
-  async hover(text: string): Promise<string> {
+  async hover(text: string, line?: number): Promise<string> {
     // Exclude workbench tooltips, which the mouse may have triggered.
     const hover = this.page
       .locator('.monaco-hover:not(.hidden):not(.workbench-hover) .hover-contents')
@@ -274,21 +282,22 @@ export class VSCodeWindow {
       // A hover that is still open belongs to wherever the mouse was before.
       await this.page.mouse.move(1, 1);
       await hover.first().waitFor({ state: 'hidden' });
-      const box = await this.pointAt(text);
+      const box = await this.pointAt(text, line);
       const isShown = await hover
         .first()
         .waitFor({ timeout: retryMs })
         .then(() => true, ignoreTimeout);
       // A code lens or an inlay hint may have moved another text under the mouse.
-      if (isShown && isDeepStrictEqual(box, await boxOfText(await this.line(text), text))) break;
+      if (isShown && isDeepStrictEqual(box, await boxOfText(await this.line(text, line), text)))
+        break;
     }
     await hover.first().waitFor({ timeout: retryMs });
     return (await hover.allInnerTexts()).map((part) => plainText(part).trim()).join('\n');
   }
 
   /** Moves the mouse to the middle of a text in a rendered line of the editor, and returns its box. */
-  async pointAt(text: string): ReturnType<typeof boxOfText> {
-    const box = await boxOfText(await this.line(text), text);
+  async pointAt(text: string, line?: number): ReturnType<typeof boxOfText> {
+    const box = await boxOfText(await this.line(text, line), text);
     if (!box) throw new Error(`"${text}" is not in one rendered line.`);
     // The editor shows hovers only for a moving mouse. A longer way would cross other lines.
     const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];

@@ -15,6 +15,8 @@ export interface Part {
   readonly term?: string;
   /** A click runs this search. For links other than keys and users. */
   readonly search?: string;
+  /** The id of the event to select in that search. */
+  readonly event?: string;
   /** A click opens this page. Only from the reference tables, never from a log. */
   readonly citation?: { readonly url: string; readonly tooltip: string };
   /** A click runs the `Action` with this id. */
@@ -231,6 +233,13 @@ export type Line = DayLine | EventLine | GapLine | NoteLine;
 
 export type RawLook = 'label' | 'number' | 'constant' | 'string' | 'failed' | 'plain';
 
+export interface RawPart {
+  readonly text: string;
+  readonly look: RawLook;
+  /** The number by which the page asks for its hover. The parts of one field share it. */
+  readonly field?: number | undefined;
+}
+
 /** The details pane for the selected line. */
 export interface Details {
   readonly id: string;
@@ -239,6 +248,6 @@ export interface Details {
   readonly facts: readonly { readonly label: string; readonly value: Words }[];
   /** `Raw text, 79 of 79` */
   readonly rawTitle: string;
-  readonly raw: readonly (readonly { readonly text: string; readonly look: RawLook }[])[];
+  readonly raw: readonly (readonly RawPart[])[];
   readonly actions?: readonly Action[];
 }

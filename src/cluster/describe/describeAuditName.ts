@@ -1,8 +1,10 @@
+/** The names of an audit log in plain text, for `explain`. */
 import * as l10n from '@vscode/l10n';
 import { commandTypes } from '../../log/reference/commandTypes';
 import { factSentences, type Description } from '../../log/reference/description';
 import { fieldFacts } from '../../log/reference/fields';
 import { logTypes } from '../../log/reference/logTypes';
+import type { NamedUser, Opcode } from '../../log/reference/opcode';
 import { formatHex } from '../../log/text/exactNumber';
 import { labelOf } from '../../log/text/labels';
 
@@ -15,8 +17,45 @@ export function describeAuditName(text: string): Description | undefined {
     commandTypes.find(({ name, code }) => name === word || formatHex(code) === text) ??
     logTypes.find(({ name }) => name === word);
   if (type !== undefined) return { title: type.name, facts: [], ...factSentences(type) };
-  // The sentences of these labels are for a time, or for a value that no table has.
+  // With these labels, the question is about the value, which no table has.
   const isOfValue = label?.form === 'time' || label?.form === 'response' || label?.form === 'named';
   const fact = label && (!isOfValue || label.id === 'operation') ? fieldFacts[label.id] : undefined;
-  return fact && { title: fact.name, facts: [], ...factSentences(fact, l10n.t(fact.meaning, 'N')) };
+  return fact && { title: fact.name, facts: [], ...factSentences(fact) };
+}
+
+const namedUsers: Readonly<Record<NamedUser, string>> = {
+  actor: 'the sender',
+  target: 'the target, not the sender',
+  unstated: 'either the sender or the target',
+};
+
+/**
+ * An opcode's meaning, its category, what its user and keys are, and its commands.
+ * @param name differs from the opcode's for a form that AWS does not list
+ */
+export function explainOpcode(opcode: Opcode, name = opcode.name): Description {
+  const { sentences, ...links } = factSentences(opcode);
+  const { code, category, users, key, publicKey, causedBy = {} } = opcode;
+  const isListed = name === opcode.name;
+  const unlisted = l10n.t('AWS does not list this opcode. It is read as {0}.', opcode.name);
+  const facts = [
+    [l10n.t('Category'), l10n.t(category)],
+    [l10n.t('User name'), users && l10n.t(namedUsers[users])],
+    [l10n.t('Key handle'), key && l10n.t(key)],
+    [l10n.t('Public key handle'), publicKey && l10n.t(publicKey)],
+    ...Object.entries(causedBy).map(
+      ([tool, commands]) => [l10n.t('In {0}', tool), commands.join(', ')] as const,
+    ),
+  ] as const;
+  return {
+    title: l10n.t(
+      'Opcode {0}',
+      isListed && code !== undefined ? `${name} (${formatHex(code)})` : name,
+    ),
+    sentences: isListed ? sentences : [unlisted, ...sentences],
+    facts: facts.flatMap(([label, value]) =>
+      value === undefined ? [] : [[label, value] as const],
+    ),
+    ...links,
+  };
 }

@@ -1,109 +1,89 @@
 import * as l10n from '@vscode/l10n';
 import type { CertificateEvent, CertificateField } from '../../log/event/auditEvent';
 import { outcomeOf } from '../../log/event/outcome';
-import type { AuditLog } from '../../log/table/auditLog';
-import type { Locale } from '../../log/time/moments';
-import { printable, quoted } from '../../log/text/printable';
 import {
   certificateOperationByName,
   certificateResponseByName,
 } from '../../log/reference/certificateEvents';
-import { certificateFieldFacts, fieldSentences } from '../../log/reference/fields';
-import { parseDecimal } from '../../log/text/values';
+import { certificateFieldFacts } from '../../log/reference/fields';
 import {
-  adviceFacts,
-  factSentences,
-  type Description,
-  type ValueWords,
-} from '../../log/reference/description';
-import { describeMoment } from './describeTime';
+  advicePhrases,
+  citeFact,
+  hoverTitle,
+  inCode,
+  prose,
+  type HoverDescription,
+} from '../../log/reference/hoverDescription';
 import { formatHex } from '../../log/text/exactNumber';
+import { parseDecimal } from '../../log/text/values';
+import type { Locale } from '../../log/time/moments';
+import { momentPhrase } from './describeTime';
+import type { EventContext } from './eventContext';
+import { handleHistory } from './handleHistory';
 
 /** Explains what the value of a field means in its certificate storage event. */
 export function describeCertificateField(
-  field: CertificateField,
+  { id, label, value }: CertificateField,
   event: CertificateEvent,
   locale: Locale,
-  log?: AuditLog,
-): Description {
-  const fact = certificateFieldFacts[field.id];
-  const isKnown = field.id !== 'unknown';
-  const shown = isKnown ? printable(field.value, 96) : quoted(field.label, 64);
-  const own = fieldSentences(fact, shown);
-  const value = describeValue(field, event, log, locale) ?? own;
-  return {
-    title: isKnown ? `${l10n.t(fact.title)} ${shown}` : l10n.t('Unknown field {0}', shown),
-    sentences: value.sentences,
-    facts: value.facts ?? [],
-    link: value.link ?? own.link,
-    citations: value.citations,
-  };
-}
-
-/** @returns undefined if the field's own sentence says all that is known */
-function describeValue(
-  field: CertificateField,
-  event: CertificateEvent,
-  log: AuditLog | undefined,
-  locale: Locale,
-): ValueWords | undefined {
-  switch (field.id) {
+  context?: EventContext,
+): HoverDescription {
+  const fact = certificateFieldFacts[id];
+  const title = hoverTitle(l10n.t(fact.title), id === 'unknown' ? label : value);
+  const general = { title, paragraphs: [], ...citeFact(fact) };
+  // Known names contain no JSON escapes.
+  const name = value.replace(/^"|"$/g, '');
+  switch (id) {
     case 'opCode':
-      return describeOperation(unquoted(field), event);
-    case 'response': {
-      const response = certificateResponseByName(unquoted(field));
-      return response && { ...factSentences(response), facts: adviceFacts(response) };
-    }
+      return { ...general, ...describeOperation(name, event) };
+    case 'response':
+      return { ...general, ...describeResult(name) };
     case 'timestamp': {
-      const ms = parseDecimal(field.value);
-      return describeMoment(certificateFieldFacts.timestamp, ms && ms * 1000n, field.value, locale);
+      const ms = parseDecimal(value);
+      return { ...general, paragraphs: [momentPhrase(ms && ms * 1000n, locale)] };
     }
     case 'objectHandle':
-      return describeObject(field, log);
+      return { ...general, ...describeObject(value, context) };
     case 'attributes':
-      return field.value === 'null'
-        ? { sentences: [l10n.t('This event names no changed attributes.')] }
-        : undefined;
     case 'unknown':
-      return undefined;
+      return general;
   }
 }
 
-function describeOperation(name: string, event: CertificateEvent): ValueWords | undefined {
+function describeOperation(name: string, event: CertificateEvent): Partial<HoverDescription> {
   const operation = certificateOperationByName(name);
-  if (operation === undefined) return undefined;
+  const title = hoverTitle(l10n.t(operation?.short ?? 'Unknown operation'), name);
+  if (operation === undefined) return { title };
   const { objectHandle: handle, response = '' } = event;
-  const call = [l10n.t('In PKCS #11'), operation.causedBy] as const;
-  if (outcomeOf(event) === 'failure') {
-    const failed = l10n.t('“{0}” failed: {1}.', l10n.t(operation.short), printable(response, 96));
-    const advice = adviceFacts(certificateResponseByName(response) ?? {});
-    return { ...factSentences(operation, failed), facts: [...advice, call] };
-  }
-  const isDone = outcomeOf(event) === 'success' && typeof handle === 'bigint';
-  const done = isDone ? `${l10n.t(operation.done, handle.toString())}.` : undefined;
-  return { ...factSentences(operation, done), facts: [call] };
+  const call = prose('Sent by {0} in PKCS #11.', inCode(operation.causedBy));
+  const reason = certificateResponseByName(response)?.title;
+  const sentence =
+    outcomeOf(event) === 'failure'
+      ? prose('The operation failed: {0}.', reason ? l10n.t(reason) : inCode(response))
+      : outcomeOf(event) === 'success' && typeof handle === 'bigint'
+        ? prose(`${operation.done}.`, inCode(`${handle}`))
+        : undefined;
+  return sentence === undefined
+    ? { title, ...citeFact(operation, [prose(operation.meaning), call]) }
+    : { title, paragraphs: [sentence], ...citeFact(operation, [call]) };
 }
 
-function describeObject({ value }: CertificateField, log?: AuditLog): ValueWords {
+function describeResult(name: string): Partial<HoverDescription> {
+  const response = certificateResponseByName(name);
+  const title = hoverTitle(l10n.t(response?.title ?? 'Unknown response'), name);
+  if (response?.whatToDo === undefined) return { title };
+  return { title, paragraphs: advicePhrases(response), ...citeFact(response, []) };
+}
+
+function describeObject(value: string, context?: EventContext): Partial<HoverDescription> {
+  if (value === 'null')
+    return {
+      paragraphs: [prose('There is no handle, as when a certificate could not be stored.')],
+    };
   const handle = parseDecimal(value);
-  if (handle === undefined) {
-    const sentence =
-      value === 'null'
-        ? l10n.t('There is no handle, as when a certificate could not be stored.')
-        : l10n.t('{0} is not a valid number.', quoted(value, 96));
-    return { sentences: [sentence] };
-  }
-  const others = log && Math.max(0, log.lookups.onKey(handle).length - 1);
+  if (handle === undefined) return { paragraphs: [prose('This is not a valid number.')] };
   return {
-    ...fieldSentences(certificateFieldFacts.objectHandle, handle.toString()),
-    facts: [
-      ...(others === undefined ? [] : [[l10n.t('Other events on it'), String(others)] as const]),
-      [l10n.t('Hex'), formatHex(handle)],
-    ],
+    title: hoverTitle(l10n.t(certificateFieldFacts.objectHandle.title), value, formatHex(handle)),
+    paragraphs: context ? [handleHistory(handle, context)] : [],
   };
-}
-
-/** Strips the quotes. Known names contain no JSON escapes. */
-function unquoted({ value }: CertificateField): string {
-  return value.replace(/^"|"$/g, '');
 }

@@ -1,105 +1,95 @@
 import * as l10n from '@vscode/l10n';
-import {
-  fieldOf,
-  type AuditEvent,
-  type NamedField,
-  type ResponseField,
-} from '../../log/event/auditEvent';
-import { outcomeOf, responseOutcome } from '../../log/event/outcome';
-import { allCitations, factSentences, type ValueWords } from '../../log/reference/description';
+import { fieldOf, type AuditEvent, type NamedField } from '../../log/event/auditEvent';
+import { outcomeOf } from '../../log/event/outcome';
+import { inBold, inCode, prose, type HoverDescription } from '../../log/reference/hoverDescription';
 import type { Opcode } from '../../log/reference/opcode';
 import { opcodeByName } from '../../log/reference/opcodes';
-import { formatHex } from '../../log/text/exactNumber';
-import { quoted } from '../../log/text/printable';
-import { eitherKey, keysOf } from './describeHandle';
-import { codeWarning, describeOpcode, toolFacts } from './describeName';
-import { describeResponse, responseOf } from './describeResponse';
+import { joinPhrases, type Phrase } from '../../log/text/phrase';
+import { keysPhrase } from './describeHandle';
+import { describeOpcode } from './describeName';
+import { responseOf } from './describeResponse';
+import { printedSender } from './describeUser';
+import { isServiceOpcode, senderPhrase, unknownSenderPhrase } from './describeWho';
+import { linkEvent, type EventContext } from './eventContext';
 
-/** An opcode in its event: what was done, or what failed and what to do. */
-export function describeCommand(field: NamedField, event: AuditEvent): ValueWords {
+/** An opcode in its event: who did what, or what failed. The remedy is left to the response. */
+export function describeCommand(
+  field: NamedField,
+  event: AuditEvent,
+  context?: EventContext,
+): HoverDescription {
   const opcode = opcodeByName(field.name);
-  const response = outcomeOf(event) === 'failure' ? fieldOf(event, 'response') : undefined;
-  const failure = response && describeResponse(response);
-  if (opcode === undefined) {
-    const unknown = describeOpcode(field);
-    return { ...unknown, facts: [...(failure?.facts ?? []), ...unknown.facts] };
-  }
-  const warning = codeWarning(opcode, field.code);
-  if (response === undefined || failure === undefined) {
-    const own = factSentences(opcode, successSentence(opcode, event));
-    return { ...own, sentences: [...warning, ...own.sentences], facts: toolFacts(opcode) };
-  }
-  // The note describes a success.
-  const own = factSentences(opcode);
-  return {
-    sentences: [...warning, failureSentence(opcode, response, event)],
-    facts: [...failure.facts, ...toolFacts(opcode)],
-    link: own.link ?? failure.link,
-    citations: allCitations(own, failure),
-  };
+  const printed = printedSender(event);
+  const sender = printed === undefined ? context && senderPhrase(context) : inBold(printed);
+  const command = { opcode, event, sender, target: targetPhrase(opcode, event, context) };
+  const outcome = outcomeOf(event);
+  const success = outcome === 'success' ? successSentence(command) : undefined;
+  const original = context?.record?.copyOf(context.logNumber, context.row);
+  const story = joinPhrases([
+    outcome === 'failure' ? failureSentence(command) : (success ?? sentBySentence(sender)),
+    sender ? undefined : context && unknownSenderPhrase(context),
+    context && original !== undefined
+      ? prose(
+          'It matches {0} (inferred).',
+          linkEvent(context, l10n.t('another HSM’s event'), original),
+        )
+      : undefined,
+  ]);
+  // A sentence on success already gives the meaning, and the note is about successes.
+  const general = describeOpcode(field, success ? 'note' : outcome === 'failure' ? 'none' : 'all');
+  return { ...general, paragraphs: [...general.paragraphs, story] };
 }
 
-/** A response in its event; undefined if it cannot be read. */
-export function describeOutcome(field: ResponseField, event: AuditEvent): ValueWords | undefined {
-  const { code, verdict } = field;
-  switch (responseOutcome(code, verdict)) {
-    case 'success': {
-      const opcode = opcodeByName(fieldOf(event, 'opcode')?.name ?? '');
-      if (opcode === undefined) return { sentences: [l10n.t('The command succeeded.')] };
-      const done = successSentence(opcode, event) ?? '';
-      return { sentences: [l10n.t('{0} succeeded. {1}', opcode.name, done).trimEnd()] };
-    }
-    case 'failure': {
-      const words = describeResponse(field);
-      const inHex = code ? [[l10n.t('Code in client tools'), formatHex(code)] as const] : [];
-      return { ...words, facts: [...words.facts, ...inHex] };
-    }
-    case 'unknown':
-      return undefined;
-  }
+interface SentCommand {
+  readonly opcode: Opcode | undefined;
+  readonly event: AuditEvent;
+  readonly sender: Phrase | undefined;
+  /** The user or the keys that it was about. */
+  readonly target: Phrase | undefined;
 }
 
-/** @returns undefined if the event does not say that it succeeded, or lacks what the sentence names */
-function successSentence(opcode: Opcode, event: AuditEvent): string | undefined {
-  if (outcomeOf(event) !== 'success') return undefined;
-  const { happened, done } = opcode;
-  const subject = userOf(opcode, event) ?? keyOf(opcode, event);
+function targetPhrase(
+  opcode: Opcode | undefined,
+  event: AuditEvent,
+  context?: EventContext,
+): Phrase | undefined {
+  if (opcode?.users === undefined)
+    return keysPhrase(event, opcode?.publicKey !== undefined, context);
+  const name = fieldOf(event, 'targetUserName') ?? fieldOf(event, 'userName');
+  return opcode.users === 'actor' ? undefined : name && inBold(name.value);
+}
+
+function sentBySentence(sender: Phrase | undefined): Phrase | undefined {
+  return sender && prose('{0} sent this command.', sender);
+}
+
+/** @returns undefined if the event lacks what the sentence names */
+function successSentence({ opcode, event, sender, target }: SentCommand): Phrase | undefined {
+  if (opcode === undefined) return undefined;
   const type = fieldOf(event, 'targetUserType') ?? fieldOf(event, 'userType');
-  const isFirstOfficer = type?.name === 'CN_CRYPTO_PRE_OFFICER';
-  if (opcode.name === 'CN_CHANGE_PSWD' && isFirstOfficer && subject !== undefined)
-    return l10n.t('Activated the cluster by changing the password of {0}.', subject);
-  if (subject === undefined && (happened ?? done).includes('{0}')) return undefined;
-  return happened === undefined
-    ? `${l10n.t(done, subject ?? '')}.`
-    : l10n.t(happened, subject ?? '');
+  const sentence =
+    opcode.name === 'CN_CHANGE_PSWD' && type?.name === 'CN_CRYPTO_PRE_OFFICER'
+      ? 'Activated the cluster by changing the password of {0}.'
+      : (opcode.happened ?? `${opcode.done}.`);
+  if (target === undefined && sentence.includes('{0}')) return undefined;
+  // The service's sentences may have a subject of their own: "Backup started."
+  if (sender === undefined || isServiceOpcode(opcode.name))
+    return joinPhrases([prose(sentence, target ?? ''), sentBySentence(sender)]);
+  const predicate = sentence.charAt(0).toLowerCase() + sentence.slice(1);
+  return joinPhrases([sender, prose(predicate, target ?? '')]);
 }
 
-/** `Login failed for user "bob": wrong password.` */
-function failureSentence(opcode: Opcode, response: ResponseField, event: AuditEvent): string {
-  const failed =
-    opcode.failed === undefined
-      ? l10n.t('“{0}” failed', l10n.t(opcode.short))
-      : l10n.t(opcode.failed);
-  const short = responseOf(response)?.short;
-  const why = short === undefined ? quoted(response.value, 96) : l10n.t(short);
-  const [user, key] = [userOf(opcode, event), keyOf(opcode, event)];
-  if (user !== undefined) return l10n.t('{0} for user {1}: {2}.', failed, user, why);
-  return key === undefined
-    ? l10n.t('{0}: {1}.', failed, why)
-    : l10n.t('{0} for key {1}: {2}.', failed, key, why);
-}
-
-function userOf({ users }: Opcode, event: AuditEvent): string | undefined {
-  if (users === undefined) return undefined;
-  const target = users === 'actor' ? undefined : fieldOf(event, 'targetUserName');
-  const name = target ?? fieldOf(event, 'userName');
-  return name && quoted(name.value, 96);
-}
-
-function keyOf({ users, publicKey }: Opcode, event: AuditEvent): string | undefined {
-  if (users !== undefined) return undefined;
-  const [first, second] = new Set(keysOf(event).map(({ number }) => String(number)));
-  return first === undefined || second === undefined || publicKey === undefined
-    ? (eitherKey(event) ?? first)
-    : l10n.t('{0} and {1}', first, second);
+function failureSentence({ opcode, event, sender, target }: SentCommand): Phrase {
+  const response = fieldOf(event, 'response');
+  const short = response && responseOf(response)?.short;
+  const reason = short === undefined ? inCode(response?.value ?? '') : l10n.t(short);
+  if (opcode?.command === 'login' && sender !== undefined)
+    return prose('The login of {0} failed: {1}.', sender, reason);
+  const failure =
+    target === undefined
+      ? prose('The command failed: {0}.', reason)
+      : opcode?.users === undefined
+        ? prose('The command failed for key {0}: {1}.', target, reason)
+        : prose('The command failed for user {0}: {1}.', target, reason);
+  return joinPhrases([failure, sender && prose('{0} sent it.', sender)]);
 }

@@ -1,11 +1,11 @@
 import * as l10n from '@vscode/l10n';
 import { nameInPath } from '../../log/containers/streamNames';
 import type { AuditField, CertificateField } from '../../log/event/auditEvent';
-import { inferredLabel, kmsKeyId, labelledHandle } from '../../log/listings/keyLabel';
-import type { Description } from '../../log/reference/description';
+import { inferredLabel, kmsKeyId, shownLabel } from '../../log/listings/keyLabel';
+import { inCode, prose } from '../../log/reference/hoverDescription';
 import { exactOf, type ExactNumber } from '../../log/text/exactNumber';
-import { printable } from '../../log/text/printable';
-import type { ClusterNames } from '../names/clusterNames';
+import { joinPhrases, type Phrase } from '../../log/text/phrase';
+import type { EventContext } from './eventContext';
 
 /** The key handle in a field; undefined for any other field. */
 export function handleIn(field: AuditField | CertificateField): ExactNumber | undefined {
@@ -13,38 +13,28 @@ export function handleIn(field: AuditField | CertificateField): ExactNumber | un
   return isKey && 'number' in field && field.number ? exactOf(field.number) : undefined;
 }
 
-/**
- * What the listings say about the key in a field; nothing if they give it no label.
- * @param time that of the event, Unix µs
- */
+/** What the listings say about a key at the time of an event; undefined if they give it no label. */
 export function describeLabel(
-  field: AuditField | CertificateField,
-  time: number,
-  names: ClusterNames | undefined,
-): readonly Description[] {
-  const handle = handleIn(field);
-  const key = handle === undefined ? undefined : names?.key(handle, time);
-  if (key?.label === undefined) return [];
+  handle: bigint,
+  context: EventContext | undefined,
+): { readonly label: string; readonly details: Phrase } | undefined {
+  const key = context?.names?.key(exactOf(handle), context.log.table.time(context.row));
+  if (key?.label === undefined) return undefined;
   const facts = [
     [l10n.t('ARN'), kmsKeyId(key.label) && key.label],
     [l10n.t('Type'), key.type],
     [l10n.t('Owner'), key.owner],
   ] as const;
-  const file = nameInPath(key.listing.file);
-  return [
-    {
-      title: labelledHandle(key.handle, key.isLabelInferred ? inferredLabel(key.label) : key.label),
-      sentences: [
-        key.isLabelInferred
-          ? l10n.t(
-              'Inferred: CloudTrail has a call of AWS KMS at the time of this key’s creation or deletion.',
-            )
-          : l10n.t('Inferred: {0} lists a key with this number.', printable(file, 96)),
-      ],
-      facts: facts.flatMap(([name, value]) =>
-        value ? [[name, printable(value, 128)] as const] : [],
-      ),
-      link: undefined,
-    },
-  ];
+  const origin = key.isLabelInferred
+    ? prose(
+        'The label is inferred: CloudTrail has a call of AWS KMS at the time of this key’s creation or deletion.',
+      )
+    : prose('The label is inferred: {0} lists this number.', inCode(nameInPath(key.listing.file)));
+  return {
+    label: shownLabel(key.isLabelInferred ? inferredLabel(key.label) : key.label),
+    details: joinPhrases([
+      origin,
+      ...facts.map(([name, value]) => (value ? prose('{0}: {1}.', name, inCode(value, 128)) : [])),
+    ]),
+  };
 }

@@ -1,97 +1,118 @@
+/** What the names in an audit log mean, apart from any event. */
 import * as l10n from '@vscode/l10n';
-import type { NamedField } from '../../log/event/auditEvent';
-import { printable } from '../../log/text/printable';
-import { commandTypeByCode, commandTypeByName } from '../../log/reference/commandTypes';
+import {
+  commandTypeByCode,
+  commandTypeByName,
+  commandTypes,
+} from '../../log/reference/commandTypes';
+import { fieldFacts } from '../../log/reference/fields';
+import {
+  citeFact,
+  codeAlternatives,
+  hoverTitle,
+  inCode,
+  prose,
+  warningPhrase,
+  type HoverDescription,
+} from '../../log/reference/hoverDescription';
 import { logTypeByCode, logTypeByName } from '../../log/reference/logTypes';
-import type { NamedUser, Opcode } from '../../log/reference/opcode';
+import type { Opcode } from '../../log/reference/opcode';
 import {
   classifyUnknownOpcode,
   opcodeByCode,
   opcodeByName,
   relativeOf,
 } from '../../log/reference/opcodes';
-import { factSentences, type Description, type ValueWords } from '../../log/reference/description';
+import type { NamedField } from '../../log/event/auditEvent';
+import { formatHex } from '../../log/text/exactNumber';
+import { joinPhrases, type Phrase } from '../../log/text/phrase';
 
-type Words = Omit<Description, 'title'>;
-
-/** An opcode apart from any event: its meaning, category, what its user and keys are, and its commands. */
-export function describeOpcode({ name, code }: Pick<NamedField, 'name' | 'code'>): Words {
-  const opcode = opcodeByName(name);
-  if (opcode === undefined) return describeUnknownOpcode(name, code);
-  const { sentences, ...links } = factSentences(opcode);
-  const { category, users, key, publicKey } = opcode;
-  const facts = [
-    [l10n.t('Category'), l10n.t(category)],
-    [l10n.t('User name'), users && l10n.t(namedUsers[users])],
-    [l10n.t('Key handle'), key && l10n.t(key)],
-    [l10n.t('Public key handle'), publicKey && l10n.t(publicKey)],
-  ] as const;
+/** @param wanted how much of its meaning and its note the reference gives */
+export function describeOpcode(
+  field: NamedField,
+  wanted: 'all' | 'note' | 'none',
+): HoverDescription {
+  const { name, code } = field;
+  const opcode = opcodeByName(name) ?? relativeOf(name);
+  if (opcode === undefined) return describeUnknownOpcode(field);
+  const isListed = opcode.name === name;
+  const { reference, page } = citeFact(opcode, [
+    isListed ? [] : prose('AWS does not list this opcode. It is read as {0}.', inCode(opcode.name)),
+    wanted === 'all' ? prose(opcode.meaning) : [],
+    wanted === 'none' ? [] : prose(opcode.note),
+  ]);
   return {
-    sentences: [...sentences, ...codeWarning(opcode, code)],
-    facts: [
-      ...facts.flatMap(([label, value]) => (value === undefined ? [] : [[label, value] as const])),
-      ...toolFacts(opcode),
-    ],
-    ...links,
+    title: hoverTitle(l10n.t(opcode.short), name, formatHex(code ?? opcodeByName(name)?.code)),
+    paragraphs: isListed ? [codeWarning(opcode, code)] : [],
+    reference: [...reference, commandsSentence(opcode)],
+    page,
   };
 }
 
-/** The commands of each tool that cause an opcode. */
-export function toolFacts({ causedBy = {} }: Opcode): Description['facts'] {
-  return Object.entries(causedBy).map(([tool, commands]) => [
-    l10n.t('In {0}', tool),
-    commands.join(', '),
-  ]);
+function codeWarning({ code: usual }: Opcode, code: bigint | undefined): Phrase {
+  if (usual === undefined || code === undefined || usual === code) return [];
+  const codes = [usual, code].map((one) => inCode(formatHex(one)));
+  return warningPhrase('This opcode normally has the code {0}, but the log has {1}.', ...codes);
 }
 
-const namedUsers: Readonly<Record<NamedUser, string>> = {
-  actor: 'the sender',
-  target: 'the target, not the sender',
-  unstated: 'either the sender or the target',
-};
-
-export function codeWarning(known: Opcode, code: bigint | undefined): string[] {
-  if (known.code === undefined || code === undefined || known.code === code) return [];
-  return [
-    l10n.t(
-      'Warning: this opcode normally has the code 0x{0}, but the log has 0x{1}.',
-      known.code.toString(16),
-      code.toString(16),
-    ),
-  ];
+function commandsSentence({ causedBy = {} }: Opcode): Phrase {
+  const { 'CloudHSM CLI': cli = [], ...olderTools } = causedBy;
+  const current = codeAlternatives(cli);
+  const older = codeAlternatives([...new Set(Object.values(olderTools).flat())]);
+  if (older.length === 0) return cli.length === 0 ? [] : prose('Sent by {0}.', current);
+  return cli.length === 0
+    ? prose('Sent in Client SDK 3 by {0}.', older)
+    : prose('Sent by {0}; in Client SDK 3, by {1}.', current, older);
 }
 
-function describeUnknownOpcode(name: string, code: bigint | undefined): Words {
-  const relative = relativeOf(name);
-  if (relative !== undefined) {
-    const like = l10n.t('AWS does not list this opcode. It is read as {0}.', relative.name);
-    const words = describeOpcode({ name: relative.name, code: undefined });
-    return { ...words, sentences: [like, ...words.sentences] };
-  }
-  const sentences = [l10n.t('Unknown opcode: the meaning of {0} is not known.', printable(name))];
+function describeUnknownOpcode({ name, code }: NamedField): HoverDescription {
   const byCode = code === undefined ? undefined : opcodeByCode(code);
-  if (byCode !== undefined) {
-    sentences.push(l10n.t('Its code belongs to {0}: {1}', byCode.name, l10n.t(byCode.meaning)));
-  }
   const guess = classifyUnknownOpcode(name);
-  const facts: [string, string][] =
-    guess === undefined
-      ? []
-      : [
-          [
-            l10n.t('Category'),
-            l10n.t('{0} (a guess, from {1} in its name)', guess.category, guess.token),
-          ],
-        ];
-  return { sentences, facts, link: undefined };
+  return {
+    title: hoverTitle(l10n.t('Unknown opcode'), name, formatHex(code)),
+    paragraphs: [],
+    ...citeFact(fieldFacts.opcode, [
+      prose('AWS does not list this opcode.'),
+      byCode && prose('Its code belongs to {0}.', inCode(byCode.name)),
+      guess &&
+        prose(
+          'Category: {0} (a guess, from {1} in its name).',
+          guess.category,
+          inCode(guess.token),
+        ),
+    ]),
+  };
 }
 
-export function describeCommandType({ name, code }: NamedField): ValueWords | undefined {
+export function describeCommandType({ name, code }: NamedField): HoverDescription {
   const type = commandTypeByName(name) ?? (code === undefined ? code : commandTypeByCode(code));
-  return type && factSentences(type);
+  const others = commandTypes
+    .filter((other) => other !== type)
+    .map((other) =>
+      prose(
+        other.confidence === 'documented' ? '{0} ({1})' : '{0} ({1}, undocumented)',
+        inCode(other.name),
+        l10n.t(other.short),
+      ),
+    );
+  const { reference, page } = citeFact(type ?? fieldFacts.commandType);
+  return {
+    title: hoverTitle(
+      l10n.t(type?.short ?? 'Unknown command type'),
+      name,
+      formatHex(code ?? type?.code),
+    ),
+    paragraphs: [],
+    reference: [...reference, prose('Other types: {0}.', joinPhrases(others, ', '))],
+    page,
+  };
 }
 
-export function describeLogType({ name, code }: NamedField): ValueWords | undefined {
+export function describeLogType({ name, code }: NamedField): HoverDescription {
   const type = logTypeByName(name) ?? (code === undefined ? code : logTypeByCode(code));
-  return type && factSentences(type);
+  return {
+    title: hoverTitle(l10n.t(type?.short ?? 'Unknown log type'), name, code),
+    paragraphs: [],
+    ...citeFact(type ?? fieldFacts.logType),
+  };
 }

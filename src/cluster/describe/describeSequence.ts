@@ -1,36 +1,47 @@
 import * as l10n from '@vscode/l10n';
-import type { NumberField } from '../../log/event/auditEvent';
-import type { LogRow } from './logRow';
+import { partitionOf } from '../../log/event/sessionHandle';
+import { inCode, prose } from '../../log/reference/hoverDescription';
+import type { EventTable } from '../../log/table/eventTable';
+import { formatHex } from '../../log/text/exactNumber';
+import type { Phrase } from '../../log/text/phrase';
 import { sequenceGap } from '../subjects/relations';
-import type { ValueWords } from '../../log/reference/description';
-import { fieldFacts, fieldSentences } from '../../log/reference/fields';
+import { linkRow, type EventContext } from './eventContext';
 
-/** Explains a sequence number and any gap before it. */
-export function describeSequence({ number = 0n }: NumberField, place?: LogRow): ValueWords {
-  const own = fieldSentences(fieldFacts.sequence, number.toString());
-  if (place === undefined) return own;
-  const { log, row } = place;
+/** What the log lacks before an event, by its sequence number. */
+export function sequencePhrase(context: EventContext): Phrase {
+  const { log, row } = context;
+  if (log.table.sequence(row) === 0n) return prose('The first event since the HSM started.');
   const gap = sequenceGap(log, row);
-  if (gap === undefined) return own;
-  const missing =
-    gap.missing === 1n
-      ? l10n.t('1 event is missing')
-      : l10n.t('{0} events are missing', gap.missing.toString());
-  const where =
-    gap.previous === undefined
-      ? l10n.t('{0} before it.', missing)
-      : l10n.t(
-          '{0} between 0x{1} (line {2}) and this one.',
-          missing,
-          (log.table.sequence(gap.previous) ?? 0n).toString(16),
-          log.table.line(gap.previous) + 1,
-        );
-  const remedy = l10n.t(
-    'Gaps are normal in a filtered or partial log. Otherwise look for the events in the HSM’s log stream.',
-  );
-  return {
-    ...own,
-    sentences: [[...own.sentences, where].join(' ')],
-    facts: [[l10n.t('What to do'), remedy]],
-  };
+  if (gap === undefined) return [];
+  const events = gap.missing === 1n ? l10n.t('1 event') : l10n.t('{0} events', `${gap.missing}`);
+  if (gap.previous === undefined) return prose('This log lacks the {0} before it.', events);
+  if (!mayPrecede(log.table, gap.previous, row))
+    return prose('This log lacks the event before it.');
+  const number = l10n.t('number {0}', formatHex(log.table.sequence(gap.previous) ?? 0n));
+  const previous = linkRow(context, number, gap.previous);
+  return prose('This log lacks {0} between {1} and this one.', events, previous);
+}
+
+/** False if the times or the sessions suggest two HSMs, which may share a reboot counter. */
+function mayPrecede(table: EventTable, earlier: number, row: number): boolean {
+  const [one, other] = [earlier, row].map((at) => partitionOf(table.exactSession(at) ?? 0));
+  return table.time(earlier) <= table.time(row) && (one === other || !one || !other);
+}
+
+/** Compares an event's reboot counter with that of the event before it. */
+export function rebootPhrase({ log: { table }, row, logNumber, locate }: EventContext): Phrase {
+  const isNewestFirst = table.time(0) > table.time(table.length - 1);
+  const other = isNewestFirst ? row + 1 : row - 1;
+  if (other < 0 || other >= table.length) return [];
+  const isPrevious =
+    table.stream(other) === table.stream(row) && table.time(other) <= table.time(row);
+  const [before, now = 0n] = [table.rebootCounter(other), table.rebootCounter(row)];
+  if (!isPrevious || before === undefined) return [];
+  const previous = [{ ...locate(logNumber, other), text: l10n.t('the previous event') }];
+  if (before === now) return prose('Unchanged since {0}.', previous);
+  const sentence =
+    before < now
+      ? 'Up from {0} in {1}: the HSM restarted, or another HSM wrote that event.'
+      : 'Down from {0} in {1}, which another HSM probably wrote.';
+  return prose(sentence, inCode(formatHex(before)), previous);
 }

@@ -1,6 +1,7 @@
-import * as l10n from '@vscode/l10n';
-import { quoted } from '../../log/text/printable';
 import type { TimeField } from '../../log/event/auditEvent';
+import { inCode, prose, warningPhrase } from '../../log/reference/hoverDescription';
+import type { Phrase } from '../../log/text/phrase';
+import { capitalised } from '../../log/text/printable';
 import {
   formatDuration,
   isoMicroseconds,
@@ -8,51 +9,20 @@ import {
   relativeTime,
   type Locale,
 } from '../../log/time/moments';
-import type { ValueWords } from '../../log/reference/description';
-import { fieldFacts, fieldSentences, type FieldFact } from '../../log/reference/fields';
 
-/** Gives UTC, local and relative time, and warns if the text and `usecs` disagree. */
-export function describeTime(field: TimeField, locale: Locale): ValueWords {
-  const own = describeMoment(
-    fieldFacts[field.id],
-    field.usecs ?? field.textUsecs,
-    field.value,
-    locale,
-  );
-  return { ...own, sentences: [...warnings(field), ...own.sentences] };
-}
-
-function warnings({ usecs, textUsecs, text }: TimeField): readonly string[] {
+/** Warns if the text of a time and its `usecs` disagree. */
+export function timeWarning({ usecs, textUsecs }: TimeField): Phrase {
   if (usecs === undefined || usecs === textUsecs) return [];
-  if (textUsecs === undefined) return [l10n.t('The date is not valid, so usecs is used.')];
-  return [
-    l10n.t(
-      'Warning: the text and usecs disagree by {0}. The text says {1}, but usecs is used.',
-      formatDuration(usecs - textUsecs),
-      isoMicroseconds(textUsecs) ?? text,
-    ),
-  ];
+  if (textUsecs === undefined) return warningPhrase('The date is not valid, so “usecs” is used.');
+  const difference = formatDuration(usecs - textUsecs);
+  return warningPhrase('The text and “usecs” disagree by {0}, so “usecs” is used.', difference);
 }
 
-/**
- * @param usecs Unix µs
- * @param printed the value, for a time that is not valid
- */
-export function describeMoment(
-  fact: FieldFact,
-  usecs: bigint | undefined,
-  printed: string,
-  locale: Locale,
-): ValueWords {
+/** Unix µs as an age, in the user's time zone and in UTC. */
+export function momentPhrase(usecs: bigint | undefined, locale: Locale): Phrase {
   const [iso, local] =
     usecs === undefined ? [] : [isoMicroseconds(usecs), localTime(usecs, locale)];
   if (usecs === undefined || iso === undefined || local === undefined)
-    return { sentences: [l10n.t('{0} is not a valid time.', quoted(printed, 96))] };
-  return {
-    ...fieldSentences(fact, relativeTime(usecs, locale)),
-    facts: [
-      [l10n.t('UTC'), iso],
-      [l10n.t('Local'), local],
-    ],
-  };
+    return prose('This is not a valid time.');
+  return prose('{0} · {1} · {2}', capitalised(relativeTime(usecs, locale)), local, inCode(iso));
 }

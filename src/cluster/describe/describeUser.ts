@@ -1,52 +1,71 @@
 import * as l10n from '@vscode/l10n';
 import { fieldOf, type AuditEvent, type NamedField } from '../../log/event/auditEvent';
 import { outcomeOf } from '../../log/event/outcome';
-import { factSentences, type ValueWords } from '../../log/reference/description';
+import { fieldFacts } from '../../log/reference/fields';
+import {
+  citeFact,
+  hoverTitle,
+  inBold,
+  inCode,
+  prose,
+  type HoverDescription,
+} from '../../log/reference/hoverDescription';
+import type { NamedUser } from '../../log/reference/opcode';
 import { opcodeByName } from '../../log/reference/opcodes';
 import { termName } from '../../log/reference/terms';
 import { userTypeByCode, userTypeByName, type UserType } from '../../log/reference/userTypes';
-import { quoted } from '../../log/text/printable';
+import type { Phrase } from '../../log/text/phrase';
 
-/** Whether a user is the sender or the target of the command; undefined if that is not known. */
-export function describeUserName(name: string, event: AuditEvent): ValueWords | undefined {
-  const user = quoted(name, 96);
-  if (isFailedLogin(event))
-    return {
-      sentences: [
-        l10n.t('Someone tried to log in as {0}. The name is shown as it was typed.', user),
-      ],
-    };
-  const hasTarget = fieldOf(event, 'targetUserName') !== undefined;
-  const { users } = opcodeByName(fieldOf(event, 'opcode')?.name ?? '') ?? {};
-  if (hasTarget || users === 'actor')
-    return { sentences: [l10n.t('User {0} sent this command.', user)] };
-  if (users !== 'target') return undefined;
-  return {
-    sentences: [
-      l10n.t('User {0} is the target of this command, not necessarily its sender.', user),
-    ],
-  };
+/** Whom the event's `User Name` means. */
+function namedUserOf(event: AuditEvent): NamedUser | undefined {
+  if (fieldOf(event, 'targetUserName') !== undefined) return 'actor';
+  return opcodeByName(fieldOf(event, 'opcode')?.name ?? '')?.users;
+}
+
+export function printedSender(event: AuditEvent): string | undefined {
+  return namedUserOf(event) === 'actor' ? fieldOf(event, 'userName')?.value : undefined;
+}
+
+/** Whether `User Name` is the sender or the target of the command. */
+export function userNamePhrase(event: AuditEvent): Phrase {
+  if (isFailedLogin(event)) return prose('The name that the client gave. Anyone can try any name.');
+  const named = namedUserOf(event);
+  if (named === 'actor') return prose('The user who sent this command.');
+  return named === 'target'
+    ? prose('The target of this command, not necessarily its sender.')
+    : prose('Either the sender of this command or its target.');
+}
+
+/** Whose role a user type is. */
+export function userTypePhrase(event: AuditEvent, nameId: 'userName' | 'targetUserName'): Phrase {
+  if (isFailedLogin(event)) return prose('The role that the login asked for.');
+  const name = fieldOf(event, nameId);
+  return name === undefined ? [] : prose('The role of {0}.', inBold(name.value));
 }
 
 export function userTypeOf({ name, code }: NamedField): UserType | undefined {
   return userTypeByName(name) ?? (code === undefined ? undefined : userTypeByCode(code));
 }
 
-/** The role of the event's user, with its abbreviation; undefined for an unknown type. */
-export function describeUserType(field: NamedField, event: AuditEvent): ValueWords | undefined {
+export function describeUserType(field: NamedField): HoverDescription {
   const type = userTypeOf(field);
-  if (type === undefined) return undefined;
-  const role = `${termName(type.role)} (${type.short})`;
-  const name = fieldOf(event, field.id === 'userType' ? 'userName' : 'targetUserName')?.value;
-  const own = isFailedLogin(event)
-    ? l10n.t('The login asked for the role {0}.', role)
-    : name === undefined
-      ? l10n.t('The user has the role {0}.', role)
-      : l10n.t('User {0} has the role {1}.', quoted(name, 96), role);
-  const meaning = l10n.t(type.meaning);
+  const { reference, page } = citeFact(type ?? fieldFacts.userType);
+  const inTools = type?.cliRole
+    ? prose(
+        'Called {0} in CloudHSM CLI, and {1} in Client SDK 3.',
+        inCode(type.cliRole),
+        inCode(type.short),
+      )
+    : [];
   return {
-    ...factSentences(type, type.code === 0n ? meaning : `${own} ${meaning}`),
-    facts: type.cliRole === undefined ? [] : [[l10n.t('In CloudHSM CLI'), type.cliRole]],
+    title: hoverTitle(
+      type ? termName(type.role) : l10n.t('Unknown user type'),
+      field.name,
+      field.code ?? type?.code,
+    ),
+    paragraphs: [],
+    reference: [...reference, inTools],
+    page,
   };
 }
 

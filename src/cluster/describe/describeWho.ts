@@ -1,21 +1,20 @@
 import * as l10n from '@vscode/l10n';
-import { ownRecord } from '../subjects/ownRecord';
-import type { Actor, WhyUnknown } from '../record/actors';
 import { categoryOf } from '../../log/event/category';
-import type { OpcodeCategory } from '../../log/reference/opcode';
 import { printedActor } from '../../log/event/who';
-import { rowOf } from '../record/recordLog';
-import type { AuditLog } from '../../log/table/auditLog';
-import { printable } from '../../log/text/printable';
 import {
-  type Description,
-  type LinkedEvent,
-  formatEventPlace,
-} from '../../log/reference/description';
+  hoverTitle,
+  inBold,
+  prose,
+  type HoverDescription,
+} from '../../log/reference/hoverDescription';
+import type { OpcodeCategory } from '../../log/reference/opcode';
+import { opcodeByName } from '../../log/reference/opcodes';
+import type { Phrase } from '../../log/text/phrase';
+import type { Actor, WhyUnknown } from '../record/actors';
+import { placeOf } from '../record/recordLog';
+import { linkEvent, type EventContext } from './eventContext';
 
-/** Commands that the service and HSMs send by themselves, or that a client sends before it logs in. */
-const withoutLogin: ReadonlySet<OpcodeCategory | undefined> = new Set([
-  'session',
+const serviceCategories: ReadonlySet<OpcodeCategory | undefined> = new Set([
   'clone',
   'backup',
   'restore',
@@ -25,87 +24,71 @@ const withoutLogin: ReadonlySet<OpcodeCategory | undefined> = new Set([
   'marker',
 ] as const);
 
-/**
- * Who sent the command of an event, how that is known, and where the login is.
- * @returns undefined for a command that no user sends
- */
-export function describeWho(log: AuditLog, row: number): Description | undefined {
-  const record = ownRecord(log);
-  const actor = record.by(0, row);
-  if (actor.name === undefined) {
-    const needsNoUser = withoutLogin.has(categoryOf(log.table.opcode(row) ?? ''));
-    if (actor.why === 'service' || (actor.why === 'no-login' && needsNoUser)) return undefined;
-  }
-  const original = record.copyOf(0, row);
-  const login =
-    actor.name === undefined || actor.login === undefined ? undefined : rowOf(actor.login);
-  return {
-    ...describeActor(
-      actor,
-      printedActor(log.table, row) !== undefined,
-      login === undefined || login === row
-        ? undefined
-        : { place: formatEventPlace(log, login), line: log.table.line(login) },
-    ),
-    facts:
-      original === undefined
-        ? []
-        : [[l10n.t('Copy of (inferred)'), formatEventPlace(log, rowOf(original))]],
-  };
-}
-
-/** Adds the sender to what is said about an event's opcode, unless the event names the sender. */
-export function withSender(description: Description, log: AuditLog, row: number): Description {
-  const who = describeWho(log, row);
-  if (who === undefined) return description;
-  const isPrinted = printedActor(log.table, row) !== undefined;
-  const sender = isPrinted ? [] : [[who.title, who.sentences.join(' ')] as const];
-  return {
-    ...description,
-    facts: [...description.facts, ...sender, ...who.facts],
-    ...(who.event && { event: who.event }),
-  };
-}
-
-/**
- * Like `describeWho`, for an event in merged logs.
- * @param isPrinted whether the event itself prints the name
- * @param login the login, if it is a different event and can be shown
- */
-export function describeActor(
-  actor: Actor,
-  isPrinted: boolean,
-  login: Pick<LinkedEvent, 'place' | 'line'> | undefined,
-): Description {
-  if (actor.name === undefined) {
-    const sentences = [l10n.t(whyUnknown[actor.why])];
-    const title = actor.why === 'service' ? l10n.t('By the service') : l10n.t('Sender not known');
-    return { title, sentences, facts: [], link: undefined };
-  }
-  const name = printable(actor.name, 96);
-  const isInferred = actor.sure === 'inferred';
-  return {
-    title: isInferred ? l10n.t('By {0} (inferred)', name) : l10n.t('By {0}', name),
-    sentences: [
-      isInferred
-        ? actor.login === undefined
-          ? l10n.t('Other events point to this user, but the login is not in this log.')
-          : l10n.t('This is the last user who logged in on the same client connection.')
-        : isPrinted
-          ? l10n.t('The event itself names this user.')
-          : l10n.t('The event has the user’s ID, and other events give the name.'),
-    ],
-    facts: [],
-    link: undefined,
-    ...(login !== undefined && { event: { name: l10n.t('Login'), ...login } }),
-  };
+/** Whether an opcode is part of running the HSM, which is AWS's job. */
+export function isServiceOpcode(name: string): boolean {
+  return serviceCategories.has(opcodeByName(name)?.category) || name === 'CN_CREATE_APPLIANCE_USER';
 }
 
 const whyUnknown: Readonly<Record<WhyUnknown, string>> = {
-  service: 'The AWS CloudHSM service sends this command, not a user.',
-  'no-login': 'This log has no login for the command. AWS sends its own commands without one.',
-  gap: 'Events are missing since the last login on this connection: another user may have logged in.',
-  layout: 'In this log, session handles do not tie commands to logins, so no user is inferred.',
+  service: 'AWS does this itself, without a login.',
+  'no-login': 'The sender is unknown: this log has no login for the session.',
+  gap: 'The sender is unknown: events are missing since the last login.',
+  layout: 'The sender is unknown: in this log, session handles do not tie commands to logins.',
   'several-hsms':
-    'The user cannot be determined: the log mixes several HSMs or is incomplete, and does not say which HSM wrote which event. Open the log of each HSM separately.',
+    'The sender is unknown: this log is incomplete, or mixes HSMs without naming them.',
 };
+
+function senderOf({ record, logNumber, row }: EventContext): Actor | undefined {
+  return record?.by(logNumber, row);
+}
+
+/** The sender's name, and what it is inferred from; undefined if the sender is unknown. */
+export function senderPhrase(context: EventContext): Phrase | undefined {
+  const sender = senderOf(context);
+  if (sender?.name === undefined) return undefined;
+  if (sender.sure === 'recorded') return inBold(sender.name);
+  if (sender.login === undefined) return prose('{0} (inferred)', inBold(sender.name));
+  const login = linkEvent(context, l10n.t('the login'), sender.login);
+  return prose('{0} (inferred from {1})', inBold(sender.name), login);
+}
+
+/** Why no sender is named; undefined if one is, or if the command needs none. */
+export function unknownSenderPhrase(context: EventContext): Phrase | undefined {
+  const sender = senderOf(context);
+  if (sender === undefined || sender.name !== undefined) return undefined;
+  const name = context.log.table.opcode(context.row) ?? '';
+  // A client opens its sessions before it logs in.
+  if (sender.why === 'no-login' && categoryOf(name) === 'session') return undefined;
+  const isByService =
+    sender.why === 'no-login' && isServiceOpcode(name) && name !== 'UNKNOWN_OPCODE';
+  return prose(whyUnknown[isByService ? 'service' : sender.why]);
+}
+
+/** Which login a session belongs to. No event records that, even if it names its user. */
+export function sessionPhrase(context: EventContext): Phrase {
+  const sender = senderOf(context);
+  if (sender?.name === undefined || sender.login === undefined) return [];
+  if (sender.login === placeOf(context.logNumber, context.row))
+    return prose('The session in which {0} logged in.', inBold(sender.name));
+  const login = linkEvent(context, l10n.t('the login'), sender.login);
+  return prose('Belongs to {0} by {1} (inferred).', login, inBold(sender.name));
+}
+
+/** Explains the column of senders in a decoded view. */
+export function describeWho(context: EventContext): HoverDescription | undefined {
+  const [sender, phrase] = [senderOf(context), senderPhrase(context)];
+  const sentence = phrase ? prose('Sent by {0}.', phrase) : unknownSenderPhrase(context);
+  if (sender === undefined || sentence === undefined) return undefined;
+  const isPrinted = printedActor(context.log.table, context.row) !== undefined;
+  const evidence =
+    sender.sure !== 'recorded'
+      ? 'If an event names no sender, it is taken to be the last user who logged in on the same connection.'
+      : isPrinted
+        ? 'The event itself names this user.'
+        : 'The event identifies this user, and other events confirm the name.';
+  return {
+    title: hoverTitle(l10n.t('Sender'), sender.name),
+    paragraphs: [sentence],
+    reference: [prose(evidence)],
+  };
+}

@@ -1,11 +1,9 @@
-import { getOrAdd } from '../../log/maps';
 import { OutcomeCode } from '../../log/event/outcome';
 import { connectionOf, partitionOf } from '../../log/event/sessionHandle';
 import { isSameUser } from '../../log/event/who';
 import { EventReader } from '../record/replay/eventReader';
 import { atOnce, type Steps } from '../../log/slices';
 import type { EventTable } from '../../log/table/eventTable';
-import type { StartOrder } from '../../log/table/startOrder';
 import type { ExactNumber } from '../../log/text/exactNumber';
 import { isWidespread } from '../check/findings';
 
@@ -37,27 +35,6 @@ export function areOfOneStart(
 
 /** In µs. An HSM's clock gets adjusted, but hardly ever this far back. */
 const maxBack = 60_000_000;
-
-/**
- * Decides whether the events with one reboot counter come from a single HSM, since sessions can
- * only be inferred if they do. Events with a known stream always do. Others are assumed to unless
- * there is evidence against it.
- */
-export class HsmStarts {
-  private readonly known = new Map<string, boolean>();
-
-  constructor(
-    private readonly table: EventTable,
-    private readonly order: StartOrder,
-  ) {}
-
-  /** Whether all events with this row's stream and reboot counter come from one HSM. */
-  isOfOneHsm(row: number): boolean {
-    if (this.table.stream(row) !== undefined) return true;
-    const start = this.table.startKey(row);
-    return getOrAdd(this.known, start, () => areOfOneHsm(this.table, this.order.rowsOf(row)));
-  }
-}
 
 /** In a shorter run, numbers from two HSMs could be consecutive by chance. */
 export const minConsecutive = 20;

@@ -12,14 +12,11 @@ import { afterTime } from './lines/headerTime';
 import type { ClientFact } from './reference/clientMessage';
 import { messageStart } from './reference/messages';
 import {
+  chooseExplanation,
   codeFacts,
   codeName,
   describeExplained,
-  type Explanation,
-  explanationBelow,
-  explanationOf,
   isConnecting,
-  saysMore,
   unexplained,
 } from './lines/describeClientLine';
 
@@ -62,7 +59,7 @@ const leadLength = 60;
 const reasonField = /(?<=\b(?:err|error|reason|cause)(?:": ?|=))"/;
 
 /** The part of a line that says what failed. */
-function failureWords(line: ClientLine): string {
+export function failureWords(line: ClientLine): string {
   const { kind, message, codes } = line;
   if (isBareAnswer(line)) return l10n.t('The CloudHSM CLI answered with an error');
   if (kind === 'record' && message.length <= maxTitleLength) return wholeWords(message.trim(), 0);
@@ -94,19 +91,13 @@ function wholeWords(text: string, from: number): string {
 }
 
 /** What explains a failure: its first line, or else the call's return code if that says more. */
-function explained({ first, result }: ClientFailure): {
-  readonly line: ClientLine;
-  readonly explanation: Explanation | undefined;
-} {
-  if (result !== undefined && saysMore(result.line, first.line))
-    return { line: result.line, explanation: explanationBelow(result.line, first.line) };
-  const { line } = first;
-  return { line, explanation: explanationOf(line) };
+function explainFailure({ first, result }: ClientFailure): ReturnType<typeof chooseExplanation> {
+  return chooseExplanation((result ?? first).line, result && first.line);
 }
 
 /** The reference entry that explains a failure, if any. */
 export function failureFact(failure: ClientFailure): ClientFact | undefined {
-  return explained(failure).explanation?.fact;
+  return explainFailure(failure).explanation?.fact;
 }
 
 /** The other lines of a failure, each with a label. One that only repeats another is left out. */
@@ -140,7 +131,7 @@ export function failureCount(failure: ClientFailure, iso?: IsoTime): string | un
 /** A failure, with what it means, what usually causes it and what to do. */
 export function describeClientFailure(failure: ClientFailure, iso?: IsoTime): Description {
   const { result } = failure;
-  const { line, explanation } = explained(failure);
+  const { explained: line, explanation } = explainFailure(failure);
   const isSilent = explanation === undefined && line.codes.length === 0;
   const known = isSilent ? undefined : describeExplained(line, explanation);
   const { title, sentences, facts, ...links } = known ?? unexplained(line, failure.related);

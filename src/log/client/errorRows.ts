@@ -28,11 +28,16 @@ export function errorRows({ toLead, length }: ClientLog, lead: number): readonly
 export function explainRow(
   log: ClientLog,
   row: number,
-): { readonly description: Description | undefined; readonly cause: ClientLine | undefined } {
+): {
+  readonly description: Description | undefined;
+  readonly line: ClientLine;
+  readonly cause: ClientLine | undefined;
+} {
   const line = log.line(row);
   const others = errorRows(log, row).flatMap((one) => (one === row ? [] : log.line(one)));
   const result = others.find(isReturn);
   const cause = result ? line : causeOf(line, textsAbove(log, row, maxDistance));
   const call = line.function ?? (line.codes[0] && others.map(callInFrame).find(Boolean));
-  return { description: describeClientLine(result ?? { ...line, function: call }, cause), cause };
+  const outcome = result ?? { ...line, function: call };
+  return { description: describeClientLine(outcome, cause), line: outcome, cause };
 }

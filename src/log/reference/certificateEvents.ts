@@ -13,6 +13,8 @@ export interface CertificateOperation extends Fact {
 }
 
 export interface CertificateResponse extends Fact {
+  /** Its meaning in a few words. */
+  readonly title: string;
   /** Undefined for success. */
   readonly usualCause?: string;
   /** Undefined for success. */
@@ -55,9 +57,10 @@ export const certificateOperations: readonly CertificateOperation[] = table<Cert
 ]);
 
 export const certificateResponses: readonly CertificateResponse[] = table<CertificateResponse>([
-  { name: 'OK', meaning: 'The operation succeeded.', ...documented },
+  { name: 'OK', title: 'succeeded', meaning: 'The operation succeeded.', ...documented },
   {
     name: 'DuplicateAttribute',
+    title: 'duplicate attribute',
     meaning: 'An attribute was probably given twice.',
     usualCause: 'The call’s template has the same attribute twice.',
     whatToDo: 'Remove the second entry from the template.',
@@ -66,6 +69,7 @@ export const certificateResponses: readonly CertificateResponse[] = table<Certif
   },
   {
     name: 'InvalidAttributeValue',
+    title: 'invalid attribute value',
     meaning: 'An attribute probably had a value that certificate storage does not accept.',
     usualCause: 'An attribute is outside its limits, such as a label that is too long.',
     whatToDo: 'Compare the template with the attributes that AWS lists and their limits.',
@@ -75,6 +79,7 @@ export const certificateResponses: readonly CertificateResponse[] = table<Certif
   },
   {
     name: 'ObjectNotFound',
+    title: 'no such certificate',
     meaning: 'The cluster probably stores no certificate with this handle.',
     usualCause: 'The certificate was already deleted, or the handle is wrong.',
     whatToDo: 'Look for an earlier DestroyObject with the same handle.',
@@ -83,6 +88,7 @@ export const certificateResponses: readonly CertificateResponse[] = table<Certif
   },
   {
     name: 'MaxObjectsReached',
+    title: 'certificate storage is full',
     meaning: 'The certificate was not stored because certificate storage is full.',
     usualCause: 'The cluster has 60 certificates, and this limit cannot be raised.',
     whatToDo: 'Delete certificates that you no longer need.',
@@ -91,6 +97,7 @@ export const certificateResponses: readonly CertificateResponse[] = table<Certif
   },
   {
     name: 'InternalFailure',
+    title: 'internal failure',
     meaning: 'Certificate storage itself probably failed.',
     usualCause: 'The cause is not known, but is probably on AWS’s side.',
     whatToDo:

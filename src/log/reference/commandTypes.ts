@@ -5,17 +5,21 @@ import { interpreted } from './userGuide';
 export interface CommandType extends Fact {
   /** Printed in hexadecimal. */
   readonly code: bigint;
+  /** Its meaning in two or three words. */
+  readonly short: string;
 }
 
 export const commandTypes: readonly CommandType[] = table<CommandType>([
   {
     name: 'CN_MGMT_CMD',
+    short: 'management command',
     code: 0x0n,
-    meaning: 'This is a management command, such as a login or a change to a user or key.',
+    meaning: 'This type covers logins, and changes to users, keys and the HSM itself.',
     ...interpreted,
   },
   {
     name: 'CN_CERT_AUTH_CMD',
+    short: 'certificate authentication',
     code: 0x9n,
     meaning: 'This command is probably part of the HSM’s authentication with certificates.',
     provenance: 'AWS lists name and number without more.',
@@ -23,6 +27,7 @@ export const commandTypes: readonly CommandType[] = table<CommandType>([
   },
   {
     name: 'TIME_INFO_CMD',
+    short: 'clock comparison',
     code: 0xeee2n,
     meaning:
       'This event is probably not a command: the HSM compares its clock with that of its host.',
@@ -32,6 +37,7 @@ export const commandTypes: readonly CommandType[] = table<CommandType>([
   },
   {
     name: 'SPECIAL',
+    short: 'end of log',
     code: 0xffffn,
     meaning: 'This event is not a command: it only marks the end of the log.',
     provenance: "The number is from Azure's sample queries; AWS's SIEM sample shows the name too.",

@@ -17,7 +17,7 @@ export interface Fact {
   readonly meaning: string;
   /** A caveat in a sentence or two, such as a limit. */
   readonly note?: string;
-  /** How the fact is known, and where sources differ. Shown only behind the Source link. */
+  /** How the fact is known, and where sources differ. Shown only as the tooltip of its link. */
   readonly provenance?: string;
   /** A documentation page that explains it. */
   readonly link?: string;

@@ -1,14 +1,9 @@
-import * as l10n from '@vscode/l10n';
 import type { CertificateField, FieldId } from '../event/auditEvent';
-import { factSentences, type ValueWords } from './description';
 import type { Fact } from './fact';
 import { tableById } from './table';
 import { userGuide, interpreted } from './userGuide';
 
-/**
- * Describes a field. `name` is its printed label. `meaning` is for a value that no other table explains,
- * which takes the place of `{0}`.
- */
+/** Describes a field, whatever its value. `name` is its printed label. */
 export interface FieldFact extends Fact {
   /** As a heading: `Sequence number`. */
   readonly title: string;
@@ -31,13 +26,14 @@ export const fieldFacts: Readonly<Record<FieldId, FieldFact>> = tableById<FieldI
   time: {
     name: 'Time',
     title: 'Time',
-    meaning: 'The HSM recorded this event {0}.',
+    meaning: 'When the HSM recorded the event, in UTC with the month first.',
+    note: 'The number after “usecs” is the same time in microseconds since 1970.',
     ...interpreted,
   },
   versionNo: {
     name: 'Version No',
     title: 'Log format version',
-    meaning: 'This event is in version {0} of the log format.',
+    meaning: 'The version of the event’s layout.',
     provenance: `${loaderOnly} Its meaning comes from Azure's table for the same firmware family.`,
     source: 'azure-tables',
     confidence: 'vendor',
@@ -45,14 +41,16 @@ export const fieldFacts: Readonly<Record<FieldId, FieldFact>> = tableById<FieldI
   sequence: {
     name: 'Sequence No',
     title: 'Sequence number',
-    meaning: 'This is event {0} since the HSM started, counting from 0.',
+    meaning:
+      'Each HSM numbers its events consecutively from 0, so a gap means that events were filtered out, lost or removed.',
     provenance: 'Azure documents the restart for the same firmware family.',
     ...interpreted,
   },
   rebootCounter: {
     name: 'Reboot counter',
     title: 'Reboot counter',
-    meaning: 'At this event, the HSM’s hardware had a reboot count of {0}.',
+    meaning: 'Goes up by one when the HSM’s hardware restarts.',
+    note: 'Sequence numbers then begin again at 0, according to the HSM’s maker.',
     provenance:
       'AWS says that it stays the same within a stream, and that two HSMs may have the same number.',
     ...interpreted,
@@ -60,26 +58,27 @@ export const fieldFacts: Readonly<Record<FieldId, FieldFact>> = tableById<FieldI
   commandType: {
     name: 'Command Type(hex)',
     title: 'Command type',
-    meaning: 'The command type {0} is not known.',
+    meaning: 'The category of the command.',
     ...interpreted,
   },
   opcode: {
     name: 'Opcode',
     title: 'Opcode',
-    meaning: 'The opcode {0} is not known.',
+    meaning: 'The command that the HSM ran.',
     ...interpreted,
     link: userGuide('cloudhsm-audit-log-reference'),
   },
   userId: {
     name: 'User id',
     title: 'User ID',
-    meaning: 'The user with ID {0} probably sent this command.',
+    meaning: 'Probably the ID of the user who sent the command.',
     ...onlyInLoader,
   },
   sessionHandle: {
     name: 'Session Handle',
     title: 'Session handle',
-    meaning: 'The command ran in session {0}.',
+    meaning:
+      'A client can have several sessions, so a login and its commands may have different handles.',
     provenance:
       'In AWS’s samples, a login and the user’s next commands have different handles. Handles are reused.',
     ...interpreted,
@@ -87,33 +86,33 @@ export const fieldFacts: Readonly<Record<FieldId, FieldFact>> = tableById<FieldI
   response: {
     name: 'Response',
     title: 'Response',
-    meaning: 'The response {0} cannot be read, so it is not known whether the command succeeded.',
+    meaning: 'Any code other than 0 means that the command failed.',
     ...interpreted,
   },
   logType: {
     name: 'Log type',
     title: 'Log type',
-    meaning: 'The log type {0} is not known.',
+    meaning: 'The log type says which lines follow.',
     ...interpreted,
   },
   privateKey: {
     name: 'Priv/Secret Key Handle',
-    title: 'Private or secret key handle',
-    meaning: 'The command involved private or secret key {0}.',
+    title: 'Key handle',
+    meaning: 'The number by which the HSMs know a key.',
     provenance: "AWS's samples show a deleted public key on this line.",
     ...interpreted,
   },
   publicKey: {
     name: 'Public Key Handle',
     title: 'Public key handle',
-    meaning: 'The command involved public key {0}.',
+    meaning: 'The number by which the HSMs know a public key.',
     provenance: "AWS's samples show a deleted public key on the other line.",
     ...interpreted,
   },
   key: {
     name: 'Key Handle',
     title: 'Key handle',
-    meaning: 'The command involved key {0}.',
+    meaning: 'The number of a key that the command involved.',
     provenance: `${loaderOnly} No source says which of the keys it names.`,
     source: 'aws-siem-sample',
     confidence: 'documented',
@@ -121,89 +120,88 @@ export const fieldFacts: Readonly<Record<FieldId, FieldFact>> = tableById<FieldI
   localTime: {
     name: 'local time',
     title: 'Local time',
-    meaning: 'This is probably the HSM’s own clock, read {0} for comparison with its host.',
+    meaning: 'Probably the HSM’s own clock, read for comparison with its host.',
     ...fromLoader,
   },
   hostTime: {
     name: 'host time',
     title: 'Host time',
-    meaning: 'This is probably the host’s clock, read {0} for comparison with the HSM.',
+    meaning: 'Probably the host’s clock, read for comparison with the HSM.',
     ...fromLoader,
   },
   propagationDelay: {
     name: 'propagation delay',
     title: 'Propagation delay',
-    meaning: 'The host’s time probably took {0} microseconds to reach the HSM.',
+    meaning: 'Probably how many microseconds the host’s time took to reach the HSM.',
     ...fromLoader,
   },
   userName: {
     name: 'User Name',
     title: 'User name',
-    meaning: 'User {0} is either the sender of this command or its target.',
+    meaning: 'The sender of the command or its target, depending on the opcode.',
     ...interpreted,
   },
   userType: {
     name: 'User Type',
     title: 'User type',
-    meaning: 'The user type {0} is not known.',
+    meaning: 'A user’s role decides which commands the user can run.',
     ...interpreted,
   },
   mechanism: {
     name: 'Mechanism',
     title: 'Mechanism',
-    meaning: 'The command probably used mechanism number {0}.',
+    meaning: 'Probably the number of the mechanism that the command used.',
     provenance: `${loaderOnly} No source lists the numbers.`,
     ...fromLoader,
   },
   targetUserName: {
     name: 'Target User Name',
     title: 'Target user name',
-    meaning: 'User {0} is probably the target of this command.',
+    meaning: 'Probably the user who is the target of the command.',
     ...onlyInLoader,
   },
   targetUserType: {
     name: 'Target User Type',
     title: 'Target user type',
-    meaning: 'The user type {0}, probably that of the command’s target, is not known.',
+    meaning: 'Probably the role of the command’s target.',
     ...onlyInLoader,
   },
   targetUserId: {
     name: 'Target User id',
     title: 'Target user ID',
-    meaning: 'The user with ID {0} is probably the target of this command.',
+    meaning: 'Probably the ID of the command’s target.',
     ...onlyInLoader,
   },
   mfaEnabled: {
     name: 'Mfa enabled',
     title: 'MFA enabled',
-    meaning: 'The value {0} probably says whether this user has multi-factor authentication.',
+    meaning: 'Probably whether the user has multi-factor authentication.',
     ...onlyInLoader,
   },
   operation: {
     name: 'Operation',
     title: 'Operation',
-    meaning: 'The value {0} probably says whether the key was shared or unshared.',
+    meaning: 'Probably whether the key was shared or unshared.',
     provenance: `${loaderOnly} No public sample shows its values.`,
     ...fromLoader,
   },
   numberOfUsers: {
     name: 'Number of Users',
     title: 'Number of users',
-    meaning: 'The key was probably shared or unshared with this many users: {0}.',
+    meaning: 'Probably how many users the key was shared or unshared with.',
     ...onlyInLoader,
   },
   userIds: {
     name: 'UserIDs',
     title: 'User IDs',
-    meaning: 'The key was probably shared or unshared with the users who have these IDs: {0}.',
+    meaning: 'Probably the users that the key was shared or unshared with.',
     ...onlyInLoader,
   },
   unknown: {
     name: '(any other label)',
     title: 'Unknown field',
-    meaning: 'The label {0} is not known, so its line is kept as printed.',
-    source: 'aws-siem-sample',
-    confidence: 'documented',
+    meaning: 'AWS does not document this label, so its line is kept as printed.',
+    ...interpreted,
   },
 });
 
@@ -215,44 +213,39 @@ export const certificateFieldFacts: Readonly<Record<CertificateField['id'], Fiel
   objectHandle: {
     name: 'object_handle',
     title: 'Certificate handle',
-    meaning: 'The operation involved the stored certificate {0}.',
+    meaning: 'The number by which the cluster knows a stored certificate.',
     provenance: "It is null in AWS's sample of a CreateObject that failed.",
     ...certificate,
   },
   opCode: {
     name: 'op_code',
     title: 'Operation',
-    meaning: 'The operation {0} is not known.',
+    meaning: 'What certificate storage was asked to do.',
     ...certificate,
   },
   response: {
     name: 'response',
     title: 'Response',
-    meaning: 'The response {0} is not known.',
+    meaning: 'Any response other than “OK” means that the operation failed.',
     ...certificate,
   },
   attributes: {
     name: 'attributes',
     title: 'Changed attributes',
-    meaning: 'The operation was on these attributes: {0}.',
+    meaning: 'The attributes that the operation changed, if any, without their values.',
     ...certificate,
   },
   timestamp: {
     name: 'timestamp',
     title: 'Time',
-    meaning: 'Certificate storage recorded this event {0}.',
+    meaning: 'When certificate storage recorded the event, in milliseconds since 1970.',
     ...certificate,
   },
   unknown: {
     name: '(any other key)',
     title: 'Unknown field',
-    meaning: 'The member {0} is not known, so it is kept as printed.',
+    meaning: 'AWS does not document this member, so it is kept as printed.',
     source: 'aws-certificates',
     confidence: 'documented',
   },
 });
-
-/** A field's sentence about a value, and its links. */
-export function fieldSentences(fact: FieldFact, value: string): ValueWords {
-  return factSentences(fact, l10n.t(fact.meaning, value));
-}

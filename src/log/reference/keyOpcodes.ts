@@ -35,7 +35,11 @@ export const keyOpcodes: readonly Opcode[] = table<Opcode>([
     publicKey: 'the new public key',
     key: 'the new private key',
     causedBy: {
-      'CloudHSM CLI': ['key generate-asymmetric-pair rsa', 'key generate-asymmetric-pair ec'],
+      'CloudHSM CLI': [
+        'key generate-asymmetric-pair rsa',
+        'key generate-asymmetric-pair ec',
+        'key generate-asymmetric-pair ml-dsa',
+      ],
       key_mgmt_util: ['genRSAKeyPair', 'genECCKeyPair', 'genDSAKeyPair'],
     },
     ...listed,
@@ -83,8 +87,8 @@ export const keyOpcodes: readonly Opcode[] = table<Opcode>([
     short: 'Delete session key',
     done: 'Deleted key {0}',
     meaning: 'Deletes a session key.',
-    key: 'the deleted key, which may also be a public key',
-    note: 'This opcode is for session keys, but older logs use it for persistent keys too.',
+    key: 'the deleted key',
+    note: 'Older logs use this opcode for persistent keys too.',
     provenance: 'Until 2023 the opcode list gave it for the deletion of any key.',
     causedBy: { 'CloudHSM CLI': ['key delete'], key_mgmt_util: ['deleteKey'] },
     ...listed,
@@ -132,9 +136,9 @@ export const keyOpcodes: readonly Opcode[] = table<Opcode>([
     short: 'Wrap key for export',
     done: 'Exported key {0}',
     meaning: 'Exports a copy of a key; the log does not show whether it left in plaintext.',
-    happened: 'Exported a copy of key {0}. The log does not show whether it left in plaintext.',
+    happened: 'Exported key {0}. The log does not show whether it left in plaintext.',
     key: 'the exported key, not the wrapping key',
-    note: 'The command exSymKey records this event too, and writes the key to a file in plaintext.',
+    note: 'With exSymKey, the key is written to a file in plaintext.',
     provenance: "AWS's sample is from exSymKey.",
     causedBy: { 'CloudHSM CLI': ['key wrap'], key_mgmt_util: ['wrapKey', 'exSymKey'] },
     ...listed,
@@ -222,8 +226,7 @@ export const keyOpcodes: readonly Opcode[] = table<Opcode>([
     done: 'Copied key {0} out of the HSM',
     meaning:
       'Extracts a masked copy of a key with its attributes, usually for the other HSMs of the cluster.',
-    happened:
-      'Copied key {0} out in encrypted (masked) form, usually for the other HSMs of the cluster.',
+    happened: 'Copied key {0} out in encrypted (masked) form, usually for the other HSMs.',
     key: 'the key that was copied out',
     note: 'The log records copies made by clients, but not those made by AWS. The command extractMaskedObject of key_mgmt_util saves such a copy to a file.',
     provenance:
@@ -241,9 +244,8 @@ export const keyOpcodes: readonly Opcode[] = table<Opcode>([
     done: 'Copied key {0} into the HSM',
     meaning:
       'Inserts a masked copy of a key with its attributes, usually from another HSM of the cluster.',
-    happened:
-      'Received an encrypted (masked) copy of key {0}, usually from another HSM of the cluster.',
-    key: 'the key that was copied in, which has this handle on every HSM',
+    happened: 'Copied key {0} into this HSM in encrypted (masked) form, usually from another HSM.',
+    key: 'the key that was copied in',
     note: 'The log records copies made by clients, but not those made by AWS. If no HSM copied the key out, it may come from a cloned cluster, as with “key replicate”.',
     ...listed,
     link: interpretingPage,

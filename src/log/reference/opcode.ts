@@ -105,7 +105,7 @@ export interface Opcode extends Fact {
   readonly formerly?: string;
   /** Past-tense text for success. `{0}` is the event's user or key. */
   readonly done: string;
-  /** What a success means, in whole sentences, where `done` says too little. `{0}` is as in `done`. */
+  /** Replaces `done` in a hover. Both follow the sender's name, unless the opcode is the service's. */
   readonly happened?: string;
   /** Text for failure, if `short` would read badly. */
   readonly failed?: string;

@@ -21,7 +21,7 @@ export interface HsmResponse extends Fact {
 }
 
 const userCheck =
-  'Check the name and the role that the client sends, then run “user list”: the user must exist with cluster-coverage full.';
+  'Check the name and the role that the client sends, then run “user list”: the user must exist with full “cluster-coverage”.';
 
 export const existingUser =
   'Check with “user list” that every HSM has the user. Then choose another name, or keep the user and set a new password with “user change-password”.';
@@ -116,12 +116,13 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     meaning: 'The login failed because the password was wrong.',
     provenance:
       'Azure gives a second cause for the same firmware family: a user who is missing on one of the HSMs.',
-    usualCause:
-      'A person mistyped the password, or an application still has an old one. If only one HSM refuses it, the user may be missing there.',
+    usualCause: 'A mistyped password, or an application that still has an old one.',
     whatToDo:
-      'Correct the password at the client. Five wrong passwords (20 in clusters created before February 2018) lock the user until an admin runs “user change-password”.',
+      'Correct the password at the client. Five wrong passwords lock the user until an admin runs “user change-password”.',
+    note: 'Clusters created before February 2018 allow 20 attempts. If only one HSM refuses the password, the user may be missing there.',
     seenIn: ['audit log'],
     ...interpreted,
+    link: userGuide('key_mgmt_util-loginHSM'),
   },
   {
     name: 'Invalid object handle is passed to this operation',

@@ -4,6 +4,13 @@ import { apiPage, userGuide } from './userGuide';
 
 export const trailEventSource = 'cloudhsm.amazonaws.com';
 
+/** The source of what is said about CloudTrail's events in general. */
+export const trailSource = {
+  link: userGuide('get-api-logs-using-cloudtrail'),
+  source: 'aws-cloudtrail',
+  confidence: 'documented',
+} as const;
+
 /** A CloudTrail event type: an API call, or an action by the service itself. */
 export interface TrailEventFact extends Fact {
   readonly kind: 'call' | 'service';
@@ -34,9 +41,7 @@ function service(name: string, short: string, meaning: string, note?: string): T
     meaning,
     ...(note !== undefined && { note }),
     readOnly: false,
-    link: userGuide('get-api-logs-using-cloudtrail'),
-    source: 'aws-cloudtrail',
-    confidence: 'documented',
+    ...trailSource,
   };
 }
 

@@ -33,7 +33,7 @@ export const userTypes: readonly UserType[] = table<UserType>([
     short: 'CO',
     role: 'crypto officer',
     cliRole: 'admin',
-    meaning: 'An admin, which older tools call a crypto officer, manages users.',
+    meaning: 'An admin, or crypto officer, manages users.',
     ...documented,
   },
   {

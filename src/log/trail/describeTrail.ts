@@ -1,109 +1,114 @@
 import * as l10n from '@vscode/l10n';
-import { trailEventByName } from '../reference/trailEvents';
+import {
+  citeFact,
+  hoverTitle,
+  inBold,
+  inCode,
+  prose,
+  type HoverDescription,
+} from '../reference/hoverDescription';
+import { trailEventByName, trailSource } from '../reference/trailEvents';
+import { joinPhrases, type Phrase } from '../text/phrase';
+import { printable } from '../text/printable';
 import { isCloudHsmEvent, type TrailEvent } from './trailEvent';
 import { trailTime, type TrailColumn } from './trailText';
-import { factSentences, type Description } from '../reference/description';
 
 /** Explains a cell in the decoded CloudTrail view. */
-export function describeTrail(event: TrailEvent, column: TrailColumn): Description {
+export function describeTrail(event: TrailEvent, column: TrailColumn): HoverDescription {
+  const { identity, rejection, errorMessage, targets } = event;
   switch (column) {
     case 'time':
-      return plain(
-        l10n.t('Time {0}', trailTime(event)),
-        l10n.t(
-          'When the request was completed, to the second. CloudTrail shows an event some minutes later.',
-        ),
-        [[l10n.t('Event id'), event.id]],
+      return describeCell(
+        hoverTitle(l10n.t('Time'), trailTime(event)),
+        listValues([l10n.t('Event ID'), event.id]),
+        'When the request was completed, in UTC. CloudTrail shows an event some minutes later.',
       );
     case 'event':
     case 'meaning':
       return describeName(event);
     case 'outcome':
-      if (event.rejection === undefined) return plain(l10n.t('Outcome ok'), acceptedMessage(event));
-      return plain(
-        l10n.t('Rejected: {0}', event.rejection),
-        l10n.t(
-          'The call was rejected, and nothing was changed. CloudTrail records such calls too.',
-        ),
-        [
-          [
-            l10n.t('Message'),
-            event.errorMessage === event.rejection ? undefined : event.errorMessage,
-          ],
-        ],
+      if (rejection === undefined)
+        return describeCell(hoverTitle(l10n.t('Accepted'), 'ok'), acceptedSentence(event));
+      return describeCell(
+        hoverTitle(l10n.t('Rejected'), rejection),
+        listValues([l10n.t('Message'), errorMessage === rejection ? undefined : errorMessage]),
+        'A rejected call changes nothing, but CloudTrail records it too.',
       );
     case 'on':
-      return plain(
-        l10n.t('What the event is about'),
-        l10n.t('The ids of HSMs, backups and clusters in its record, and what was asked for.'),
-        [
-          ...event.targets.map((target) => [target.split('-')[0] ?? '', target] as const),
-          ...event.parameters.filter(([, value]) => !event.targets.includes(value)),
-        ],
+      return describeCell(
+        hoverTitle(l10n.t('Resources'), targets.join(' ')),
+        listValues(...event.parameters.filter(([, value]) => !targets.includes(value))),
+        'The HSMs, backups and clusters that the event names.',
       );
     case 'who':
-      return plain(
-        l10n.t('Who acted'),
-        l10n.t('For a role, its name and after the slash the name of the session.'),
-        [
-          [l10n.t('Kind'), event.identity.type],
-          ['ARN', event.identity.arn],
-          [l10n.t('Account'), event.identity.account],
-          ['MFA', event.identity.mfa],
-        ],
+      return describeCell(
+        hoverTitle(l10n.t('Caller'), event.who),
+        listValues(
+          [l10n.t('Type'), identity.type],
+          ['ARN', identity.arn],
+          [l10n.t('Account'), identity.account],
+          ['MFA', identity.mfa],
+        ),
+        'For a role, the name of its session follows the slash.',
       );
     case 'from':
-      return plain(
-        l10n.t('From where'),
-        l10n.t(
-          'The address that the request came from, and the user agent, which the caller can set to anything.',
-        ),
-        [
-          [l10n.t('Address'), event.address],
-          [l10n.t('Program'), event.agent],
-          [l10n.t('Region'), event.region],
-        ],
+      return describeCell(
+        hoverTitle(l10n.t('Source address'), event.address),
+        listValues([l10n.t('User agent'), event.agent], [l10n.t('Region'), event.region]),
+        'The caller can set the user agent to anything.',
       );
   }
 }
 
-function acceptedMessage(event: TrailEvent): string {
-  if (event.isServiceEvent) return l10n.t('The service did it by itself.');
+function acceptedSentence(event: TrailEvent): Phrase {
+  if (event.isServiceEvent) return prose('The service did it by itself.');
   const fact = isCloudHsmEvent(event) ? trailEventByName(event.name, false) : undefined;
   return fact?.readOnly === true
-    ? l10n.t('The call was answered; it changes nothing.')
-    : l10n.t('The call was accepted. What it began may take minutes and can still fail.');
+    ? prose('The call was answered; it changes nothing.')
+    : prose('What the call began may take minutes, and can still fail.');
 }
 
-function describeName(event: TrailEvent): Description {
-  const kind = event.isServiceEvent
-    ? l10n.t('{0}, by CloudHSM itself', event.name)
-    : l10n.t('API call {0}', event.name);
+function describeName(event: TrailEvent): HoverDescription {
+  const { name, who, isServiceEvent, stream } = event;
+  const caller = isServiceEvent
+    ? prose('This was no API call: the service acted by itself.')
+    : who === undefined
+      ? []
+      : prose('Called by {0}.', inBold(who));
   if (!isCloudHsmEvent(event)) {
-    return plain(kind, l10n.t('An event of another service: {0}.', event.source));
+    const sentences = joinPhrases([caller, prose('Recorded by {0}.', inCode(event.source))]);
+    return describeCell(hoverTitle(l10n.t('Event of another service'), name), sentences);
   }
-  const fact = trailEventByName(event.name, event.isServiceEvent);
-  if (fact === undefined) {
-    return plain(kind, l10n.t('This event type is unknown; it is shown as recorded.'));
-  }
-  const { sentences, ...links } = factSentences(fact);
-  const { end, hsm = '' } = event.stream ?? {};
-  const where = [
-    end === 'begins' && l10n.t('Log stream {0} begins after it.', hsm),
-    end === 'ends' && l10n.t('Log stream {0} ends with it.', hsm),
-  ].filter((sentence) => sentence !== false);
-  return { title: kind, sentences: [...sentences, ...where], facts: [], ...links };
+  const fact = trailEventByName(name, isServiceEvent);
+  if (fact === undefined) return describeCell(hoverTitle(l10n.t('Unknown event'), name), caller);
+  // The meaning describes a call that was accepted.
+  const outcome = event.rejection === undefined ? fact.meaning : 'The call was rejected.';
+  const command = `aws cloudhsmv2 ${name.replace(/\B[A-Z]/g, '-$&').toLowerCase()}`;
+  return {
+    title: hoverTitle(l10n.t(fact.short), name),
+    paragraphs: [
+      joinPhrases([
+        prose(outcome),
+        caller,
+        stream && prose('Log stream: {0}.', inCode(stream.hsm)),
+      ]),
+    ],
+    ...citeFact(fact, [
+      prose(fact.note),
+      isServiceEvent ? [] : prose('Sent by {0}.', inCode(command)),
+    ]),
+  };
 }
 
-function plain(
-  title: string,
-  sentence: string,
-  facts: readonly (readonly [name: string, value: string | undefined])[] = [],
-): Description {
-  return {
-    title,
-    sentences: [sentence],
-    facts: facts.flatMap(([name, value]) => (value === undefined ? [] : [[name, value] as const])),
-    link: undefined,
-  };
+function describeCell(title: Phrase, paragraph: Phrase, meaning = ''): HoverDescription {
+  return { title, paragraphs: [paragraph], ...citeFact({ ...trailSource, name: '', meaning }) };
+}
+
+function listValues(...values: readonly (readonly [string, string | undefined])[]): Phrase {
+  return joinPhrases(
+    values.map(([name, value]) =>
+      value ? prose('{0}: {1}', printable(name), inCode(value, 1000)) : [],
+    ),
+    ' · ',
+  );
 }

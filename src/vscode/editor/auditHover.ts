@@ -2,13 +2,12 @@ import * as vscode from 'vscode';
 import type { Span } from '../../log/event/auditEvent';
 import type { AuditLog } from '../../log/table/auditLog';
 import { describeField } from '../../cluster/describe/describeField';
-import { withSender } from '../../cluster/describe/describeWho';
+import { rawLogContext } from '../../cluster/describe/eventContext';
 import type { Locale } from '../../log/time/moments';
 import { rangeOf } from './eventRange';
 import type { AuditDocuments } from './reading/auditDocuments';
 import { descriptionMarkdown } from './descriptionMarkdown';
 import type { LabelSource } from './reading/labelSource';
-import { describeLabel } from '../../cluster/describe/describeLabel';
 
 /** Explains the value under the mouse. An opcode’s hover also says who sent the command. */
 export class AuditHover implements vscode.HoverProvider {
@@ -39,15 +38,9 @@ export class AuditHover implements vscode.HoverProvider {
       covers(labelSpan, valueSpan, offset),
     );
     if (field === undefined) return undefined;
-    const label = describeLabel(
-      field,
-      log.table.time(row),
-      this.labels?.namesOf(document.uri, log),
-    );
-    const own = describeField(field, event, this.locale, { log, row });
-    const descriptions = [...label, field.id === 'opcode' ? withSender(own, log, row) : own];
+    const context = rawLogContext(log, row, this.labels?.namesOf(document.uri, log));
     return new vscode.Hover(
-      descriptions.map((one) => descriptionMarkdown(one, document.uri)),
+      descriptionMarkdown(describeField(field, event, this.locale, context), document.uri),
       rangeOf(field.labelSpan).union(rangeOf(field.valueSpan)),
     );
   }

@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
-import type { Description } from '../../log/reference/description';
+import type { HoverDescription } from '../../log/reference/hoverDescription';
+import type { Phrase, PhrasePart } from '../../log/text/phrase';
 import { printable } from '../../log/text/printable';
 
 /** Hovers truncate longer texts. */
@@ -16,51 +17,84 @@ export function escapeMarkdown(text: string): string {
 }
 
 /**
- * Renders a description for a hover. The result is untrusted, so command links do not run.
- * @param document contains the event that the description links to
+ * Renders a hover. The result is untrusted, so command links do not run.
+ * @param document contains the events that the description links to
  */
 export function descriptionMarkdown(
-  description: Description,
+  { title, paragraphs, reference, page }: HoverDescription,
   document?: vscode.Uri,
-): vscode.MarkdownString {
-  const { title, sentences, facts, link, citations = [], event } = description;
-  const [first, ...rest] = sentences;
-  const blocks = [`**${escapeMarkdown(title)}**`];
-  if (first !== undefined) blocks.push(escapeMarkdown(first));
-  if (facts.length > 0) {
-    blocks.push(
-      facts
-        .map(([name, value]) => `- ${escapeMarkdown(name)}: ${escapeMarkdown(value)}`)
-        .join('\n'),
-    );
+): vscode.MarkdownString[] {
+  const writer = new HoverWriter(document);
+  for (const phrase of [title, ...paragraphs]) writer.addParagraph(phrase);
+  const hasReference = reference.some(({ length }) => length > 0);
+  if (hasReference || page !== undefined) writer.addMarkdown('\n\n---');
+  for (const phrase of reference) writer.addParagraph(phrase);
+  if (page !== undefined) {
+    // The address is trusted: it is from the reference tables.
+    const link = `[${escapeMarkdown(page.title)}](${page.url} "${escapeMarkdown(page.tooltip)}")`;
+    writer.addMarkdown(`${hasReference ? ' ' : '\n\n'}${link}`);
   }
-  if (event !== undefined) {
-    const place = escapeMarkdown(event.place);
-    const shown = document === undefined ? place : `[${place}](${fileName(document)})`;
-    blocks.push(`${escapeMarkdown(event.name)}: ${shown}`);
-  }
-  blocks.push(...rest.map(escapeMarkdown));
-  // Trusted URLs from the reference tables.
-  const links = [
-    ...(link === undefined ? [] : [`[${escapeMarkdown(vscode.l10n.t('Documentation'))}](${link})`]),
-    ...citations.map(({ url, tooltip }, at) => {
-      const text = at === 0 ? vscode.l10n.t('Source') : vscode.l10n.t('Source {0}', at + 1);
-      return `[${escapeMarkdown(text)}](${url} "${escapeMarkdown(tooltip)}")`;
-    }),
-  ];
-  if (links.length > 0) blocks.push(links.join(' · '));
-  const markdown = new vscode.MarkdownString(blocks.join('\n\n'));
-  if (event !== undefined && document !== undefined) {
-    markdown.baseUri = document.with({ fragment: `L${event.line + 1}` });
-  }
-  return markdown;
+  return writer.sections;
 }
 
-/**
- * A relative link to the document itself. VS Code drops links with custom schemes, but resolves
- * relative ones against `baseUri`.
- */
-function fileName({ path }: vscode.Uri): string {
+class HoverWriter {
+  private section = new vscode.MarkdownString('');
+  readonly sections = [this.section];
+
+  constructor(private readonly document: vscode.Uri | undefined) {}
+
+  addMarkdown(markdown: string): void {
+    this.section.value += markdown;
+  }
+
+  addParagraph(phrase: Phrase): void {
+    if (phrase.length > 0 && this.section.value !== '') this.addMarkdown('\n\n');
+    for (const part of phrase) {
+      const target =
+        part.line === undefined
+          ? undefined
+          : this.document?.with({ fragment: `L${part.line + 1}` });
+      if (target === undefined) this.addMarkdown(partMarkdown(part));
+      else this.addLink(partMarkdown(part), target);
+    }
+  }
+
+  /**
+   * VS Code drops a link to a document that is no file, unless it is relative to `baseUri`. That
+   * also gives the line, so each further link needs a section of its own.
+   */
+  private addLink(text: string, target: vscode.Uri): void {
+    if (target.scheme === 'file') {
+      this.addMarkdown(`[${text}](${target.toString()})`);
+      return;
+    }
+    if (this.section.baseUri !== undefined) {
+      this.section.value = this.section.value.replace(/ · $/, '');
+      this.section = new vscode.MarkdownString('');
+      this.sections.push(this.section);
+    }
+    this.section.baseUri = target;
+    this.addMarkdown(`[${text}](${relativeLink(target)})`);
+  }
+}
+
+function partMarkdown({ text, look }: PhrasePart): string {
+  if (look === undefined) return escapeMarkdown(text);
+  if (look === 'strong') {
+    // The renderer misses the end of bold text after a space, or after one of these, even if escaped.
+    const bold = escapeMarkdown(text)
+      .replace(/\\([`<[])/g, (_, mark: string) => `&#${mark.charCodeAt(0)};`)
+      .replace(/^ | $/g, '&nbsp;');
+    return `**${bold}**`;
+  }
+  // Code has no escapes: it ends only at a run of backticks as long as the one that began it.
+  const code = printable(text, maxLength);
+  const longestRun = Math.max(0, ...(code.match(/`+/g) ?? []).map(({ length }) => length));
+  const fence = '`'.repeat(longestRun + 1);
+  return longestRun === 0 ? `${fence}${code}${fence}` : `${fence} ${code} ${fence}`;
+}
+
+function relativeLink({ path }: vscode.Uri): string {
   const name = path.slice(path.lastIndexOf('/') + 1);
   return `./${encodeURIComponent(name).replace(/[()'*!]/g, (one) => `%${one.charCodeAt(0).toString(16)}`)}`;
 }

@@ -326,6 +326,7 @@ export class ExplorerTab implements vscode.Disposable {
       case 'order':
       case 'copy':
       case 'life':
+      case 'hover':
       case 'closeDetails':
         this.table.receive(message);
     }

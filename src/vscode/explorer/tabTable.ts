@@ -4,6 +4,8 @@ import { idOfRow } from '../../answers/explorerModel/columns/eventIds';
 import type { ExplorerModel } from '../../answers/explorerModel/explorerModel';
 import { nextGap } from '../../answers/explorerModel/missingEvents';
 import { type Details, type Line, type Overview, textOf } from '../../answers/explorerModel/shown';
+import { describeRawField } from '../../answers/explorerModel/table/rawHover';
+import { describeClientRow } from '../../log/client/describeClientRow';
 import { termOf } from '../../log/search/searchTerms';
 import type { FromPage, PageState } from '../../webview/explorer/messages';
 import { firstLines } from './modelWork';
@@ -16,7 +18,18 @@ const linesToEvent = 16;
 
 type TableMessage = Extract<
   FromPage,
-  { type: 'lines' | 'top' | 'select' | 'fold' | 'order' | 'copy' | 'life' | 'closeDetails' }
+  {
+    type:
+      | 'lines'
+      | 'top'
+      | 'select'
+      | 'fold'
+      | 'order'
+      | 'copy'
+      | 'life'
+      | 'closeDetails'
+      | 'hover';
+  }
 >;
 
 /** Serves a tab's table of events: its visible lines, its selection and the details. */
@@ -134,6 +147,9 @@ export class TabTable {
         this.hasDetails = false;
         this.showDetails(undefined);
         break;
+      case 'hover':
+        this.showHover(message.event, message.field);
+        break;
       case 'fold':
         model.fold(message.line, message.isOpen);
         this.changed();
@@ -201,6 +217,15 @@ export class TabTable {
     ];
     this.details = details && { ...details, actions };
     this.tab.send({ type: 'details', details: this.details });
+  }
+
+  private showHover(event: string, field: number): void {
+    const { model, send } = this.tab;
+    const client = this.selectedClientRow;
+    const hover = client
+      ? describeClientRow(client.log, client.row)
+      : describeRawField(model.facts, event, field, vscode.env.language);
+    if (hover !== undefined) send({ type: 'hover', event, field, hover });
   }
 
   private copyLines(first: number, end: number): void {

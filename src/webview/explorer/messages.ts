@@ -1,3 +1,4 @@
+import type { HoverDescription } from '../../log/reference/hoverDescription';
 import type { Suggestion } from '../../log/search/suggestions';
 import type { Details, Line, Overview } from '../../answers/explorerModel/shown';
 import type { pageWords } from './pageWords';
@@ -41,6 +42,14 @@ export interface DetailsSize {
   readonly width?: number | undefined;
 }
 
+/** Asks for the hover of a field in the raw text of the details. */
+export interface HoverRequest {
+  readonly type: 'hover';
+  /** The id of the details. */
+  readonly event: string;
+  readonly field: number;
+}
+
 export type ToPage =
   | { readonly type: 'echo' }
   /**
@@ -62,6 +71,7 @@ export type ToPage =
       readonly lines: readonly Line[];
     }
   | { readonly type: 'details'; readonly details: Details | undefined }
+  | (HoverRequest & { readonly hover: HoverDescription })
   | {
       readonly type: 'suggestions';
       readonly text: string;
@@ -128,6 +138,7 @@ export type FromPage =
   /** The page's IANA time zone, or undefined for UTC. A remote extension host may be in another. */
   | { readonly type: 'zone'; readonly zone: string | undefined }
   | { readonly type: 'closeDetails' }
+  | HoverRequest
   | { readonly type: 'copyLink'; readonly event: string }
   /** Replaces the search's time with one from the menu. */
   | { readonly type: 'time'; readonly term: string }

@@ -64,7 +64,7 @@ class Page {
     this.state = kept ?? { search: '', selected: undefined, top: undefined };
     const links: LinkHost = {
       term: (term, not) => send({ type: 'term', term, not }),
-      follow: (search) => this.follow(search),
+      follow: (search, event) => this.follow(search, event),
       act: (id) => send({ type: 'action', id }),
     };
     this.search = new SearchLine({
@@ -146,6 +146,7 @@ class Page {
         break;
       case 'lines':
       case 'details':
+      case 'hover':
       case 'reveal':
       case 'rowMenu':
         this.events.receive(message);

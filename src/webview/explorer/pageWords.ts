@@ -39,6 +39,7 @@ export function pageWords() {
     local: l10n.t('Local'),
     timeZone: l10n.t('Time zone'),
     closeDetails: l10n.t('Close the Details'),
+    rawTextHelp: l10n.t('Up and Down explain each field.'),
     resizeDetails: l10n.t('Size of the details'),
     details: l10n.t('The selected event'),
   };

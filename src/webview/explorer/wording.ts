@@ -5,8 +5,8 @@ import { button, element } from '../rendering';
 export interface LinkHost {
   /** Adds a term to the search. */
   term(term: string, not: boolean): void;
-  /** Navigates to another search. Escape goes back. */
-  follow(search: string): void;
+  /** Navigates to another search, and selects an event by its id. Escape goes back. */
+  follow(search: string, event?: string): void;
   act(id: string): void;
 }
 
@@ -15,14 +15,14 @@ export interface LinkHost {
  * @param isTabStop whether its links are tab stops
  */
 export function renderWords(words: Words, host: LinkHost, isTabStop = true): readonly Node[] {
-  return words.map(({ text, look, term, search = term, citation, action }) => {
+  return words.map(({ text, look, term, search = term, event, citation, action }) => {
     if (citation !== undefined) {
       return element('a', { class: 'link', href: citation.url, title: citation.tooltip }, text);
     }
     if (action !== undefined) return actionButton({ id: action, label: text }, host);
     if (search !== undefined) {
       const follow = ({ altKey }: MouseEvent): void =>
-        altKey && term !== undefined ? host.term(term, true) : host.follow(search);
+        altKey && term !== undefined ? host.term(term, true) : host.follow(search, event);
       const looks = { class: `link ${look ?? ''}` };
       if (isTabStop) return button(text, follow, looks);
       // A row cuts off a span that does not fit, but would drop a whole button.

@@ -174,12 +174,12 @@ describe('a stream of the sample, opened by its address', () => {
       ,
       sequence = '',
     ] = text.split(/ {2,}/);
-    assert.match(await says(time), /^Time .*\n[^]*UTC: /);
+    assert.match(await says(time), /^Time .*\n[^]*in UTC/);
     assert.match(await says(sequence), /^Sequence number /);
-    assert.match(await says(opcode), /^Opcode /);
-    assert.match(await says(meaning), /^Opcode /);
-    assert.match(await says(outcome), /^Response /);
-    assert.match(await says(response), /^Response /);
+    assert.match(await says(opcode), /^.+ · CN_/);
+    assert.match(await says(meaning), /^.+ · CN_/);
+    assert.match(await says(outcome), /^Succeeded /);
+    assert.match(await says(response), /^Succeeded /);
     if (subject !== '-') assert.match(await says(subject), /^(User name|Private|Public|Key)/);
     assert.equal(await hoverAt(decoded, new vscode.Position(0, 2)), undefined);
   });

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import * as vscode from 'vscode';
+import { liveMarkup } from '../editor/hovers';
 import { trailUri } from '../../../src/vscode/documents/cluster/trailAddress';
 import { trailRecords } from '../../fixtures/sample/trailStory';
 
@@ -56,8 +57,8 @@ describe('documents of CloudTrail events', () => {
     );
     const [content] = hovers[0]?.contents ?? [];
     const { value, isTrusted } = content as vscode.MarkdownString;
-    assert.match(value, /\*\*From where\*\*/);
-    assert.doesNotMatch(value, /(?<!\\)(?:\(command|<img|\$)/);
+    assert.match(value, /\*\*Source address\*\*/);
+    assert.equal(liveMarkup(value), '');
     assert.ok(isTrusted !== true);
   });
 

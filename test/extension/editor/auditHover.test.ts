@@ -71,70 +71,67 @@ const inClassic: Readonly<Partial<Record<FieldId, Expectation>>> = {
   time: [
     'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812',
     /^Time /,
-    /UTC: 2026-03-12T03:12:07\.140812Z/,
-    /Local: .*2026/,
-    /recorded this event/,
+    /2026-03-12T03:12:07\.140812Z/,
+    /Mar 1\d, 2026/,
+    /recorded the event/,
   ],
-  sequence: ['Sequence No : 0x5', /^Sequence number 0x5/, /event 5 since/],
-  rebootCounter: ['Reboot counter : 0x107', /^Reboot counter 0x107/, /reboot count of 263/],
-  commandType: ['Command Type(hex) : CN_MGMT_CMD (0x0)', /^Command type/, /management command/],
+  sequence: ['Sequence No : 0x5', /^Sequence number · 0x5 \(5\)/],
+  rebootCounter: ['Reboot counter : 0x107', /^Reboot counter · 0x107 \(263\)/, /restarts/],
+  commandType: ['Command Type(hex) : CN_MGMT_CMD (0x0)', /^Management command/, /Other types/],
   opcode: [
     'Opcode : CN_LOGIN (0xd)',
-    /^Opcode CN_LOGIN/,
-    /User "payments_app" logged in/,
-    /In key_mgmt_util: loginHSM/,
-    /\[Documentation\]\(https:\/\/docs\.aws\.amazon\.com\//,
+    /^User login · CN_LOGIN/,
+    /payments_app logged in/,
+    /in Client SDK 3, by loginHSM/,
+    /login in the AWS CloudHSM User Guide$/,
   ],
-  sessionHandle: ['Session Handle : 0x7014006', /^Session handle/, /logged in on session/],
+  sessionHandle: ['Session Handle : 0x7014006', /^Session handle/, /payments_app logged in/],
   response: [
     'Response : 163:HSM Error: RET_USER_LOGIN_FAILURE',
-    /^Response 163/,
-    /Code in client tools: 0xa3/,
+    /^Wrong password/,
+    /print this code as 0xa3/,
     /Usual cause: .*password/,
     /What to do: /,
-    /\[Source\]\(https:\/\/docs\.aws\.amazon\.com\/\S+ ".*Azure/,
   ],
-  logType: ['Log type : MGMT_KEY_DETAILS_LOG (1)', /^Log type/, /handles of the keys/],
-  privateKey: ['Priv/Secret Key Handle : 262152', /^Private or secret key handle/, /Hex: 0x40008/],
-  publicKey: ['Public Key Handle : 0', /^Public key handle 0/, /0 means no key/],
-  key: ['Key Handle : 262153', /^Key handle 262153/, /Hex: 0x40009/],
-  userName: ['User Name : payments_app', /^User name payments_app/, /sent this command/],
+  logType: ['Log type : MGMT_KEY_DETAILS_LOG (1)', /^Key details/, /handles of the keys/],
+  privateKey: ['Priv/Secret Key Handle : 262152', /^Key handle/, /0x40008/],
+  publicKey: ['Public Key Handle : 0', /^No key · 0/],
+  key: ['Key Handle : 262153', /^Key handle · 262153/, /0x40009/],
+  userName: ['User Name : payments_app', /^User name · payments_app/, /sent this command/],
   userType: [
     'User Type : CN_CRYPTO_OFFICER (2)',
-    /^User type/,
-    /role admin \(CO\)/,
-    /In CloudHSM CLI: admin/,
+    /^Admin · /,
+    /Called admin in CloudHSM CLI, and CO/,
   ],
-  localTime: ['local time : 03/12/26', /^Local time/, /UTC: 2026-03-12T03:12:07\.140812Z/],
-  hostTime: ['host time : 03/12/26', /^Host time/, /UTC: 2026-03-12T03:12:07\.140851Z/],
-  propagationDelay: ['propagation delay : usec:39', /^Propagation delay usec:39/, /microseconds/],
+  localTime: ['local time : 03/12/26', /^Local time/, /2026-03-12T03:12:07\.140812Z/],
+  hostTime: ['host time : 03/12/26', /^Host time/, /2026-03-12T03:12:07\.140851Z/],
+  propagationDelay: ['propagation delay : usec:39', /^Propagation delay · usec:39/, /microseconds/],
 };
 
 /** The fields that only newer firmware prints, and some that it prints in another place. */
 const inNewer: Readonly<Partial<Record<FieldId, Expectation>>> = {
-  versionNo: ['Version No : 2', /^Log format version 2/, /version 2 of the log format/],
-  opcode: ['Opcode : CN_SHARE_OBJECT (0x12)', /^Opcode CN_SHARE_OBJECT/, /key share/],
-  userId: ['User id : 5', /^User ID 5/, /probably sent/],
+  versionNo: ['Version No : 2', /^Log format version · 2/, /Not documented by AWS/],
+  opcode: ['Opcode : CN_SHARE_OBJECT (0x12)', /^Share or unshare key/, /key share/],
+  userId: ['User id : 5', /^User ID · 5/, /Probably .* sent/],
   userName: ['User Name : payments_app', /^User name/],
-  mechanism: ['Mechanism : 7', /^Mechanism 7/, /mechanism number 7/],
+  mechanism: ['Mechanism : 7', /^Mechanism · 7/, /number of the mechanism/],
   targetUserName: [
     'Target User Name : retired_app',
-    /^Target user name retired_app/,
-    /probably the target/,
+    /^Target user name · retired_app/,
+    /Probably .* target/,
   ],
   targetUserType: [
     'Target User Type : CN_CRYPTO_PRE_OFFICER (6)',
-    /^Target user type/,
-    /role unactivated admin \(PRECO\)/,
-    /In CloudHSM CLI: unactivated-admin/,
+    /^Unactivated admin/,
+    /The role of retired_app/,
   ],
-  targetUserId: ['Target User id : 9', /^Target user ID 9/, /probably the target/],
-  mfaEnabled: ['Mfa enabled : No', /^MFA enabled No/, /multi-factor/],
-  operation: ['Operation : SHARE (1)', /^Operation SHARE/, /shared or unshared/],
-  numberOfUsers: ['Number of Users : 2', /^Number of users 2/, /this many users: 2/],
-  userIds: ['UserIDs : 3,4', /^User IDs 3,4/, /shared or unshared/],
-  publicKey: ['Public Key Handle : 2490397', /^Public key handle/, /Hex: 0x26001d/],
-  privateKey: ['Priv/Secret Key Handle : 2490398', /^Private or secret/, /No other event/],
+  targetUserId: ['Target User id : 9', /^Target user ID · 9/, /Probably .* target/],
+  mfaEnabled: ['Mfa enabled : No', /^MFA enabled · No/, /multi-factor/],
+  operation: ['Operation : SHARE (1)', /^Operation · SHARE/, /shared or unshared/],
+  numberOfUsers: ['Number of Users : 2', /^Number of users · 2/, /how many users/],
+  userIds: ['UserIDs : 3,4', /^User IDs · 3,4/, /shared or unshared/],
+  publicKey: ['Public Key Handle : 2490397', /^Public key handle/, /0x26001d/],
+  privateKey: ['Priv/Secret Key Handle : 2490398', /^Key handle/, /The new private key/],
 };
 
 const everyField: Readonly<Record<Exclude<FieldId, 'unknown'>, Expectation>> = {
@@ -152,16 +149,16 @@ const certificate = {
   "x_new": 1
 }`,
   fields: {
-    objectHandle: [
-      '"object_handle": 72339069014639683',
-      /72339069014639683/,
-      /Hex: 0x101000000000443/,
+    objectHandle: ['"object_handle": 72339069014639683', /72339069014639683/, /0x101000000000443/],
+    opCode: [
+      '"op_code": "SetAttributeValues"',
+      /^Change certificate attributes/,
+      /C_SetAttributeValue/,
     ],
-    opCode: ['"op_code": "SetAttributeValues"', /^Operation/, /attribute/],
-    response: ['"response": "OK"', /^Response/, /succe/i],
-    attributes: ['"attributes": ["Label", "Id"]', /^Changed attributes/, /these attributes/],
-    timestamp: ['"timestamp": 1727301010325', /^Time/, /UTC: 2024-09-25T21:50:10\.325000Z/],
-    unknown: ['"x_new": 1', /^Unknown field "x_new"/, /kept as printed/],
+    response: ['"response": "OK"', /^Succeeded · OK/],
+    attributes: ['"attributes": ["Label", "Id"]', /^Changed attributes/, /without their values/],
+    timestamp: ['"timestamp": 1727301010325', /^Time/, /2024-09-25T21:50:10\.325000Z/],
+    unknown: ['"x_new": 1', /^Unknown field · x_new/, /kept as printed/],
   } satisfies Record<CertificateEvent['fields'][number]['id'], Expectation>,
 };
 
@@ -225,29 +222,28 @@ describe('the hover in an audit log', () => {
   it('warns where the text and the microseconds of a time disagree', async () => {
     const text = auditText().replace('03:12:07.140812', '03:12:05.140812');
     const { words } = await hoverOn(await opened('hover/time.hsmaudit', text), 'usecs:');
-    assert.match(words, /Warning: the text and usecs disagree by 2\.0 s/);
-    assert.match(words, /UTC: 2026-03-12T03:12:07\.140812Z/);
+    assert.match(words, /Warning: The text and usecs disagree by 2\.0 s/);
+    assert.match(words, /2026-03-12T03:12:07\.140812Z/);
   });
 
   it('reports a gap before a sequence number, and names the previous number', async () => {
     const document = await opened('hover/gap.hsmaudit', classic);
     const { words } = await hoverOn(document, 'Sequence No : 0x5');
     const line = document.positionAt(classic.indexOf('Sequence No : 0x1')).line;
-    assert.match(words, new RegExp(`3 events are missing between 0x1 \\(line ${line}\\)`));
-    assert.doesNotMatch((await hoverOn(document, 'Sequence No : 0x6')).words, /missing/);
+    assert.match(words, new RegExp(`lacks 3 events between number 0x1 on line ${line} `));
+    assert.doesNotMatch((await hoverOn(document, 'Sequence No : 0x6')).words, /lacks/);
   });
 
   it('names the login of a session and marks it as inferred', async () => {
     const document = await opened('hover/session.hsmaudit', classic);
     const { words } = await hoverOn(document, 'Session Handle : 0x7014007');
-    assert.match(words, /probably belongs to user "payments_app"/);
-    assert.match(words, /Login \(inferred\): 2026-03-12T03:12:07\.140812Z, line 1/);
+    assert.match(words, /Belongs to the login on line 1 by payments_app \(inferred\)/);
   });
 
   it('names the sender only on the opcode, above the links', async () => {
     const document = await opened('hover/who.hsmaudit', classic);
     const { words } = await hoverOn(document, 'Opcode : CN_DESTROY_OBJECT');
-    assert.match(words, /By payments_app \(inferred\)[^]*\[Documentation\][^\n]*$/);
+    assert.match(words, /payments_app \(inferred from the login on line 1\) deleted[^]*---/);
     assert.doesNotMatch((await hoverOn(document, 'Sequence No : 0x6')).words, /payments_app/);
   });
 
@@ -255,8 +251,7 @@ describe('the hover in an audit log', () => {
     const document = await opened('hover/key.hsmaudit', classic);
     const { words } = await hoverOn(document, 'Priv/Secret Key Handle : 262152');
     const line = classic.slice(0, classic.indexOf('Sequence No : 0x6')).split('\n').length - 1;
-    assert.match(words, /1 other event/);
-    assert.match(words, new RegExp(`: 2026-03-12T03:12:07\\.140812Z, line ${line}\\b`));
+    assert.match(words, new RegExp(`Deleted on line ${line}\\b`));
   });
 
   it('keeps a key handle of 64 bits exact', async () => {
@@ -264,29 +259,28 @@ describe('the hover in an audit log', () => {
       details: { kind: 'keys', secret: 18_446_744_073_709_551_615n, public: 0 },
     });
     const { words } = await hoverOn(await opened('hover/wide.hsmaudit', text), '18446744073709');
-    assert.match(words, /handle 18446744073709551615/);
-    assert.match(words, /Hex: 0xffffffffffffffff/);
+    assert.match(words, /handle · 18446744073709551615/);
+    assert.match(words, /0xffffffffffffffff/);
   });
 
   it('marks an unknown opcode as unknown, and shows it as printed', async () => {
     const text = auditText({ opcode: { name: 'CN_BACKUP_TWICE_V9', code: 0x7777 } });
     const { words } = await hoverOn(await opened('hover/opcode.hsmaudit', text), 'CN_BACKUP_TWICE');
-    assert.match(words, /^Opcode CN_BACKUP_TWICE_V9 \(0x7777\)/);
-    assert.match(words, /Unknown opcode/);
+    assert.match(words, /^Unknown opcode · CN_BACKUP_TWICE_V9 \(0x7777\)/);
     assert.match(words, /a guess/);
   });
 
   it('marks an unknown label as unknown', async () => {
     const text = `${auditText()}\nQuantum state : both`;
     const { words } = await hoverOn(await opened('hover/label.hsmaudit', text), 'Quantum state');
-    assert.match(words, /Unknown label "Quantum state"/);
+    assert.match(words, /Unknown field · Quantum state/);
   });
 
   it('says that the command failed even if the response is unknown', async () => {
     const text = auditText({ response: { code: 4711, verdict: 'error', text: 'NEW' } });
     const { words } = await hoverOn(await opened('hover/response.hsmaudit', text), 'HSM Error');
-    assert.match(words, /The command failed/);
-    assert.match(words, /Code in client tools: 0x1267/);
+    assert.match(words, /^Failed with an unknown code/);
+    assert.match(words, /print this code as 0x1267/);
   });
 
   it('reads lines that end as on Windows', async () => {
@@ -295,7 +289,7 @@ describe('the hover in an audit log', () => {
       await opened('hover/crlf.hsmaudit', text),
       'signing_app',
     );
-    assert.match(words, /^User name signing_app\n/);
+    assert.match(words, /^User name · signing_app\n/);
     assert.equal(range.isSingleLine, true);
   });
 
@@ -310,7 +304,7 @@ describe('the hover in an audit log', () => {
     const edit = new vscode.WorkspaceEdit();
     edit.insert(document.uri, new vscode.Position(0, 0), `${auditText({ sequence: 0x41 })}\n\n`);
     assert.equal(await vscode.workspace.applyEdit(edit), true);
-    assert.match((await hoverOn(document, 'Sequence No : 0x41')).words, /event 65 since/);
+    assert.match((await hoverOn(document, 'Sequence No : 0x41')).words, /0x41 \(65\)/);
     await vscode.commands.executeCommand('workbench.action.files.revert');
   });
 });

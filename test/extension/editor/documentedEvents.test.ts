@@ -1,26 +1,20 @@
 import * as assert from 'node:assert/strict';
-import { existsSync } from 'node:fs';
-import * as path from 'node:path';
 import * as vscode from 'vscode';
 import { fieldOf } from '../../../src/log/event/auditEvent';
 import { AuditLog } from '../../../src/log/table/auditLog';
 import { opcodeByName } from '../../../src/log/reference/opcodes';
-import { projectRoot } from '../../host/projectPaths';
-import { skip } from '../../host/skips';
+import { guideLog } from '../../fixtures/guideEvents';
 import { hoverAt, liveMarkup } from './hovers';
-import { activated, activeEditor, closeEditors, showLine, until } from '../openDocuments';
+import { activated, activeEditor, closeEditors, file, showLine, until } from '../openDocuments';
 
-/** The events from AWS's documentation, which are not in this repository. */
-const documented = path.join(projectRoot, '../shared/reference/samples/documented-events.log');
 const count = 29;
 
 describe('the events that AWS documents @data', () => {
   let document: vscode.TextDocument;
 
-  before(async function () {
-    if (!existsSync(documented)) skip(this, 'there is no copy of the events that AWS documents');
+  before(async () => {
     await activated();
-    document = await vscode.workspace.openTextDocument(documented);
+    document = await vscode.workspace.openTextDocument(await file('documented.log', guideLog()));
   });
   after(closeEditors);
 

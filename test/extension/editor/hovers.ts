@@ -41,33 +41,31 @@ export async function hoverOn(document: vscode.TextDocument, text: string): Prom
   return hover;
 }
 
+/** An escape, or else a code span, in which nothing is interpreted. */
+const escapeOrCode = /\\([!-/:-@[-`{-~])|(`+)(?!`)(.*?[^`])\2(?!`)/g;
+
+/** A link that a hover makes: to a page of the reference tables, or to a line of its document. */
+const ownLink =
+  /(?<!\\)\[((?:\\.|[^\]\\])*)\]\((?:https:\/\/[\w./#?=&-]+ "(?:\\.|[^"\\])*"\)$|(?:\.\/[\w.%-]+|file:[\w./%~-]+#L\d+)\))/gm;
+
 function words(markdown: string): string {
   return markdown
+    .replace(ownLink, '$1')
     .replace(/(?<!\\)\*\*/g, '')
     .replace(/&nbsp;/g, ' ')
-    .replace(/\\([!-/:-@[-`{-~])/g, '$1');
+    .replace(escapeOrCode, '$1$3')
+    .replace(/&#(\d+);/g, (_, code: string) => String.fromCharCode(Number(code)));
 }
-
-/** Links to the pages that the reference tables name, on a line of their own. */
-const referenceLink =
-  /^(?:(?:^| · )\[(?:Documentation|Source(?: \d)?)\]\(https:\/\/[\w./#?=&-]+(?: "(?:\\.|[^"\\])*")?\))+$/;
 
 /**
  * The punctuation that a renderer could interpret, after removing escapes and the hover's own
- * markup (bold title, list items, the Documentation and Source links, one event link).
+ * markup: code, bold text, the rule and its links.
  */
 export function liveMarkup(markdown: string): string {
   return markdown
-    .split('\n')
-    .map((line) =>
-      line
-        .replace(referenceLink, '')
-        .replace(/^[\w ]+: \[((?:\\.|[^\]\\])*)\]\(\.\/[\w.%-]+(?:#[\w,-]+)?\)$/, '$1')
-        .replace(/\\[!-/:-@[-`{-~]/g, '')
-        .replace(/&nbsp;/g, '')
-        .replace(/^\*\*([^*]*)\*\*$/, '$1')
-        .replace(/^- ([^:]*): /, '$1'),
-    )
-    .join('\n')
+    .replace(escapeOrCode, 'x')
+    .replace(ownLink, '$1')
+    .replace(/&nbsp;|&#(?:60|91|96);|^---$/gm, 'x')
+    .replace(/\*\*([^*\n]+)\*\*/g, '$1')
     .replace(/[^!-/:-@[-`{-~]/g, '');
 }

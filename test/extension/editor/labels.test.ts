@@ -81,7 +81,10 @@ describe('labels in a raw log', () => {
     assert.deepEqual((await outlineOf(document)).slice(0, 4), ['bob', '', '', 'tls-root 7']);
     const hovers = await hoversOf(document);
     assert.doesNotMatch(hovers[0] ?? '', /tls/);
-    assert.match(hovers[4] ?? '', /^\*\*ledger master 8\*\*\s+Inferred\\: keys[^]*Owner: bob/);
+    assert.match(
+      hovers[4] ?? '',
+      /^\*\*Key ledger master\*\* · `8`[^]*inferred\\: `keys.*Owner\\: `bob`/,
+    );
     await until('a finding names the key', () =>
       vscode.languages
         .getDiagnostics(document.uri)

@@ -30,7 +30,7 @@ describe('hostile text in a log', () => {
     const document = await opened('hostile/session.hsmaudit', auditLog(loginOf(name), wrap));
     const hover = await hoverOn(document, 'Session Handle : 0x7014007');
     isPlain(hover);
-    assert.ok(hover.words.includes(`user "${name}"`), hover.words);
+    assert.ok(hover.words.includes(`by ${name} (inferred)`), hover.words);
   });
 
   it('has its bidirectional control characters made visible', async () => {
@@ -38,7 +38,7 @@ describe('hostile text in a log', () => {
     const hover = await hoverOn(document, 'gnp.exe');
     isPlain(hover);
     assert.doesNotMatch(hover.markdown, /\u202e/);
-    assert.match(hover.words, /^User name a\\u202egnp\.exe\n/);
+    assert.match(hover.words, /^User name · a\\u202egnp\.exe\n/);
   });
 
   it('that is very long is cut in a hover, and not in the log', async () => {
@@ -55,7 +55,7 @@ describe('hostile text in a log', () => {
     const document = await opened('hostile/ends.hsmaudit', auditLog(loginOf(name)));
     const hover = await hoverOn(document, 'User Name');
     isPlain(hover);
-    assert.match(hover.words, /^User name a\\u2028b\\u0085c\\u000bd\\u001b\[31m\n/);
+    assert.match(hover.words, /^User name · a\\u2028b\\u0085c\\u000bd\\u001b\[31m\n/);
   });
 
   it('in a file name does not break the address of the decoded view', async () => {

@@ -8,6 +8,7 @@ import { factSentences } from '../../../src/log/reference/description';
 import type { Confidence, Fact } from '../../../src/log/reference/fact';
 import { certificateFieldFacts, fieldFacts } from '../../../src/log/reference/fields';
 import { logTypes } from '../../../src/log/reference/logTypes';
+import { pageName } from '../../../src/log/reference/pageNames';
 import { metrics } from '../../../src/log/reference/metrics';
 import { trailCalls, trailServiceEvents } from '../../../src/log/reference/trailEvents';
 import { opcodes } from '../../../src/log/reference/opcodes';
@@ -161,6 +162,15 @@ describe('the sources of the reference tables', () => {
     const named = new Set(Object.values(tables).flatMap((rows) => rows.map((row) => row.source)));
     const unnamed = Object.keys(sources).filter((key) => !named.has(key as keyof typeof sources));
     assert.deepEqual(unnamed, ['aws-limits', 'aws-monitoring-guidance']);
+  });
+
+  it('should have a name for each page of AWS that a hover links to', () => {
+    const { metrics: _withoutHovers, ...hovered } = tables;
+    const links = [...Object.values(hovered).flat(), ...pkcs11Advice].map(({ link = '' }) => link);
+    assert.deepEqual(
+      links.filter((link) => link.includes('docs.aws.') && pageName(link) === undefined),
+      [],
+    );
   });
 
   it('should be cited with a link into the source that is named', () => {

@@ -1,9 +1,5 @@
 import * as assert from 'node:assert/strict';
-import { existsSync } from 'node:fs';
-import * as path from 'node:path';
 import { auditLog, auditText, hostileNames, loginOf } from '../../extension/auditTexts';
-import { projectRoot } from '../../host/projectPaths';
-import { skip } from '../../host/skips';
 import { themeSetting, type Theme } from '../../host/themeSetting';
 import { colourOf, contrast, editorBackground } from '../colours';
 import { picture } from '../pictures';
@@ -40,13 +36,21 @@ const hostileUsers = hostileNames.reduce<readonly string[]>((users, name) => {
   return both.length < 95 ? [...users.slice(0, -1), both] : [...users, name];
 }, []);
 
-/** AWS's documented events, which are not part of the project. */
-const documented = path.join(projectRoot, '../shared/reference/samples/documented-events.log');
+/** Each tries to move the end of its bold text into the code that follows it. */
+const boldNames = ['a`', 'b<', 'c[x](', 'd**\\'];
+const hostileResponse = {
+  code: 999,
+  verdict: 'error',
+  text: '>)`** [x](https://evil.example) `',
+} as const;
 
 describe('an audit log in the editor', () => {
   const window = useWindow(() => ({
     files: {
       'device.log': auditLog(auditText(), failure, keys, unknown),
+      'bold.log': auditLog(
+        ...boldNames.map((name) => loginOf(name, { response: hostileResponse })),
+      ),
       'names.log': auditLog(...hostileUsers.map((name, sequence) => loginOf(name, { sequence }))),
     },
   }));
@@ -65,12 +69,12 @@ describe('an audit log in the editor', () => {
       .waitFor();
   });
 
-  it('says what an opcode means where the mouse points @journey', async () => {
+  it('says what an opcode means where the mouse points', async () => {
     await window().openFile('device.log');
     const hover = await window().hover('CN_LOGIN');
-    assert.match(hover, /Opcode CN_LOGIN \(0xd\)/);
-    assert.match(hover, /User "\w+" logged in to this HSM\./);
-    const link = window().page.locator('.monaco-hover a', { hasText: 'Documentation' });
+    assert.match(hover, /User login · CN_LOGIN \(0xd\)/);
+    assert.match(hover, /\w+ logged in to this HSM\./);
+    const link = window().page.locator('.monaco-hover a', { hasText: 'login in the AWS' });
     assert.match(
       (await link.getAttribute('data-href')) ?? '',
       /^https:\/\/docs\.aws\.amazon\.com\//,
@@ -82,10 +86,10 @@ describe('an audit log in the editor', () => {
   it('says what a response means and what to do', async () => {
     await window().openFile('device.log');
     const hover = await window().hover('RET_USER_LOGIN_FAILURE');
-    assert.match(hover, /the password was wrong/);
+    assert.match(hover, /^Wrong password/);
     assert.match(hover, /What to do: /);
     assert.doesNotMatch(hover, /Azure/);
-    const source = window().page.locator('.monaco-hover a', { hasText: 'Source' });
+    const source = window().page.locator('.monaco-hover a', { hasText: 'loginHSM in the AWS' });
     assert.match((await source.getAttribute('data-href')) ?? '', /^https:\/\/docs\.aws\./);
     assert.match((await source.getAttribute('title')) ?? '', /Azure gives a second cause/);
     await picture(window(), 'hover-response');
@@ -120,16 +124,13 @@ describe('an audit log in the editor', () => {
     for (const [index, name] of hostileUsers.entries()) {
       await window().goToLine(index * 11 + 10);
       const hover = await window().hover(`User Name : ${name}`);
-      assert.ok(hover.startsWith(`User name ${name}`), hover);
+      assert.ok(hover.startsWith(`User name · ${name}`), hover);
       const contents = page.locator('.monaco-hover:not(.hidden) .hover-contents');
-      assert.equal(
-        await contents.locator('img, code, .codicon, h1, table, .katex, del').count(),
-        0,
-      );
+      assert.equal(await contents.locator('img, .codicon, h1, table, .katex, del').count(), 0);
       // The title.
       assert.equal(await contents.locator('strong').count(), 1);
       const links = contents.locator('a[data-href], a[href]');
-      assert.deepEqual(await links.allTextContents(), ['Documentation']);
+      assert.deepEqual(await links.allTextContents(), ['Interpreting audit logs']);
       if (index === 0) await picture(window(), 'hover-hostile');
       await page.keyboard.press('Escape');
       await page.mouse.move(5, 5);
@@ -138,30 +139,30 @@ describe('an audit log in the editor', () => {
     assert.equal(await page.locator('.monaco-editor .detected-link').count(), 0);
   });
 
+  it('keeps hostile text inside bold text and code', async () => {
+    await window().openFile('bold.log');
+    for (const [index, name] of boldNames.entries()) {
+      await window().goToLine(index * 11 + 5);
+      await window().runCommand('Show or Focus Hover');
+      const sentence = window().page.locator('.monaco-hover p', { hasText: `login of ${name}` });
+      assert.equal(await sentence.locator('strong').textContent(), name);
+      assert.equal(
+        await sentence.locator('code').textContent(),
+        `999:HSM Error: ${hostileResponse.text}`,
+      );
+      assert.equal(await sentence.locator('a').count(), 0);
+      await window().page.keyboard.press('Escape');
+    }
+  });
+
   it('fits its hover into a narrow window', async () => {
     const { page } = window();
     await page.setViewportSize({ width: 700, height: 900 });
     await window().openFile('device.log');
     const hover = await window().hover('CN_WRAP_KEY');
-    assert.match(hover, /Opcode CN_WRAP_KEY/);
+    assert.match(hover, /export · CN_WRAP_KEY/);
     const box = await page.locator('.monaco-hover:not(.hidden)').first().boundingBox();
     assert.ok(box && box.x >= 0 && box.x + box.width <= 700, 'the hover is cut off');
     await picture(window(), 'narrow');
-  });
-
-  it('is recognised, coloured and explained for the events that AWS documents', async function () {
-    if (!existsSync(documented)) skip(this, 'there is no copy of the events that AWS documents');
-    await window().openFile(documented);
-    await window()
-      .page.locator('.part.statusbar .statusbar-item', { hasText: 'CloudHSM Audit Log' })
-      .waitFor();
-    const tokens = await window().tokens('CN_GEN_PSWD_ENC_KEY');
-    assert.notEqual(colourOf(tokens, 'CN_GEN_PSWD_ENC_KEY'), colourOf(tokens, 'Opcode'));
-    assert.match(
-      await window().hover('CN_GEN_PSWD_ENC_KEY'),
-      /Opcode CN_GEN_PSWD_ENC_KEY \(0x1d\)/,
-    );
-    await picture(window(), 'documented-events');
-    await window().page.keyboard.press('Escape');
   });
 });

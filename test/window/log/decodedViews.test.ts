@@ -87,7 +87,7 @@ describe('decoded views in a window of usual width', () => {
     const copy = await window().line('login of ');
     assert.match(plainText(await copy.innerText()), /\+\d+\.\d ms/);
     await picture(window(), 'merged-end');
-    assert.match(await window().hover('login of '), /Inferred, not logged/);
+    assert.match(await window().hover('login of '), /Inferred: matching events/);
     await picture(window(), 'merged-hover');
   });
 

@@ -45,7 +45,7 @@ describe('events in other people’s files', () => {
     it(`have hovers in ${file}, which stays ${name} and opens decoded with a click${mark}`, async () => {
       await window().openFile(file);
       await window().page.getByRole('button', { name: decoded }).waitFor();
-      assert.match(await window().hover('CN_LOGIN'), /Login failed for user "\w+": wrong password/);
+      assert.match(await window().hover('CN_LOGIN'), /The login of \w+ failed: wrong password/);
       await picture(window(), `embedded-${file}`);
       await language(name);
       await window().page.keyboard.press('Escape');

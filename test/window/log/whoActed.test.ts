@@ -41,7 +41,7 @@ describe('who did it, in the editor', () => {
     const hint = page.getByText('by security_officer (inferred)').first();
     await hint.waitFor();
     const hover = await window().hover('CN_DELETE_USER');
-    assert.match(hover, /By security_officer \(inferred\)/);
+    assert.match(hover, /security_officer \(inferred from the login on line \d+\) deleted/);
     await picture(window(), 'who-hover');
     await page.locator('.monaco-hover:not(.hidden) a', { hasText: /line \d+/ }).click();
     const line = await lineAfter(deletion + 4);
@@ -60,7 +60,7 @@ describe('who did it, in the editor', () => {
       await window().goToLine(row + 2);
       await window().line('security_officer (inferred)');
       const hover = await window().hover('security_officer (inferred)');
-      assert.match(hover, /logged in on the same client connection/);
+      assert.match(hover, /logged in on the same connection/);
       await picture(window(), `who-decoded-${theme.toLowerCase().replace(' ', '-')}`);
       await page.locator('.monaco-hover:not(.hidden) a', { hasText: /line \d+/ }).click();
       const line = await lineAfter(row + 2);

@@ -125,7 +125,7 @@ export function clientDetails({ clients, clock }: Explored, place: number): Deta
     rawTitle: l10n.t('Raw text, passwords hidden'),
     raw: printableLines(rows.map((one) => log.text(one)).join('\n'))
       .split('\n')
-      .map((text) => [{ text, look: 'plain' }]),
+      .map((text) => [{ text, look: 'plain', field: description && 0 }]),
   };
 }
 

@@ -13,7 +13,7 @@ import type { EventColumns } from '../columns/eventColumns';
 import type { EventKind } from '../columns/eventKinds';
 import type { Search } from '../../../log/search/search';
 import { hasWildcard } from '../../../log/search/searchTokens';
-import { filledWords } from '../table/sentences';
+import { fillSentence } from '../../../log/text/phrase';
 import type { Banner, Part, Words } from '../shown';
 import { labelledHandle, type LabelledKey } from '../../../log/listings/keyLabel';
 import { labelOfLife, livesOfKey } from '../columns/keyLabels';
@@ -90,7 +90,7 @@ export function subjectFinding(
     index === 0 ? words : [{ text: ', ' }, ...words],
   );
   return {
-    words: [...filledWords(about, name), ...parts, ...on, { text: '.' }],
+    words: [...fillSentence(about, name), ...parts, ...on, { text: '.' }],
     level: 'low',
     search: '',
     link: '',
@@ -138,12 +138,12 @@ function madeWords({ made, madeBy, role, origin }: SubjectLife, clock: Clock): W
   }
   const by: Part = { text: printable(madeBy, 64), look: 'strong' };
   const sentence = isImported ? l10n.t('imported on {0} by {1}') : l10n.t('created on {0} by {1}');
-  return [...kind, ...filledWords(sentence, date, by)];
+  return [...kind, ...fillSentence(sentence, date, by)];
 }
 
 function deletedWords({ deleted, deletedBy }: SubjectLife, clock: Clock): Words {
   const date = clock.date(deleted ?? NaN);
   if (deletedBy === null) return [{ text: l10n.t('deleted on {0}', date) }];
   const by: Part = { text: printable(deletedBy, 64), look: 'strong' };
-  return filledWords(l10n.t('deleted on {0} by {1}'), date, by);
+  return fillSentence(l10n.t('deleted on {0} by {1}'), date, by);
 }

@@ -1,7 +1,8 @@
 import * as l10n from '@vscode/l10n';
-import { describeOpcode } from '../../../cluster/describe/describeName';
 import { describeResponse } from '../../../cluster/describe/describeResponse';
-import { adviceFacts, factSentences, type Description } from '../../../log/reference/description';
+import { advicePhrases, prose } from '../../../log/reference/hoverDescription';
+import { opcodeByName, relativeOf } from '../../../log/reference/opcodes';
+import { fillSentence } from '../../../log/text/phrase';
 import {
   fieldOf,
   type LogEvent,
@@ -32,8 +33,8 @@ import type { OpenIncident } from '../overview/openIncidents';
 import { lineEvents } from './lineEvents';
 import { whoWords, type LineContext } from './eventLines';
 import { termOf } from '../../../log/search/searchTerms';
-import { whatHappenedAt, citedWords, filledWords } from './sentences';
-import { type Details, type Words, type RawLook, textOf } from '../shown';
+import { whatHappenedAt } from './sentences';
+import { type Details, type Words, type RawLook, type RawPart, textOf } from '../shown';
 import { formatHex } from '../../../log/text/exactNumber';
 
 /** The details of the selected event: what it means, what to do, and how its actor is known. */
@@ -51,18 +52,13 @@ export function eventDetails(
   const row = columns.rows[place] ?? 0;
   const event = log.eventAlone(row);
   const time = folds.events.timeAt(place);
-  const { sentences, facts, citations } = descriptionOf(event);
-  const [meaning, ...notes] = sentences;
   const cause = verdict === undefined ? [] : passwordWords(kind, time, verdict);
-  const note = {
-    label: l10n.t('Note'),
-    value: [{ text: notes.join(' '), look: 'quiet' }],
-  } as const;
+  const explanation = outcomeOf(event) === 'failure' ? adviceOf(event) : meaningOf(event);
   const paragraphs: Words[] = [
-    ...(meaning === undefined || cause.length > 0 ? [] : [citedWords(meaning, citations)]),
     ...(locked.has(place) ? [[{ text: lockedSentence() }]] : []),
     ...cause,
-    ...(outcomeOf(event) === 'failure' ? adviceOf(facts, cause.length > 0) : []),
+    // The cause that the log shows replaces the usual one, which leaves what to do.
+    ...(cause.length > 0 ? explanation.slice(-1) : explanation),
   ];
   const actor = record && actorWords(record, kind, row, clock);
   const printed = log.eventText(row);
@@ -75,7 +71,6 @@ export function eventDetails(
     facts: [
       ...incidentFacts(incidentMarks.at(place), kind.log, row),
       ...factsOf(event, kind, clock.full(time), actor),
-      ...(notes.length === 0 ? [] : [note]),
     ],
     rawTitle: shown === printed ? title : l10n.t('{0}, passwords hidden', title),
     raw: rawLines(event.kind, shown),
@@ -100,28 +95,19 @@ function lockedSentence(): string {
   );
 }
 
-/** Describes the operation, or the response if it failed. */
-function descriptionOf(event: LogEvent): Pick<Description, 'sentences' | 'facts' | 'citations'> {
-  const isFailure = outcomeOf(event) === 'failure';
-  if (event.kind === 'certificate') {
-    const { opCode = '', response = '' } = event;
-    const reason = isFailure ? certificateResponseByName(response) : undefined;
-    const fact = reason ?? certificateOperationByName(opCode);
-    if (fact === undefined) return { sentences: [], facts: [] };
-    return { ...factSentences(fact), facts: adviceFacts(reason ?? {}) };
-  }
-  const opcode = fieldOf(event, 'opcode');
-  const response = fieldOf(event, 'response');
-  if (isFailure && response !== undefined) return describeResponse(response);
-  return opcode === undefined ? { sentences: [], facts: [] } : describeOpcode(opcode);
+/** What the operation does. Its notes and its source are in the hover of the raw text. */
+function meaningOf(event: LogEvent): readonly Words[] {
+  const name = (event.kind === 'audit' ? fieldOf(event, 'opcode')?.name : event.opCode) ?? '';
+  const fact = opcodeByName(name) ?? relativeOf(name) ?? certificateOperationByName(name);
+  return [prose(fact?.meaning ?? 'The meaning of this event is not known.')];
 }
 
-/** What to do, plus the usual cause unless the log shows the actual one. */
-function adviceOf(facts: Description['facts'], hasCause: boolean): readonly Words[] {
-  const wanted = [...(hasCause ? [] : [l10n.t('Usual cause')]), l10n.t('What to do')];
-  return facts.flatMap(([name, value]): Words[] =>
-    wanted.includes(name) ? [[{ text: `${name}. `, look: 'strong' }, { text: value }]] : [],
-  );
+/** The usual cause of a failure, and what to do. */
+function adviceOf(event: LogEvent): readonly Words[] {
+  if (event.kind === 'certificate')
+    return advicePhrases(certificateResponseByName(event.response ?? '') ?? {});
+  const response = fieldOf(event, 'response');
+  return response === undefined ? [] : describeResponse(response).paragraphs;
 }
 
 /** Explains a wrong password that the verdict puts down to a change of password. */
@@ -170,7 +156,7 @@ function actorWords(
   if (actor.sure !== 'inferred') return undefined;
   const who = whoWords({ ...kind, who: actor.name, isInferred: true });
   const sentence = l10n.t('{0}, inferred from {1} on the same connection');
-  if (actor.login === undefined) return filledWords(sentence, who, l10n.t('other events'));
+  if (actor.login === undefined) return fillSentence(sentence, who, l10n.t('other events'));
   const [table, login] = [record.tableOf(actor.login), rowOf(actor.login)];
   const time = table.time(login);
   const sequence = termOf('seq', formatHex(table.exactSequence(login) ?? 0));
@@ -178,7 +164,7 @@ function actorWords(
     text: Number.isNaN(time) ? l10n.t('the login') : l10n.t('the login at {0}', clock.time(time)),
     search: [termOf('user', actor.name), sequence, ...timeTerms(time, time)].join(' '),
   };
-  return filledWords(sentence, who, link);
+  return fillSentence(sentence, who, link);
 }
 
 /** @param actor stands in for the name if that is inferred or unknown */
@@ -227,22 +213,22 @@ function incidentFacts(open: OpenIncident | undefined, log: number, row: number)
 /** An event's text as lines, highlighted like the grammar does. */
 function rawLines(kind: LogEvent['kind'], text: string): Details['raw'] {
   const event = decodeEvent(text, { kind, start: 0, end: text.length });
-  const lines: { readonly text: string; readonly look: RawLook }[][] = [[]];
+  const lines: RawPart[][] = [[]];
   let at = 0;
-  const add = (end: number, look: RawLook): void => {
+  const add = (end: number, look: RawLook, field?: number): void => {
     if (end <= at) return;
     for (const [index, piece] of printableLines(text.slice(at, end)).split('\n').entries()) {
       if (index > 0) lines.push([]);
-      if (piece !== '') lines.at(-1)?.push({ text: piece, look });
+      if (piece !== '') lines.at(-1)?.push({ text: piece, look, field });
     }
     at = end;
   };
-  for (const field of event.fields) {
+  for (const [number, field] of event.fields.entries()) {
     const { labelSpan, valueSpan } = field;
     add(labelSpan.offset, 'plain');
-    add(labelSpan.offset + labelSpan.length, 'label');
-    add(valueSpan.offset, 'plain');
-    add(valueSpan.offset + valueSpan.length, lookOf(field, event));
+    add(labelSpan.offset + labelSpan.length, 'label', number);
+    add(valueSpan.offset, 'plain', number);
+    add(valueSpan.offset + valueSpan.length, lookOf(field, event), number);
   }
   add(text.length, 'plain');
   return lines;

@@ -7,6 +7,8 @@ import { documentedName, otherKeyOf, verbOf } from '../../../cluster/record/comm
 import type { ShapeFacts } from '../../../log/scan/shape';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import type { Citation } from '../../../log/reference/description';
+import { pageName } from '../../../log/reference/pageNames';
+import { fillSentence } from '../../../log/text/phrase';
 import { printable } from '../../../log/text/printable';
 import type { EventKind } from '../columns/eventKinds';
 import { wrappingKeyOf } from '../../../cluster/record/wrappingKeys';
@@ -107,7 +109,7 @@ export function whatHappenedAt(
     keyPart(key, names?.label(key, folds.events.timeAt(place)));
   const first = keyWords(folds.events, names, place);
   const other = table && otherKeyOf(table, row) && table.exactHandle(row, 'key');
-  const subject = other ? filledWords(l10n.t('{0} or {1}'), first, part(other)) : first;
+  const subject = other ? fillSentence(l10n.t('{0} or {1}'), first, part(other)) : first;
   const words = whatHappened(kind, subject, life, table?.detail(row, 'targetUserType'));
   if (table === undefined || !hasDetails) return words;
   const isDone = kind.facts.ended === OutcomeCode.success;
@@ -120,7 +122,7 @@ export function whatHappenedAt(
   if (ids !== undefined)
     return [...words, ...about([{ text: l10n.t('user IDs {0}', printable(ids, 64)) }])];
   if (wrapping === undefined) return words;
-  return [...words, ...about(filledWords(l10n.t('wrapping key {0}'), part(wrapping)))];
+  return [...words, ...about(fillSentence(l10n.t('wrapping key {0}'), part(wrapping)))];
 }
 
 function sharingWords({ operation, users }: Sharing, key: Words): Words {
@@ -133,8 +135,8 @@ function sharingWords({ operation, users }: Sharing, key: Words): Words {
     unshare: l10n.t('Stopped sharing {0} with {1}'),
     either: l10n.t('Shared or unshared {0} with {1}'),
   }[operation ?? 'either'];
-  const what = key.length > 0 ? filledWords(l10n.t('key {0}'), key) : l10n.t('a key');
-  return filledWords(sentence, what, whom.slice(1));
+  const what = key.length > 0 ? fillSentence(l10n.t('key {0}'), key) : l10n.t('a key');
+  return fillSentence(sentence, what, whom.slice(1));
 }
 
 /** The sentence for a whole fold. */
@@ -207,7 +209,7 @@ function failureReason(facts: ShapeFacts): string {
 function done(sentence: string, words: Words): Words {
   return words.length === 0
     ? [{ text: sentence.replace(/ ?\{0\}/, '') }]
-    : filledWords(sentence, words);
+    : fillSentence(sentence, words);
 }
 
 export function userPart(name: string): Part {
@@ -232,27 +234,11 @@ function keyPart(handle: ExactNumber, label: string | undefined): Part {
   return { text: labelledHandle(handle, label), term: termOf('key', handle) };
 }
 
-/** Substitutes styled parts for `{0}`, `{1}` in a sentence. */
-export function filledWords(
-  sentence: string,
-  ...values: readonly (string | Part | Words)[]
-): Words {
-  return sentence
-    .split(/(\{\d\})/)
-    .flatMap((piece): Words => {
-      const [, number] = /^\{(\d)\}$/.exec(piece) ?? [];
-      const value = number === undefined ? piece : (values[Number(number)] ?? '');
-      if (typeof value === 'string') return [{ text: value }];
-      return Array.isArray(value) ? (value as Words) : [value as Part];
-    })
-    .filter(({ text }) => text !== '');
-}
-
-/** A sentence from the reference tables, followed by its Source links. */
+/** A sentence from the reference tables, followed by links to its sources. */
 export function citedWords(text: string, citations: readonly Citation[] = []): Words {
   const links = citations.flatMap((citation) => [
     { text: ' ' },
-    { text: l10n.t('Source'), citation },
+    { text: pageName(citation.url) ?? citation.title, citation },
   ]);
   return [{ text }, ...links];
 }

@@ -130,13 +130,25 @@ function factOf({ set, code, name }: ClientCode, call?: string): ClientFact | un
  * @returns undefined if there is nothing to explain
  */
 export function describeClientLine(line: ClientLine, cause?: ClientLine): Description | undefined {
-  if (cause === undefined) return describeExplained(line, explanationOf(line));
-  const isOwn = saysMore(line, cause);
-  const { facts, ...description } =
-    (isOwn ? describeExplained(line, explanationBelow(line, cause)) : describeClientLine(cause)) ??
-    unexplained(cause);
+  const { explained, explanation } = chooseExplanation(line, cause);
+  const known = describeExplained(explained, explanation);
+  if (cause === undefined) return known;
+  const { facts, ...description } = known ?? unexplained(cause);
   const shown = [l10n.t('Cause'), printable(cause.message)] as const;
-  return { ...description, facts: [shown, ...facts, ...(isOwn ? [] : codeFacts(line))] };
+  return {
+    ...description,
+    facts: [shown, ...facts, ...(explained === line ? [] : codeFacts(line))],
+  };
+}
+
+/** Chooses between a line and the error before it: whichever says more, with its explanation. */
+export function chooseExplanation(
+  line: ClientLine,
+  cause: ClientLine | undefined,
+): { readonly explained: ClientLine; readonly explanation: Explanation | undefined } {
+  if (cause !== undefined && saysMore(line, cause))
+    return { explained: line, explanation: explanationBelow(line, cause) };
+  return { explained: cause ?? line, explanation: explanationOf(cause ?? line) };
 }
 
 /** Like `describeClientLine`, with the explanation already chosen. */
@@ -207,8 +219,11 @@ export function codeFacts({ codes }: ClientLine): Description['facts'] {
 }
 
 function codeFact(code: ClientCode): readonly [string, string] {
-  const fact = factOf(code);
-  return [codeName(code), fact === undefined ? l10n.t('not known') : l10n.t(fact.meaning)];
+  return [codeName(code), codeMeaning(code)];
+}
+
+export function codeMeaning(code: ClientCode): string {
+  return l10n.t(factOf(code)?.meaning ?? 'not known');
 }
 
 /** The presumed meanings of message code prefixes. */
@@ -230,7 +245,7 @@ export function describeMessageCode(messageCode: string): Description | undefine
   return { title, sentences: [sentence], facts, link: undefined };
 }
 
-function markFacts({ messageCode }: Pick<ClientLine, 'messageCode'>): Description['facts'] {
+export function markFacts({ messageCode }: Pick<ClientLine, 'messageCode'>): Description['facts'] {
   const meaning = marks[messageCode?.slice(0, 2) ?? ''];
   return messageCode === undefined || meaning === undefined ? [] : [[messageCode, l10n.t(meaning)]];
 }

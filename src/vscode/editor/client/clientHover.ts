@@ -1,11 +1,10 @@
 import * as vscode from 'vscode';
-import type { ClientLog } from '../../../log/client/clientLog';
-import { explainRow, maxDistance } from '../../../log/client/errorRows';
+import { describeClientRow } from '../../../log/client/describeClientRow';
+import { maxDistance } from '../../../log/client/errorRows';
 import { clientLogOf } from '../../../log/client/indexing/clientIndex';
 import { isPiece, recordsIn } from '../../../log/client/lines/wrappedRecords';
-import type { Description } from '../../../log/reference/description';
 import { hostSlicing, inSlices } from '../../../log/slices';
-import { printable, withoutColours } from '../../../log/text/printable';
+import { withoutColours } from '../../../log/text/printable';
 import { descriptionMarkdown } from '../descriptionMarkdown';
 
 /** Explains the error that a line belongs to, or else its own message and codes. */
@@ -28,20 +27,13 @@ export class ClientHover implements vscode.HoverProvider {
     const start = (records.findLast((one) => one.start <= column) ?? records[0])?.start;
     // Lines inside one JSON string share its columns. Use the last one that has an explanation.
     for (const [back, record] of records.toReversed().entries()) {
-      const description = record.start === start ? describeEntry(log, last - back) : undefined;
+      const description =
+        record.start === start ? describeClientRow(log, last - back, lineOf) : undefined;
       if (description === undefined) continue;
       const isPart = records.length > 1 && withoutColours(text) === text;
       const part = isPart ? new vscode.Range(at, record.start, at, record.end) : range;
-      return new vscode.Hover(descriptionMarkdown(description), part);
+      return new vscode.Hover(descriptionMarkdown(description, document.uri), part);
     }
     return undefined;
   }
-}
-
-function describeEntry(log: ClientLog, row: number): Description | undefined {
-  const lead = row + (log.toLead[row] ?? 0);
-  const { description, cause } = explainRow(log, lead);
-  if (description === undefined || cause !== undefined || lead === row) return description;
-  const quoted = [vscode.l10n.t('Cause'), printable(log.line(lead).message)] as const;
-  return { ...description, facts: [quoted, ...description.facts] };
 }

@@ -1,18 +1,15 @@
 import * as vscode from 'vscode';
 import type { LogEvent } from '../../../log/event/auditEvent';
 import type { DecodedColumn } from '../../../log/export/decodedColumns';
-import type { DecodedView } from '../../../answers/decoded/decodedView';
-import type { ShownEvent } from '../../../answers/namedLog';
-import { describeActor } from '../../../cluster/describe/describeWho';
-import type { Description } from '../../../log/reference/description';
+import { describeWho } from '../../../cluster/describe/describeWho';
+import { lineLink, type EventContext } from '../../../cluster/describe/eventContext';
+import { hoverTitle, prose, type HoverDescription } from '../../../log/reference/hoverDescription';
 import { none } from '../../../log/export/decodedCell';
-import { printedActor } from '../../../log/event/who';
 import { describeField } from '../../../cluster/describe/describeField';
 import type { Locale } from '../../../log/time/moments';
 import { descriptionMarkdown } from '../descriptionMarkdown';
-import { loginLine } from './decodedNavigation';
+import { exactLine } from './decodedNavigation';
 import { cellAt, type DecodedLookup } from './decodedViews';
-import { describeLabel } from '../../../cluster/describe/describeLabel';
 
 /** Explains the cell under the mouse in a decoded view. */
 export class DecodedHover implements vscode.HoverProvider {
@@ -28,54 +25,58 @@ export class DecodedHover implements vscode.HoverProvider {
     if (view === undefined || shown === undefined || log === undefined) return undefined;
     const cell = cellAt(view.columns, document, position);
     if (cell === undefined) return undefined;
-    const { row } = shown;
-    const event = log.event(row);
-    const ids = fieldsOf[cell.column];
-    const descriptions =
-      cell.column === 'copies'
-        ? copies(cell.text)
-        : cell.column === 'by'
-          ? who(view, shown)
-          : ids
-              .flatMap((wanted) => event.fields.find(({ id }) => id === wanted) ?? [])
-              .flatMap((field) => [
-                ...describeLabel(field, log.table.time(row), view.parts.names),
-                describeField(field, event, this.locale, { log, row }),
-              ]);
+    const context: EventContext = {
+      log,
+      row: shown.row,
+      logNumber: shown.log,
+      record: view.parts.records,
+      names: view.parts.names,
+      locate: (number, row) => {
+        const line = exactLine(view, { log: number, row });
+        return line === undefined ? undefined : lineLink(line);
+      },
+    };
+    const descriptions = this.describeCell(cell.column, cell.text, context);
     if (descriptions.length === 0) return undefined;
     return new vscode.Hover(
-      descriptions.map((one) => descriptionMarkdown(one, document.uri)),
+      linkPagesOnce(descriptions).flatMap((one) => descriptionMarkdown(one, document.uri)),
       new vscode.Range(position.line, cell.start, position.line, cell.start + cell.text.length),
     );
   }
+
+  private describeCell(
+    column: DecodedColumn,
+    text: string,
+    context: EventContext,
+  ): readonly HoverDescription[] {
+    if (column === 'copies') return text === none ? [] : [describeCopies(text)];
+    if (column === 'by') return [describeWho(context) ?? []].flat();
+    const event = context.log.event(context.row);
+    const fields = fieldsOf[column].flatMap(
+      (wanted) => event.fields.find(({ id }) => id === wanted) ?? [],
+    );
+    // The cell shows each key once, and leaves out handle 0.
+    const isShown = ({ id, value }: (typeof fields)[number], at: number): boolean =>
+      !/key$/i.test(id) || (value !== '0' && fields.findIndex((one) => one.value === value) === at);
+    return fields.filter(isShown).map((field) => describeField(field, event, this.locale, context));
+  }
 }
 
-/** Who sent the command, with a link to the login if it is in the view. */
-function who(view: DecodedView, event: ShownEvent): readonly Description[] {
-  const table = view.logs[event.log]?.log.table;
-  const actor = view.parts.records?.by(event.log, event.row);
-  if (table === undefined || actor === undefined) return [];
-  const line = loginLine(view, event);
-  const isPrinted = printedActor(table, event.row) !== undefined;
-  const login =
-    line === undefined ? undefined : { place: vscode.l10n.t('line {0}', line + 1), line };
-  return [describeActor(actor, isPrinted, login)];
+/** Leaves a page to the last description that links to it. */
+function linkPagesOnce(descriptions: readonly HoverDescription[]): readonly HoverDescription[] {
+  return descriptions.map((one) =>
+    one === descriptions.findLast(({ page }) => page?.url === one.page?.url)
+      ? one
+      : { ...one, page: undefined },
+  );
 }
 
-function copies(text: string): readonly Description[] {
-  if (text === none) return [];
-  return [
-    {
-      title: vscode.l10n.t('Same action: {0}', text),
-      sentences: [
-        vscode.l10n.t(
-          'Inferred, not logged: matching events that are close in time count as one action. A client logs in to every HSM, and copies each new key to the other HSMs.',
-        ),
-      ],
-      facts: [],
-      link: undefined,
-    },
-  ];
+function describeCopies(text: string): HoverDescription {
+  return {
+    title: hoverTitle(vscode.l10n.t('Same action'), text),
+    paragraphs: [prose('Inferred: matching events that are close in time count as one action.')],
+    reference: [prose('A client logs in to every HSM, and copies each new key to the other HSMs.')],
+  };
 }
 
 /** The fields that each column shows, of audit events and then of certificate events. */

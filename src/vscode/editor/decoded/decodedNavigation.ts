@@ -17,13 +17,8 @@ function loginOf(view: DecodedView, { log, row }: ShownEvent): ShownEvent | unde
   return login.log === log && login.row === row ? undefined : login;
 }
 
-/** The line of the sender's login; undefined if it is not in the view. */
-export function loginLine(view: DecodedView, event: ShownEvent): number | undefined {
-  const login = loginOf(view, event);
-  return login && exactLine(view, login);
-}
-
-function exactLine(view: DecodedView, event: ShownEvent): number | undefined {
+/** The line of an event; undefined if it is not in the view. */
+export function exactLine(view: DecodedView, event: ShownEvent): number | undefined {
   const line = view.lineOf(event);
   const shown = line === undefined ? undefined : view.eventAt(line);
   return shown?.log === event.log && shown.row === event.row ? line : undefined;

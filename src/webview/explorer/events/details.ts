@@ -1,31 +1,36 @@
-import type { Details, RawLook } from '../../../answers/explorerModel/shown';
-import { element } from '../../rendering';
+import type { Details, RawPart } from '../../../answers/explorerModel/shown';
+import { differs, element } from '../../rendering';
 import { iconButton } from '../icon';
 import type { PageWords } from '../messages';
-import { actionButton, renderParagraph, type LinkHost } from '../wording';
+import { actionButton, renderParagraph } from '../wording';
+import { FieldHover, type FieldHoverHost } from './fieldHover';
 
 /** The details and raw text of the selected event. */
 export class DetailsView {
   readonly root: HTMLElement;
+  readonly hover: FieldHover;
   private readonly meaning = element('div', { class: 'meaning' });
-  private readonly raw = element('div', { class: 'raw' });
   /** Skips identical renders, which would lose the scroll position and text selection. */
-  private shown: string | undefined;
-  private text: HTMLElement | undefined;
+  private shown: Details | undefined;
+  private readonly header = element('header');
+  private readonly text = element('pre', { tabindex: '0' });
   /** Whether the text was asked for before it arrived. */
   private isFocusDue = false;
 
   constructor(
     words: PageWords,
-    private readonly host: LinkHost,
+    private readonly host: FieldHoverHost,
     close: () => void,
   ) {
+    this.hover = new FieldHover(this.text, host);
+    this.text.setAttribute('aria-description', words.rawTextHelp);
+    const raw = element('div', { class: 'raw' }, this.header, this.text, this.hover.root);
     const closer = iconButton('close', words.closeDetails, close);
     closer.className = 'close';
     this.root = element(
       'section',
       { class: 'details', hidden: '' },
-      element('div', { class: 'parts' }, this.meaning, this.raw),
+      element('div', { class: 'parts' }, this.meaning, raw),
       closer,
     );
     this.root.setAttribute('aria-label', words.details);
@@ -37,16 +42,17 @@ export class DetailsView {
 
   show(details: Details | undefined): void {
     this.root.hidden = details === undefined;
-    const shown = JSON.stringify(details);
-    if (details !== undefined && shown !== this.shown) this.draw(details);
-    this.shown = shown;
-    if (this.isFocusDue) this.text?.focus();
+    if (details && JSON.stringify(details) !== JSON.stringify(this.shown)) this.draw(details);
+    this.shown = details;
+    if (this.isFocusDue) this.text.focus();
     this.isFocusDue = false;
   }
 
   private draw(details: Details): void {
     const { host } = this;
-    const hasFocus = [this.meaning, this.raw].some((part) => part.contains(document.activeElement));
+    const hasFocus = [this.meaning, this.header].some((part) =>
+      part.contains(document.activeElement),
+    );
     const { title, paragraphs, facts, rawTitle, raw, actions = [] } = details;
     this.meaning.replaceChildren(
       element('h2', {}, title),
@@ -60,16 +66,15 @@ export class DetailsView {
         ]),
       ),
     );
-    this.text = element('pre', { tabindex: '0' }, ...raw.flatMap(coloured));
+    // A live log redraws the details, which should not close an open hover.
+    if (differs(this.shown, details, 'id', 'raw')) {
+      this.text.replaceChildren(...raw.flatMap(renderRawLine));
+      this.hover.reset(details.id);
+    }
     this.text.setAttribute('aria-label', rawTitle);
-    this.raw.replaceChildren(
-      element(
-        'header',
-        {},
-        element('span', {}, rawTitle),
-        ...actions.map((action) => actionButton(action, host)),
-      ),
-      this.text,
+    this.header.replaceChildren(
+      element('span', {}, rawTitle),
+      ...actions.map((action) => actionButton(action, host)),
     );
     this.meaning.scrollTop = 0;
     if (hasFocus) this.focusText();
@@ -77,15 +82,19 @@ export class DetailsView {
 
   focusText(): void {
     this.isFocusDue = this.root.hidden === true;
-    this.text?.focus();
+    this.text.focus();
   }
 }
 
-function coloured(
-  parts: readonly { readonly text: string; readonly look: RawLook }[],
-): readonly (Node | string)[] {
-  const line = parts.map(({ text, look }) =>
-    look === 'plain' ? text : element('span', { class: `raw-${look}` }, text),
-  );
-  return [...line, '\n'];
+/** Colours a line, and wraps the parts of each field in one element. */
+function renderRawLine(parts: readonly RawPart[]): readonly (Node | string)[] {
+  const groups: HTMLElement[] = [];
+  for (const [at, { text, look, field }] of parts.entries()) {
+    if (at === 0 || field !== parts[at - 1]?.field)
+      groups.push(element('span', field === undefined ? {} : { 'data-field': String(field) }));
+    groups
+      .at(-1)
+      ?.append(look === 'plain' ? text : element('span', { class: `raw-${look}` }, text));
+  }
+  return [...groups, '\n'];
 }

@@ -24,7 +24,7 @@ export interface EventsHost extends BannerHost, FacetHost, Omit<TableHost, 'plac
 
 type EventsMessage = Extract<
   ToPage,
-  { type: 'overview' | 'lines' | 'details' | 'reveal' | 'rowMenu' }
+  { type: 'overview' | 'lines' | 'details' | 'hover' | 'reveal' | 'rowMenu' }
 >;
 
 /** The Events view: banners, the chart, filters, the table and the details. */
@@ -97,6 +97,9 @@ export class EventsView implements PageView<EventsMessage> {
       case 'details':
         this.details.show(message.details);
         this.host.keep({ isDetailsClosed: message.details === undefined });
+        break;
+      case 'hover':
+        this.details.hover.show(message);
         break;
       case 'rowMenu':
         this.table.runMenuItem(message.item);

@@ -1,30 +1,28 @@
 import assert from 'node:assert/strict';
-import { describeField } from '../../../../src/cluster/describe/describeField';
-import { withSender } from '../../../../src/cluster/describe/describeWho';
 import { shortMeaning } from '../../../../src/cluster/describe/shortMeaning';
 import {
   certificateOperations,
   certificateResponses,
 } from '../../../../src/log/reference/certificateEvents';
 import { commandTypes } from '../../../../src/log/reference/commandTypes';
-import type { Description } from '../../../../src/log/reference/description';
+import type { HoverDescription } from '../../../../src/log/reference/hoverDescription';
 import { certificateFieldFacts, fieldFacts } from '../../../../src/log/reference/fields';
 import { logTypes } from '../../../../src/log/reference/logTypes';
 import { opcodes } from '../../../../src/log/reference/opcodes';
 import { responses } from '../../../../src/log/reference/responses';
 import { userTypes } from '../../../../src/log/reference/userTypes';
 import { AuditLog } from '../../../../src/log/table/auditLog';
-import { Locale } from '../../../../src/log/time/moments';
+import { fieldHovers, phraseText } from '../../../fixtures/hoverText';
 import { clockText } from '../../../fixtures/sample/eventText';
 
-interface Hover extends Description {
+interface Hover extends HoverDescription {
+  readonly text: string;
   readonly field: string;
   readonly hint: string | undefined;
   readonly opcode: string | undefined;
   readonly isFailure: boolean;
 }
 
-const locale = new Locale(() => Date.UTC(2026, 2, 12), 'en', 'UTC');
 const failures = responses.filter(({ code }) => code !== 0n);
 
 function inTurn<Row>(rows: readonly Row[], at: number): Row {
@@ -87,22 +85,14 @@ function certificateEvent(at: number): string {
 
 function hoversIn(text: string, isFailure = false): readonly Hover[] {
   const log = AuditLog.of(text);
-  const { kind, fields } = log.event(0);
-  return fields.map((field) => {
-    const own = describeField(field, log.event(0), locale, { log, row: 0 });
-    return {
-      ...(field.id === 'opcode' ? withSender(own, log, 0) : own),
-      field: `${kind} ${field.id}`,
-      hint: shortMeaning(field),
-      opcode: log.table.opcode(0),
-      isFailure,
-    };
-  });
-}
-
-function sentencesOf({ sentences, facts }: Hover): readonly string[] {
-  const texts = [...sentences, ...facts.map(([, value]) => value)];
-  return texts.flatMap((text) => text.split(/(?<=\.) (?=[A-Z\d])/));
+  return fieldHovers(log, 0).map(({ field, hover, text }) => ({
+    ...hover,
+    text,
+    field: `${log.event(0).kind} ${field.id}`,
+    hint: shortMeaning(field),
+    opcode: log.table.opcode(0),
+    isFailure,
+  }));
 }
 
 describe('the hovers of every opcode, type, response and field @slow', () => {
@@ -118,42 +108,50 @@ describe('the hovers of every opcode, type, response and field @slow', () => {
     ];
   });
 
-  it('have no sentence that is the same for all values of a field', () => {
+  it('cover every field', () => {
     for (const field of [
       ...Object.keys(fieldFacts).map((id) => `audit ${id}`),
       ...Object.keys(certificateFieldFacts).map((id) => `certificate ${id}`),
-    ]) {
-      const [first, ...others] = of(field).map(sentencesOf);
-      assert.ok(first && others.length > 0, field);
-      const everywhere = first.filter((text) => others.every((other) => other.includes(text)));
-      assert.deepEqual(everywhere, [], field);
+    ])
+      assert.ok(of(field).length > 0, field);
+  });
+
+  it('begin with the meaning and the value, and end with a link', () => {
+    for (const { text } of hovers) {
+      assert.match(text, /^\*\*[A-Z][^*]+\*\* · `[^`]+`(?: \(\w+\))?\n[^]*\[.+\]\(.*\)$/);
+      assert.doesNotMatch(text, /undefined| {2}| \.|[{}“]/);
     }
   });
 
-  it('begin with a whole sentence, and have a link', () => {
-    for (const { title, sentences, link, citations = [] } of hovers) {
-      assert.match(sentences[0] ?? '', /^[A-Z“][^{}]*[.:]$/, title);
-      assert.doesNotMatch(sentences.join(' '), /undefined| {2}| \./, title);
-      assert.ok(link !== undefined || citations.length > 0, title);
+  it('say on the opcode that a command failed, and only on the response what to do', () => {
+    for (const { field, text, isFailure } of hovers.filter((one) =>
+      one.field.startsWith('audit'),
+    )) {
+      if (field === 'audit opcode') assert.equal(/ failed\b.*: /.test(text), isFailure, text);
+      const hasAdvice = /Usual cause:.*\n.*What to do:/.test(text);
+      assert.equal(hasAdvice, isFailure && field === 'audit response', text);
     }
   });
 
-  it('say first that a command failed, then why and what to do', () => {
-    const failed = [...of('audit opcode'), ...of('audit response')].filter((one) => one.isFailure);
-    for (const { title, field, sentences, facts } of failed) {
-      if (field === 'audit opcode') assert.match(sentences[0] ?? '', / failed\b.*: /, title);
-      const labels = facts.slice(0, 2).map(([label]) => label);
-      assert.deepEqual(labels, ['Usual cause', 'What to do'], title);
+  it('keep the doubt about an opcode, and mark what AWS does not document', () => {
+    for (const { text, opcode, paragraphs, isFailure } of of('audit opcode')) {
+      const { meaning, confidence } = opcodes.find(({ name }) => name === opcode)!;
+      assert.equal(/not documented by AWS/i.test(text), confidence !== 'documented', text);
+      if (!isFailure)
+        assert.equal(
+          /probably/i.test(phraseText(paragraphs.flat())),
+          /probably/i.test(meaning),
+          text,
+        );
     }
   });
 
-  it('give no advice on a success, and keep the doubt about an opcode', () => {
-    for (const { title, opcode, sentences, facts, isFailure } of of('audit opcode')) {
-      if (isFailure) continue;
-      assert.doesNotMatch(facts.join(), /What to do/, title);
-      const { meaning = '' } = opcodes.find(({ name }) => name === opcode) ?? {};
-      assert.equal(/probably/i.test(sentences[0] ?? ''), /probably/i.test(meaning), title);
-    }
+  it('follow the name of a sender with a verb', () => {
+    for (const { text } of of('audit opcode'))
+      assert.doesNotMatch(
+        text,
+        /^\*\*user\d+\*\* (?!(?:\(inferred\) |probably )?(?:\w+ed|set|read|sent) )/m,
+      );
   });
 
   it('come with hints that are short enough to be shown whole', () => {

@@ -1,55 +1,52 @@
 import assert from 'node:assert/strict';
 import { describeWho } from '../../../../src/cluster/describe/describeWho';
+import { rawLogContext } from '../../../../src/cluster/describe/eventContext';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { clusterStory } from '../../../fixtures/cluster/clusterStory';
+import { hoverText } from '../../../fixtures/hoverText';
 
 const [first, second] = clusterStory().hsms.map(({ events }) => events);
 const written = (events = first ?? []): AuditLog =>
   AuditLog.of(events.map(({ text }) => `${text}\n\n`).join(''));
 
 /** Describes the first event that has this opcode and contains `text`. */
-function describing(log: AuditLog, opcode: string, text = '') {
+function describing(log: AuditLog, opcode: string, text = ''): string {
   const row = [...Array(log.length).keys()].find(
     (one) => log.table.opcode(one) === opcode && log.eventText(one).includes(text),
   );
   assert.ok(row !== undefined);
-  return { row, title: undefined, sentences: [], event: undefined, ...describeWho(log, row) };
+  return hoverText(describeWho(rawLogContext(log, row))!);
 }
 
 describe('who did it, in words', () => {
-  it('is marked where it is inferred, and names the event of the login', () => {
+  it('is marked where it is inferred, and links to the login', () => {
     const log = written();
-    const { title, sentences, event, row } = describing(log, 'CN_DELETE_USER', 'maintenance');
-    assert.equal(title, 'By security_officer (inferred)');
-    assert.match(sentences.join(' '), /logged in on the same client connection/);
-    assert.equal(event?.name, 'Login');
-    const login = log.table.rowAtLine(event.line);
-    assert.ok(login < row);
+    const text = describing(log, 'CN_DELETE_USER', 'maintenance');
+    const [, line] =
+      /security_officer\*\* \(inferred from \[the login on line (\d+)\]\(#\1\)/.exec(text) ?? [];
+    const login = log.table.rowAtLine(Number(line) - 1);
     assert.deepEqual(
       [log.table.opcode(login), log.table.user(login)],
       ['CN_LOGIN', 'security_officer'],
     );
-    assert.match(event.place, new RegExp(`, line ${event.line + 1}$`));
   });
 
-  it('is recorded where the event prints it, and a login leads to no other event', () => {
-    const { title, sentences, event } = describing(written(), 'CN_LOGIN', 'security_officer');
-    assert.equal(title, 'By security_officer');
-    assert.match(sentences.join(' '), /itself names this user/);
-    assert.equal(event, undefined);
+  it('is recorded where the event prints it, and claims no login', () => {
+    for (const opcode of ['CN_LOGIN', 'CN_LOGOUT'])
+      assert.match(
+        describing(written(), opcode, 'security_officer'),
+        /Sent by \*\*security_officer\*\*\.\n---\nThe event itself names this user/,
+      );
   });
 
-  it('is left out for commands that no user sends', () => {
-    for (const opcode of ['CN_INIT_TOKEN', 'CN_BACKUP_BEGIN']) {
-      assert.equal(describing(written(), opcode).title, undefined, opcode);
-    }
+  it('is AWS only for its own opcodes', () => {
+    for (const opcode of ['CN_INIT_TOKEN', 'CN_BACKUP_BEGIN', 'CN_CREATE_APPLIANCE_USER'])
+      assert.match(describing(written(), opcode), /AWS does this itself/, opcode);
+    const deletions = written(first?.filter(({ text }) => text.includes('CN_DELETE_USER')));
+    assert.doesNotMatch(describing(deletions, 'CN_DELETE_USER'), /AWS/);
   });
 
   it('says why nobody can be named', () => {
-    assert.match(
-      describing(written(), 'CN_CREATE_APPLIANCE_USER').sentences.join(' '),
-      /has no login for the command/,
-    );
     const both = [...(first ?? []).slice(0, 60), ...(second ?? []).slice(0, 60)];
     const mixed = written(
       both
@@ -61,8 +58,6 @@ describe('who did it, in words', () => {
         }))
         .sort((one, other) => Number(one.usecs - other.usecs)),
     );
-    const { title, sentences } = describing(mixed, 'CN_EXTRACT_MASKED_OBJECT_USER');
-    assert.equal(title, 'Sender not known');
-    assert.match(sentences.join(' '), /cannot be determined: the log mixes several HSMs/);
+    assert.match(describing(mixed, 'CN_EXTRACT_MASKED_OBJECT_USER'), /unknown: .* mixes HSMs/);
   });
 });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { clockText } from '../../../fixtures/sample/eventText';
-import { describeSession } from '../../../../src/cluster/describe/describeHandle';
+import { fieldHovers } from '../../../fixtures/hoverText';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { loginOfSession, sequenceGap, sessionOf } from '../../../../src/cluster/subjects/relations';
 
@@ -230,8 +230,10 @@ describe('a session in a log that does not name its HSMs', () => {
       assert.equal(loginOfSession(events, row), undefined);
       assert.equal(sessionOf(events, row), undefined);
       assert.match(
-        describeSession({ number: 1n }, { log: events, row }).sentences.join(' '),
-        /cannot be determined/,
+        fieldHovers(events, row)
+          .map(({ text }) => text)
+          .join(),
+        /The sender is unknown: .* mixes HSMs/,
       );
     });
   }

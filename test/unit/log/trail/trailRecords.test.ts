@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import * as fc from 'fast-check';
 import { cellInLine } from '../../../../src/log/text/tableCells';
+import { hoverText } from '../../../fixtures/hoverText';
 import { describeTrail } from '../../../../src/log/trail/describeTrail';
 import { trailCalls, trailServiceEvents } from '../../../../src/log/reference/trailEvents';
 import { trailEvent } from '../../../../src/log/trail/trailEvent';
@@ -164,7 +165,7 @@ describe('a decoded event of CloudTrail', () => {
 
   it('explains the outcome of an asynchronous call, a read-only call and a service event', () => {
     const ended = (members: Readonly<Record<string, unknown>>): string | undefined =>
-      describeTrail(trailEvent(record(members)), 'outcome').sentences[0];
+      hoverText(describeTrail(trailEvent(record(members)), 'outcome'));
     assert.match(ended({}) ?? '', /can still fail/);
     assert.match(ended({ eventName: 'DescribeClusters' }) ?? '', /changes nothing/);
     assert.match(ended({ eventType: 'AwsServiceEvent' }) ?? '', /by itself/);
@@ -173,11 +174,18 @@ describe('a decoded event of CloudTrail', () => {
   it('distinguishes an API call from a service event of the same name', () => {
     const call = trailEvent(record({ eventName: 'DeleteBackup' }));
     const service = trailEvent(record({ eventName: 'DeleteBackup', eventType: 'AwsServiceEvent' }));
-    assert.match(describeTrail(call, 'event').title, /^API call DeleteBackup$/);
-    assert.match(describeTrail(service, 'event').title, /^DeleteBackup, by CloudHSM itself$/);
-    assert.notDeepEqual(
-      describeTrail(call, 'event').sentences,
-      describeTrail(service, 'event').sentences,
+    assert.match(
+      hoverText(describeTrail(call, 'event')),
+      /Delete a backup[^]*`aws cloudhsmv2 delete-backup`/,
+    );
+    assert.match(hoverText(describeTrail(service, 'event')), /Backup expired[^]*acted by itself/);
+  });
+
+  it('does not say that a rejected call had its effect', () => {
+    const call = trailEvent(record({ eventName: 'DeleteBackup', errorCode: 'AccessDenied' }));
+    assert.match(
+      hoverText(describeTrail(call, 'event')),
+      /`DeleteBackup`\nThe call was rejected\./,
     );
   });
 
@@ -192,11 +200,11 @@ describe('a decoded event of CloudTrail', () => {
         }),
       );
       const description = describeTrail(event, 'event');
-      assert.equal(description.sentences[0], meaning);
-      assert.equal(description.link, link);
+      assert.ok(hoverText(description).includes(meaning), name);
+      assert.equal(description.page?.url, link);
     }
     const unknown = describeTrail(trailEvent(record({ eventName: 'MakeCoffee' })), 'event');
-    assert.match(unknown.sentences[0] ?? '', /^This event type is unknown/);
+    assert.match(hoverText(unknown), /Unknown event/);
   });
 
   it('names the stream that an HSM begins or ends, but not for a rejected call', () => {
@@ -230,17 +238,16 @@ describe('a decoded event of CloudTrail', () => {
         }),
       );
       const [, line = ''] = trailText([event]).text.split('\n');
-      return { outcome: line.split(/ {2,}/)[1], hover: describeTrail(event, 'outcome') };
+      return { outcome: line.split(/ {2,}/)[1], hover: hoverText(describeTrail(event, 'outcome')) };
     };
     const failure = { ConsoleLogin: 'Failure' };
     const failed = signIn({ errorMessage: 'Failed authentication', responseElements: failure });
     assert.equal(failed.outcome, 'REJECTED Failed authentication');
-    assert.equal(failed.hover.title, 'Rejected: Failed authentication');
-    assert.deepEqual(failed.hover.facts, [], 'the message is the title');
+    assert.match(failed.hover, /Rejected\*\* · `Failed authentication`\n---/);
     assert.equal(signIn({ responseElements: failure }).outcome, 'REJECTED Failure');
     const coded = signIn({ errorCode: 'AccessDenied', errorMessage: 'No.' });
     assert.equal(coded.outcome, 'REJECTED AccessDenied');
-    assert.deepEqual(coded.hover.facts, [['Message', 'No.']]);
+    assert.match(coded.hover, /^Message: `No\.`$/m);
     const accepted = signIn({ errorMessage: '', responseElements: { ConsoleLogin: 'Success' } });
     assert.equal(accepted.outcome, 'ok');
   });
@@ -254,8 +261,7 @@ describe('a decoded event of CloudTrail', () => {
       }),
     );
     assert.deepEqual(shared.targets, ['backup-sampledemo2a']);
-    const asked = new Map(describeTrail(shared, 'on').facts);
-    assert.equal(asked.get('policy'), '{"Principal":"999999999999"}');
+    assert.match(hoverText(describeTrail(shared, 'on')), /policy: `{"Principal":"9{12}"}`/);
     const expired = trailEvent(
       record({ eventType: 'AwsServiceEvent', resources: [{ ARN: backupArn }] }),
     );
@@ -263,11 +269,10 @@ describe('a decoded event of CloudTrail', () => {
     const copy = trailEvent(
       record({ requestParameters: { backupId: 'backup-a', to: { region: 'us-east-1', days: 9 } } }),
     );
-    assert.deepEqual(describeTrail(copy, 'on').facts, [
-      ['backup', 'backup-a'],
-      ['to.region', 'us-east-1'],
-      ['to.days', '9'],
-    ]);
+    assert.match(
+      hoverText(describeTrail(copy, 'on')),
+      /`backup-a`\nto\.region: `us-east-1` · to\.days: `9`\n/,
+    );
     const many = Object.fromEntries(Array.from({ length: 99 }, (_, index) => [`p${index}`, 1]));
     assert.equal(trailEvent(record({ requestParameters: many })).parameters.length, 12);
   });

@@ -39,7 +39,7 @@ describe('what matters in the explorer', () => {
         ?.paragraphs.map(textOf)
         .join('\n') ?? '';
     assert.match(said, /still has the old password\. security_officer changed the password/);
-    assert.match(said, /What to do\./);
+    assert.match(said, /What to do:/);
     cluster.pass(5);
     cluster.tryPassword('payments_app', first);
     const later = atOnce(exploredCluster(cluster).search(`${finding.search} is:failed`));

@@ -1,0 +1,73 @@
+import * as l10n from '@vscode/l10n';
+import { OutcomeCode } from '../../log/event/outcome';
+import { prose } from '../../log/reference/hoverDescription';
+import { opcodeByName, relativeOf } from '../../log/reference/opcodes';
+import type { EventTable } from '../../log/table/eventTable';
+import { joinPhrases, type Phrase } from '../../log/text/phrase';
+import { capitalised } from '../../log/text/printable';
+import { formatInteger } from '../../log/text/quantities';
+import { linkRow, type EventContext } from './eventContext';
+
+/** What can happen to a key or certificate, most notable first, by verb, command or operation. */
+const actions = new Map([
+  ['generate-key', 'created'],
+  ['CreateObject', 'created'],
+  ['import', 'imported'],
+  ['delete', 'deleted'],
+  ['DestroyObject', 'deleted'],
+  ['export', 'exported'],
+  ['share', 'shared or unshared'],
+  ['modify', 'changed'],
+  ['SetAttributeValues', 'changed'],
+  ['insert-key', 'copied in'],
+  ['extract-key', 'copied out'],
+  ['use-key', 'used'],
+]);
+const otherAction = 'named';
+const ranking = [...new Set(actions.values()), otherAction];
+const maxLinks = 3;
+
+function actionOf(table: EventTable, row: number): string {
+  if (table.ended(row) !== OutcomeCode.success) return otherAction;
+  const name = table.opcode(row) ?? '';
+  const { verb = '', command = name } = opcodeByName(name) ?? relativeOf(name) ?? {};
+  return actions.get(verb) ?? actions.get(command) ?? otherAction;
+}
+
+/** Links to the most notable other events with a handle, and counts the rest. */
+export function handleHistory(handle: bigint, context: EventContext): Phrase {
+  const { table, lookups } = context.log;
+  const all = Array.from(lookups.onKey(handle));
+  const others = rowsOfSameKey(table, all, context.row).filter((row) => row !== context.row);
+  const firstRows = new Map(others.toReversed().map((row) => [actionOf(table, row), row]));
+  const links = ranking
+    .flatMap((action) => firstRows.get(action) ?? [])
+    .slice(0, maxLinks)
+    .sort((one, other) => table.time(one) - table.time(other))
+    .map((row, at) => {
+      const action = l10n.t(actionOf(table, row));
+      return linkRow(context, at === 0 ? capitalised(action) : action, row);
+    });
+  const rest = others.length - links.length;
+  const more = prose(rest === 1 ? '1 more event' : '{0} more events', formatInteger(rest));
+  return joinPhrases([
+    others.length + 1 < all.length ? prose('The log also has another key with this handle.') : [],
+    joinPhrases([...links, rest === 0 ? [] : more], ' · '),
+  ]);
+}
+
+/** A handle may be reused: a creation begins another key if one was created or deleted before. */
+function rowsOfSameKey(table: EventTable, rows: readonly number[], own: number): readonly number[] {
+  const timesOf = (...wanted: readonly string[]): readonly number[] =>
+    rows
+      .filter((row) => wanted.includes(actionOf(table, row)))
+      .map((row) => table.time(row))
+      .sort((one, other) => one - other);
+  const creations = timesOf('created', 'imported');
+  const first = Math.min(creations[0] ?? Infinity, timesOf('deleted')[0] ?? Infinity);
+  const reuses = creations.filter((time) => time > first);
+  if (reuses.length === 0) return rows;
+  const from = reuses.findLast((time) => time <= table.time(own)) ?? -Infinity;
+  const to = reuses.find((time) => time > table.time(own)) ?? Infinity;
+  return rows.filter((row) => table.time(row) >= from && table.time(row) < to);
+}

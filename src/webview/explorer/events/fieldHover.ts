@@ -1,0 +1,113 @@
+import type { Words } from '../../../answers/explorerModel/shown';
+import { element } from '../../rendering';
+import type { HoverRequest, ToPage } from '../messages';
+import { renderParagraph, type LinkHost } from '../wording';
+
+export interface FieldHoverHost extends LinkHost {
+  readonly send: (request: HoverRequest) => void;
+}
+
+/** As in the editor. It also gives the mouse time to reach a link in the hover. */
+const delayMs = 300;
+const marginPixels = 8;
+
+/** Explains the field of a raw text that the mouse rests on, or that the arrow keys choose. */
+export class FieldHover {
+  private readonly card = element('div', { class: 'fieldHover', hidden: '' });
+  readonly root = element('div', { 'aria-live': 'polite' }, this.card);
+  private eventId = '';
+  private field: HTMLElement | undefined;
+  private timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(
+    private readonly text: HTMLElement,
+    private readonly host: FieldHoverHost,
+  ) {
+    text.addEventListener('mousemove', ({ target, buttons }) => {
+      const field = (target as Element).closest<HTMLElement>('[data-field]') ?? undefined;
+      this.chooseSoon(buttons === 0 ? field : undefined);
+    });
+    text.addEventListener('keydown', (event) => this.move(event));
+    this.card.addEventListener('mouseenter', () => clearTimeout(this.timer));
+    for (const part of [text, this.card])
+      part.addEventListener('mouseleave', () => this.chooseSoon(undefined));
+    document.addEventListener('focusin', ({ target }) => {
+      if (target !== text && !this.card.contains(target as Node)) this.choose(undefined);
+    });
+    document.addEventListener('keydown', (event) => this.dismiss(event), { capture: true });
+    document.addEventListener('scroll', () => this.position(), { capture: true });
+    window.addEventListener('resize', () => this.position());
+  }
+
+  /** Closes the hover, as the text is now that of another event. */
+  reset(eventId: string): void {
+    this.eventId = eventId;
+    this.choose(undefined);
+  }
+
+  show({ event, field, hover }: Extract<ToPage, { type: 'hover' }>): void {
+    if (event !== this.eventId || String(field) !== this.field?.dataset.field) return;
+    const render = (paragraphs: readonly Words[]): HTMLElement[] =>
+      paragraphs
+        .filter(({ length }) => length > 0)
+        .map((words) => element('p', {}, ...renderParagraph(words, this.host)));
+    const { title, paragraphs, page } = hover;
+    const reference: Words[] = hover.reference.filter(({ length }) => length > 0);
+    if (page !== undefined)
+      reference.push([
+        ...(reference.pop() ?? []),
+        { text: ' ' },
+        { text: page.title, citation: page },
+      ]);
+    const rule = reference.length > 0 ? [element('hr')] : [];
+    this.card.replaceChildren(...render([title, ...paragraphs]), ...rule, ...render(reference));
+    this.card.hidden = false;
+    this.position();
+  }
+
+  private chooseSoon(field: HTMLElement | undefined): void {
+    clearTimeout(this.timer);
+    this.timer = setTimeout(() => this.choose(field), delayMs);
+  }
+
+  private choose(field: HTMLElement | undefined): void {
+    clearTimeout(this.timer);
+    if (field === this.field) return;
+    if (this.card.contains(document.activeElement)) this.text.focus();
+    this.card.hidden = true;
+    this.field?.classList.remove('explained');
+    this.field = field;
+    if (field === undefined) return;
+    field.classList.add('explained');
+    this.host.send({ type: 'hover', event: this.eventId, field: Number(field.dataset.field) });
+  }
+
+  /** Puts the hover above its field, or below it if only there is room. */
+  private position(): void {
+    if (this.field === undefined) return;
+    const { top, bottom, left } = this.field.getBoundingClientRect();
+    const { offsetWidth, offsetHeight, style } = this.card;
+    const y =
+      top >= offsetHeight ? top - offsetHeight : Math.min(bottom, innerHeight - offsetHeight);
+    style.top = `${y}px`;
+    style.left = `${Math.min(left, innerWidth - offsetWidth - marginPixels)}px`;
+  }
+
+  private move(event: KeyboardEvent): void {
+    if (event.altKey || event.shiftKey || event.ctrlKey || event.metaKey) return;
+    const fields = [...this.text.querySelectorAll<HTMLElement>('[data-field]')];
+    const at = this.field === undefined ? -1 : fields.indexOf(this.field);
+    const next = { ArrowDown: at + 1, ArrowUp: Math.max(0, at) - 1, Home: 0, End: -1 }[event.key];
+    if (next === undefined || fields.length === 0) return;
+    event.preventDefault();
+    this.choose(fields.at(next % fields.length));
+    this.field?.scrollIntoView({ block: 'nearest' });
+  }
+
+  private dismiss(event: KeyboardEvent): void {
+    if (event.key !== 'Escape' || !this.card.checkVisibility()) return;
+    event.preventDefault();
+    event.stopPropagation();
+    this.choose(undefined);
+  }
+}

@@ -1,0 +1,159 @@
+import * as assert from 'node:assert/strict';
+import type { Locator } from 'playwright-core';
+import { startEndpoint, type Endpoint } from '../../endpoint/server';
+import { guideEvents, guideLog } from '../../fixtures/guideEvents';
+import { themeSetting, type Theme } from '../../host/themeSetting';
+import { assertAccessible } from '../accessibility';
+import { ExplorerPage } from '../explorerPage';
+import { picture } from '../pictures';
+import { shortcuts } from '../shortcuts';
+import { useWindow } from '../useWindow';
+import { changeSettings } from '../userSettings';
+
+const [cluster, stream] = ['cluster-abcdefghij2', 'hsm-abcdefghij2'];
+
+/** What the refused login of testuser says, wherever it is read. */
+const expected = {
+  CN_LOGIN: /^User login · CN_LOGIN \(0xd\)\s+The login of testuser failed: wrong password\./,
+  CN_MGMT_CMD: /^Management command · CN_MGMT_CMD \(0x0\)[^]*Other types: CN_CERT_AUTH_CMD/,
+  RET_USER_LOGIN_FAILURE: /^Wrong password · RET_USER_LOGIN_FAILURE \(163\)[^]*What to do: /,
+};
+/** Its first line in the file, and those of a key's creation, its copy's handle and its arrival. */
+const lines = { refusal: 83, created: 193, handle: 212, copiedIn: 226 };
+
+describe('the hovers of the events that AWS documents', () => {
+  let endpoint: Endpoint;
+  beforeEach(async () => {
+    endpoint = await startEndpoint();
+    const entries = guideEvents('aligned')
+      .map((message) => ({ message, timestamp: Number(/usecs:(\d{13})/.exec(message)?.[1]) }))
+      .sort((one, other) => one.timestamp - other.timestamp);
+    endpoint.store.seed(`/aws/cloudhsm/${cluster}`, stream, entries);
+  });
+  afterEach(() => endpoint.stop());
+
+  const window = useWindow(() => ({
+    files: { 'audit.log': guideLog() },
+    settings: {
+      'cloudhsm.showSample': false,
+      'cloudhsm.connections': [{ name: 'prod', region: 'us-east-1', endpoint: endpoint.url }],
+    },
+  }));
+  const explorer = new ExplorerPage(window);
+  const card = (): Locator => explorer.page.locator('.fieldHover:visible');
+  const status = (text: string): Locator =>
+    window().page.locator('.statusbar-item', { hasText: text });
+
+  async function paste(): Promise<void> {
+    await window().page.evaluate(`navigator.clipboard.writeText(${JSON.stringify(guideLog())})`);
+    await window().runCommand('File: New Untitled Text File');
+    await window().editorShown('Untitled');
+    await window().page.keyboard.press(shortcuts.paste);
+  }
+
+  /** Hovers over the first occurrence of a text from a line on. */
+  async function hoverFrom(line: number, text: string): Promise<string> {
+    await status('CloudHSM Audit Log').waitFor();
+    await window().goToLine(line);
+    const at = guideLog()
+      .split('\n')
+      .findIndex((one, index) => index >= line - 1 && one.includes(text));
+    return window().hover(text, at + 1);
+  }
+
+  async function hoverInEditor(name: string): Promise<void> {
+    for (const [text, says] of Object.entries(expected)) {
+      assert.match(await hoverFrom(lines.refusal, text), new RegExp(says, 'm'));
+      await picture(window(), `${name}-${text}`);
+    }
+  }
+
+  async function openStream(row: string): Promise<void> {
+    await window().showSideBar('CloudHSM');
+    await window().expandTreeRow('prod');
+    await window().expandTreeRow(cluster);
+    await explorer.open(stream);
+    await explorer.covered(/missing|May be an excerpt/);
+    await explorer.row(row).locator('.time').click();
+    await explorer.page.getByRole('heading', { name: row }).waitFor();
+  }
+
+  for (const theme of ['Dark Modern', 'Light Modern', 'Dark High Contrast'] satisfies Theme[]) {
+    const mark = theme === 'Dark Modern' ? ' @journey' : '';
+    it(`are the same in a file, pasted and in a stream, in ${theme}${mark}`, async () => {
+      const name = `hovers-${theme.toLowerCase().replaceAll(' ', '-')}`;
+      await changeSettings(window(), { 'workbench.colorTheme': themeSetting(theme) });
+      await window().openFile('audit.log');
+      await hoverInEditor(`${name}-file`);
+      await paste();
+      await hoverInEditor(`${name}-pasted`);
+      await window().runCommand('View: Revert and Close Editor');
+      await openStream('wrong password');
+      for (const [text, says] of Object.entries(expected)) {
+        await window().page.mouse.move(1, 1);
+        await card().waitFor({ state: 'hidden' });
+        await explorer.page.locator('.details pre').getByText(text).hover();
+        assert.match(await card().innerText(), says);
+        await picture(window(), `${name}-stream-${text}`);
+      }
+      await assertAccessible(explorer.page);
+    });
+  }
+
+  it('link to each event on a key, in a file and in pasted text', async () => {
+    for (const open of [() => window().openFile('audit.log'), paste]) {
+      await open();
+      for (const line of [lines.created, lines.copiedIn]) {
+        await hoverFrom(lines.handle, '262152');
+        await picture(window(), `hovers-key-${open === paste ? 'pasted' : 'file'}`);
+        await window()
+          .page.locator('.monaco-hover a', { hasText: `line ${line}` })
+          .click();
+        await status(`Ln ${line},`).waitFor();
+      }
+    }
+    await window().runCommand('View: Revert and Close Editor');
+  });
+
+  it('are reached by keyboard in the explorer, and lead to the login', async () => {
+    await openStream('Exported key');
+    const { keyboard } = window().page;
+    await keyboard.press('Enter');
+    await explorer.page.locator('pre:focus').waitFor();
+    await keyboard.press('ArrowUp');
+    await card().getByText('No key').waitFor();
+    await keyboard.press('Escape');
+    await card().waitFor({ state: 'hidden' });
+    for (let field = 0; field < 5; field++) await keyboard.press('ArrowDown');
+    await card().getByText('the login at 19:42:22').waitFor();
+    await picture(window(), 'hovers-keyboard');
+    await keyboard.press('Tab');
+    await keyboard.press('Enter');
+    await explorer.page.locator('.details pre', { hasText: '19:42:22.695884' }).waitFor();
+  });
+
+  it('stand beside details that fit, over aligned text', async () => {
+    await openStream('wrong password');
+    const parts = explorer.page.locator('.details .parts > div');
+    for (const size of [
+      { width: 1400, height: 900 },
+      { width: 1280, height: 800 },
+    ]) {
+      await window().page.setViewportSize(size);
+      await parts.first().hover();
+      await picture(window(), `details-${size.width}`);
+      const hidden = await parts.evaluateAll(
+        (all: { scrollHeight: number; clientHeight: number }[]) =>
+          all.map((part) => part.scrollHeight - part.clientHeight),
+      );
+      assert.deepEqual(hidden, [0, 0]);
+    }
+    const values = Object.keys(expected).map((text) => parts.last().getByText(text).boundingBox());
+    assert.equal(new Set((await Promise.all(values)).map((box) => Math.round(box!.x))).size, 1);
+    await window().page.setViewportSize({ width: 800, height: 800 });
+    await parts.last().getByText('RET_USER').hover();
+    const box = (await card().boundingBox())!;
+    await picture(window(), 'hovers-narrow');
+    assert.ok(box.x + box.width <= 800, 'the hover is cut off');
+  });
+});
