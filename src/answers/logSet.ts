@@ -92,7 +92,7 @@ export class LogSet {
     const areFew = (logs: readonly RecordLog[]): boolean => hsmCount(logs) <= maxHsms;
     if (areFew(this.logs.map(clusterLog)) || areFew(atOnce(this.recordLogs()))) return undefined;
     return l10n.t(
-      'These logs come from more than {0} HSMs, too many for one cluster. A file that names no HSM counts as one: name it after its HSM, or use --stream.',
+      'These logs come from more than {0} HSMs, too many for one cluster. A file that names no HSM counts as one: name it after its HSM.',
       maxHsms,
     );
   }

@@ -152,11 +152,11 @@ export function verdictWord(verdict: Verdict): string {
 
 export function reasonWords(reason: Reason): string {
   return {
-    'before-since': l10n.t('before --since'),
-    'after-until': l10n.t('after --until'),
+    'before-since': l10n.t('before the chosen period'),
+    'after-until': l10n.t('after the chosen period'),
     'partial-block': l10n.t('their hash needs the whole day'),
     unread: l10n.t('some input could not be read'),
-    unnamed: l10n.t('a log does not name its HSM: rename the file, or use --stream'),
+    unnamed: l10n.t('a log does not name its HSM: name the file after it'),
     masked: l10n.t('values are masked: use an unmasked copy'),
   }[reason];
 }

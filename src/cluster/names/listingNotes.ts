@@ -96,7 +96,7 @@ function unmatchedMessage({ living, keys, contradicted, otherCluster }: Compared
 
 function assumedMessage(at: number): string {
   return l10n.t(
-    'the time of this list is assumed to be the end of the log, {0} UTC. Put its date in the file name, or use --listed-at.',
+    'the time of this list is assumed to be the end of the log, {0} UTC. Put its date in the file name, or set its time.',
     formatUtc(at).replace(/\.\d+$/, ''),
   );
 }

@@ -5,7 +5,7 @@ import { logOf, rowOf, type Place } from '../../record/recordLog';
 import { formatName } from '../phrases';
 
 /**
- * A user's name. Without one, a symbol that is described as `user id 8` or `connection 0xc01`, and so
+ * A user's name. Without one, a symbol that is described by a user id or a connection, and so
  * cannot be mistaken for a name. Undefined for the service, and where the log shows neither.
  */
 export type Sender = string | symbol | undefined;
@@ -27,7 +27,7 @@ export class Senders {
       Symbol(
         isId
           ? l10n.t('user id {0}', formatName(trace))
-          : l10n.t('connection 0x{0}', trace.connection.toString(16)),
+          : l10n.t('someone on connection 0x{0}', trace.connection.toString(16)),
       ),
     );
   }

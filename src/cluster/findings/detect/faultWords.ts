@@ -27,7 +27,7 @@ const words: Readonly<Record<FaultKind, Words>> = {
   ],
   'unknown-opcodes': [
     'no opcode is known',
-    'Read the events yourself. If the HSM wrote them this way, send the output of “cloudhsm-logs check --shapes” with a bug report.',
+    'Read the events yourself. If the HSM wrote them this way, follow “Report a bug without the log” in the manual.',
   ],
   masked: [
     'values are masked with asterisks',
@@ -58,7 +58,7 @@ const words: Readonly<Record<FaultKind, Words>> = {
   ],
   'copied-group': [
     'the cluster may have been deleted, or the log group may be a copy',
-    'If the cluster was deleted, mark this as reviewed. Otherwise use a connection to its own account and region that allows cloudhsm:DescribeClusters, or add --no-cloudtrail.',
+    'If the cluster was deleted, mark this as reviewed. Otherwise use a connection to its own account and region.',
     'A centralised copy of the log group, or a cluster that was deleted long ago.',
   ],
   'damaged-file': ['part of the file cannot be read', 'Fetch or copy the file again.'],

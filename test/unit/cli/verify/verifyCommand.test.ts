@@ -136,7 +136,7 @@ describe('verify', () => {
       assert.equal(code, 0);
       assert.ok(ranges.some((one) => `${one}`.startsWith(`not-compared hsm-a ${day.slice(5)}`)));
       const { output } = await runVerify(files, against, '--until', day);
-      assert.match(output, /^not compared +hsm-a.* after --until$/m);
+      assert.match(output, /^not compared +hsm-a.* after the chosen period$/m);
       assert.match(output, new RegExp(`\nVerified only before ${day}, against .*\n$`));
       const json = await runVerify(files, against, '--until', day, '--format', 'json');
       assert.match(json.output, new RegExp(`"Days from ${day} on were not compared`));

@@ -61,7 +61,9 @@ export function notLogged(facts: RecordFacts, listing: ComparedListing): readonl
 /** The listed keys that the log had deleted. */
 export function undeleted(facts: RecordFacts, listing: ComparedListing): readonly Compared[] {
   if (listing.time.source === 'assumed')
-    return [l10n.t('It needs the time of the list: a date in the file name, or --listed-at.')];
+    return [
+      l10n.t('It needs the time of the list. Put its date in the file name, or set its time.'),
+    ];
   const doubt = endsEarly(facts.record, listing.time)
     ? l10n.t('The log ends before the list, and a new key may have been given the handle since.')
     : laterWork(facts, listing);
@@ -162,7 +164,7 @@ function doubtOnMissing(
   return (life) =>
     listing.time.source === 'assumed' && firstSeen(life) > newest
       ? l10n.t(
-          'The list has no date, and may be older than the key. Put its date in the file name, or use --listed-at.',
+          'The list has no date, and may be older than the key. Put its date in the file name, or set its time.',
         )
       : doubt;
 }
@@ -182,7 +184,7 @@ function laterWork({ record }: RecordFacts, { time }: ComparedListing): string |
   return days.size < busyDays
     ? undefined
     : l10n.t(
-        'Keys are created on most days, and the list may be newer than the log. Read a later log, or give the exact time with --listed-at.',
+        'Keys are created on most days, and the list may be newer than the log. Read a later log, or set the exact time of the list.',
       );
 }
 

@@ -95,7 +95,7 @@ describe('the headline and the sentence for commands', () => {
     ],
     [['ZEROIZE'], `${hsmA} was erased`],
     [['INIT_TOKEN'], `${hsmA} was initialised`],
-    [['a 5.1 WRAP_KEY 7'], 'Connection 0x2805 exported key 7'],
+    [['a 5.1 WRAP_KEY 7'], 'Someone on connection 0x2805 exported key 7'],
     [
       ['a 5.1 WRAP_KEY 7', 'a 6.1 WRAP_KEY 8'],
       'Someone exported keys 7 and 8',
@@ -123,7 +123,7 @@ describe('the headline and the sentence for commands', () => {
   });
 
   it('put an unnamed sender in lower case in the middle of a sentence', () => {
-    assert.equal(formatSenders(rowsFor(['a 5.1 WRAP_KEY 7'])), 'connection 0x2805');
+    assert.equal(formatSenders(rowsFor(['a 5.1 WRAP_KEY 7'])), 'someone on connection 0x2805');
   });
 
   it('quote a known command by its short name', () => {

@@ -37,7 +37,10 @@ describe('a listed routine', () => {
   });
 
   it('begins with a capital letter if its sender has no name', () => {
-    assert.equal(routineOf(scripted([lateStart, ...lines.slice(1)]))[0]?.who, 'Connection 0x2801');
+    assert.equal(
+      routineOf(scripted([lateStart, ...lines.slice(1)]))[0]?.who,
+      'Someone on connection 0x2801',
+    );
   });
 
   it('leaves out the commands of an incident, and is not listed unless two days are left', () => {

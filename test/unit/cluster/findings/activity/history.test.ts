@@ -40,7 +40,7 @@ describe('the history of a cluster', () => {
   it('does not take a password change by an unknown sender for the user’s own', () => {
     assert.deepEqual(activitiesIn('1 a 1.1 CHANGE_PSWD bob', '2 a 5.1 CHANGE_PSWD ann'), [
       'bob changes its own password: 1',
-      'connection 0x2805 resets the passwords of users: 1',
+      'someone on connection 0x2805 resets the passwords of users: 1',
     ]);
   });
 

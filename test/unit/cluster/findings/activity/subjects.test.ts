@@ -92,7 +92,10 @@ describe('acts', () => {
 describe('the sender of a command', () => {
   it('is one connection for all of its sessions, and is named by its number in hexadecimal', () => {
     const lines = ['0 a 10.1 WRAP_KEY 7', '1 a 10.2 WRAP_KEY 7', `${aDay} a 11.1 WRAP_KEY 7`];
-    assert.deepEqual(counts('export', lines), ['connection 0x280a 2', 'connection 0x280b 1']);
+    assert.deepEqual(counts('export', lines), [
+      'someone on connection 0x280a 2',
+      'someone on connection 0x280b 1',
+    ]);
   });
 
   it('is a different sender if a connection with the same number is opened after a restart', () => {
@@ -127,8 +130,8 @@ describe('unnamed connections that do the same work', () => {
   it('are counted together if one begins within an hour of the other’s last command', () => {
     assert.deepEqual(both([0, 5000], [5000 + anHour]), ['an unknown user 3']);
     assert.deepEqual(both([0, 5000], [5001 + anHour]), [
-      'connection 0x2801 2',
-      'connection 0x2802 1',
+      'someone on connection 0x2801 2',
+      'someone on connection 0x2802 1',
     ]);
   });
 
@@ -141,7 +144,7 @@ describe('unnamed connections that do the same work', () => {
 
   it('are not counted with a named user who does it at the same time', () => {
     const lines = ['0 a 1.1 LOGIN bob', '1 a 1.1 WRAP_KEY 7', '2 a 2.1 WRAP_KEY 7'];
-    assert.deepEqual(counts('export', lines), ['bob 1', 'connection 0x2802 1']);
+    assert.deepEqual(counts('export', lines), ['bob 1', 'someone on connection 0x2802 1']);
   });
 });
 
@@ -313,7 +316,7 @@ describe('an export of a key of unknown kind', () => {
   it('is left out for a sender without a name if anyone has session keys', () => {
     const lines = ['10 a 5.1 WRAP_KEY 7', '20 a 5.1 DESTROY_OBJECT 7'];
     assert.equal(isKept([lateStart, ...lines]), false);
-    assert.deepEqual(counts('export', lines), ['connection 0x2805 1']);
+    assert.deepEqual(counts('export', lines), ['someone on connection 0x2805 1']);
   });
 
   it('counts as a failure if it fails, even if the key is destroyed soon after', () => {

@@ -48,11 +48,11 @@ const cases: Readonly<Record<string, readonly [Scenario, RegExp]>> = {
   ],
   'key-shared': [
     (cluster) => command(cluster, opcodes.shareObject, 7),
-    /^medium: Connection 0x3384 shared or unshared key 7\.$/,
+    /^medium: Someone on connection 0x3384 shared or unshared key 7\.$/,
   ],
   'key-modified': [
     (cluster) => command(cluster, { name: 'CN_MODIFY_OBJECT', code: 0x7e0e }, 7),
-    /^medium: Connection 0x3384 changed the attributes of key 7\.$/,
+    /^medium: Someone on connection 0x3384 changed the attributes of key 7\.$/,
   ],
   'key-created': [
     (cluster) => makeKeys(cluster, 3),

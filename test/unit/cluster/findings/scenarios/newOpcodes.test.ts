@@ -14,14 +14,23 @@ async function auditMadeUpOpcodes(rules: object): Promise<readonly string[]> {
 describe('a new row in the table of opcodes', () => {
   it('is all that a new export and a new deletion need to be reported @slow', async () => {
     const findings = await auditMadeUpOpcodes({});
-    assert.match(findings[0]!, /^key-exported by detector: Connection 0x3384 exported key \d+$/);
-    assert.match(findings[1]!, /^key-deleted by detector: Connection 0x3384 deleted key \d+$/);
+    assert.match(
+      findings[0]!,
+      /^key-exported by detector: Someone on connection 0x3384 exported key \d+$/,
+    );
+    assert.match(
+      findings[1]!,
+      /^key-deleted by detector: Someone on connection 0x3384 deleted key \d+$/,
+    );
     assert.equal(findings.length, 2);
   });
 
   it('is also matched when a rules file asks for every export @slow', async () => {
     const [finding] = await auditMadeUpOpcodes({ levels: { 'key-exported': 'high' } });
-    assert.match(finding!, /^key-exported by condition: Connection 0x3384 exported key \d+$/);
+    assert.match(
+      finding!,
+      /^key-exported by condition: Someone on connection 0x3384 exported key \d+$/,
+    );
   });
 
   it('has a verb if it acts on a key, unless it is only a step of another command', () => {

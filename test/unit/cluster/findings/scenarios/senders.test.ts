@@ -25,7 +25,7 @@ function twoApplications(hsm: number, isFirstNamed = false) {
 describe('senders who logged in before the log', () => {
   for (const [trait, hsm, headline] of [
     ['user id', 2, /^User id \d+ .*exported/],
-    ['connection', 0, /^Connection 0x[\da-f]+ .*exported/],
+    ['connection', 0, /^Someone on connection 0x[\da-f]+ .*exported/],
   ] as const)
     it(`are told apart by their ${trait}, from one another and from named users`, () => {
       for (const isFirstNamed of [false, true]) {

@@ -113,7 +113,7 @@ describe('a listed key that the log never created', () => {
     it('says how to rule out that the list is newer than the log', () => {
       assert.equal(
         findingsOf('key-not-logged', audit(lists(undefined), busy))[0]?.why,
-        'Keys are created on most days, and the list may be newer than the log. Read a later log, or give the exact time with --listed-at.',
+        'Keys are created on most days, and the list may be newer than the log. Read a later log, or set the exact time of the list.',
       );
     });
 
