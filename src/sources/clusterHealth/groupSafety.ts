@@ -21,6 +21,8 @@ interface Asked<Value> {
   readonly isOutage?: boolean;
   /** Whether the answer may be for another account or region than the cluster's. */
   readonly mayBeCopy?: true;
+  /** Whether CloudHSM refused to say if the cluster is here. That is no sign of a copy. */
+  readonly isOwnerUnchecked?: true;
 }
 
 /** What shows whether a log group keeps its events. */
@@ -190,10 +192,15 @@ async function whyNotOwn(
   if (calls.some(namesIt)) return undefined;
   const listed = await asked(health.facts(cluster, signal), undefined);
   if (listed.value !== undefined) return undefined;
+  if (listed.unread !== undefined) {
+    const unread = l10n.t(
+      'Could not check that the cluster is in this account and region. {0}',
+      listed.unread,
+    );
+    return listed.isOutage ? { unread, isOutage: true } : { unread, isOwnerUnchecked: true };
+  }
   const unread = l10n.t(
-    'Nothing shows that the cluster is in this account and region. It may have been deleted, or the log group may be a copy. {0}',
-    listed.unread ??
-      l10n.t('For a copy, use a connection to the cluster’s own account and region.'),
+    'Nothing shows that the cluster is in this account and region. It may have been deleted, or the log group may be a copy. For a copy, use a connection to the cluster’s own account and region.',
   );
-  return listed.isOutage ? { unread, isOutage: true } : { unread, mayBeCopy: true };
+  return { unread, mayBeCopy: true };
 }

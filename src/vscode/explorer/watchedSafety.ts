@@ -1,4 +1,6 @@
 import * as vscode from 'vscode';
+import type { Note } from '../../answers/explorerModel/shown';
+import { remark } from '../../answers/reading/readableLogs';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 
 /** An older answer is asked for again, in ms. */
@@ -30,6 +32,15 @@ export class WatchedSafety implements vscode.Disposable {
       void this.refresh();
     }
     return this.known;
+  }
+
+  /** The Findings view lists the rules that went untested, with AWS's answer. */
+  get notes(): readonly Note[] {
+    if (this.known?.clusterCalls.isOwnerUnchecked !== true) return [];
+    const text = vscode.l10n.t(
+      'Could not check that the cluster is in this account and region. That needs the permission cloudhsm:DescribeClusters.',
+    );
+    return [remark(text)];
   }
 
   dispose(): void {

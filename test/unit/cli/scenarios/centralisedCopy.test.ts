@@ -51,9 +51,12 @@ describe('a copy of a log group in another account @slow', () => {
       added(3, { errorCode: 'CloudHsmResourceNotFoundException' }),
       deletedBackup(today - 2, 'backup-x'),
     );
-    assert.match((await audit()).output, /may be a copy.*cloudhsm:DescribeClusters/);
+    const unchecked = /log-deleted.*: Could not check .*cloudhsm:DescribeClusters/;
+    const { output } = await audit();
+    assert.match(output, unchecked);
+    assert.doesNotMatch(output, /not-audited/, 'a denial is no sign of a copy');
     trail.push(added(1));
-    assert.doesNotMatch((await audit()).output, doubt);
+    assert.doesNotMatch((await audit()).output, unchecked);
   });
 
   it('is known to be linked although its settings may not be read', async () => {
