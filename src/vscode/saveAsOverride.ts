@@ -5,9 +5,10 @@ import { activeTabUri, sameUri } from './openTexts';
 const command = 'workbench.action.files.saveAs';
 
 /**
- * Replaces VS Code's Save As, for its menu, palette and keys alike, while one of our virtual tabs is
- * active. That command would propose the tab's own address, where nothing can be kept, and no API
- * changes this. VS Code runs the latest handler of a command, and restores its own after ours.
+ * Replaces VS Code's Save As, for its menu, palette and keys alike, while an explorer or one of our
+ * virtual tabs is active. That command would copy an explored file whatever the search, or propose a
+ * virtual address, where nothing can be kept. No API changes this.
+ * VS Code runs the latest handler of a command, and restores its own after ours.
  */
 export function overrideSaveAs(
   save: (uri: vscode.Uri) => Promise<unknown>,
@@ -19,7 +20,7 @@ export function overrideSaveAs(
     override = undefined;
   };
   const run = async (...args: unknown[]): Promise<unknown> => {
-    const uri = activeVirtualUri();
+    const uri = activeOwnUri();
     // The Open Editors view can ask for another tab.
     const [asked] = args;
     if (uri && (!(asked instanceof vscode.Uri) || sameUri(asked, uri))) return save(uri);
@@ -28,7 +29,7 @@ export function overrideSaveAs(
   };
   const update = (): void => {
     try {
-      if (activeVirtualUri() === undefined) release();
+      if (activeOwnUri() === undefined) release();
       else override ??= vscode.commands.registerCommand(command, run);
     } catch (error) {
       report(error); // another extension has replaced it
@@ -42,8 +43,10 @@ export function overrideSaveAs(
   );
 }
 
-function activeVirtualUri(): vscode.Uri | undefined {
+function activeOwnUri(): vscode.Uri | undefined {
   const input = vscode.window.tabGroups.activeTabGroup.activeTab?.input;
+  if (input instanceof vscode.TabInputCustom && input.viewType.startsWith('cloudhsm.explorer'))
+    return input.uri;
   const uri = input instanceof vscode.TabInputCustom ? input.uri : activeTabUri();
   if (uri === undefined) return undefined;
   const isVirtual = uri.scheme.startsWith('cloudhsm') || uri.path.includes(`/${scratchPrefix}`);

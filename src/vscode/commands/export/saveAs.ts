@@ -6,7 +6,7 @@ import type { CommandFactory } from '../context';
 import { exportEvents } from './exportEvents';
 import { askForTarget, folderOf, offerToOpen } from './exportTarget';
 
-/** Saves a virtual tab: the events of an explorer, or a copy of a text. */
+/** Exports the events of an explorer, or saves a copy of a virtual text. */
 export const saveAs: CommandFactory = (context) => async (uri: vscode.Uri) => {
   if (context.activeExplorer() !== undefined) return exportEvents(context)();
   // The folder of a scratch text is deleted with its tab.
