@@ -70,11 +70,12 @@ export class Clock {
     return isDate(usecs) ? this.minuteFormat.format(usecs / 1000) : '';
   }
 
-  /** Date, time with microseconds, and zone. */
-  full(usecs: number): string {
+  /** Date, time and zone. */
+  full(usecs: number, precision: 'seconds' | 'microseconds' = 'microseconds'): string {
     if (!isDate(usecs)) return l10n.t('no time');
     const fraction = String(((usecs % 1e6) + 1e6) % 1e6).padStart(6, '0');
-    return `${this.dateFormat.format(usecs / 1000)}, ${this.time(usecs)}.${fraction} ${this.days.offsetName(usecs)}`;
+    const time = precision === 'seconds' ? this.time(usecs) : `${this.time(usecs)}.${fraction}`;
+    return `${this.dateFormat.format(usecs / 1000)}, ${time} ${this.days.offsetName(usecs)}`;
   }
 
   /** `Saturday, 18 April`, with the year unless it is the current one. */

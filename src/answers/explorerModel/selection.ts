@@ -8,6 +8,7 @@ import { EventMarks } from './columns/eventMarks';
 import { fingerprintOf, foundEvents } from './columns/foundEvents';
 import { isEmptySearch, noSearch, type Search, searchedIncident } from '../../log/search/search';
 import { allTimes } from '../../log/search/searchTimes';
+import { findSearchedHsms, type SearchedHsms } from './searchedHsms';
 import type { Facet } from './shown';
 import { type KindCounts, countsOf, countFound } from './columns/valueCounts';
 
@@ -22,6 +23,7 @@ export interface Selection {
   readonly found: EventMarks;
   readonly foundEver: EventMarks;
   readonly counts: KindCounts;
+  readonly hsms: SearchedHsms | undefined;
   readonly facets: readonly Facet[];
   readonly clientRows: FoundClientRows;
   readonly clientFolds: ClientFolds;
@@ -87,6 +89,7 @@ export function* selectionOf(
     found,
     foundEver,
     counts,
+    hsms: yield* findSearchedHsms(search, explored),
     facets: facets.filter((facet) => facet !== undefined),
     clientRows,
     clientFolds: yield* ClientFolds.of(clients.rows, clientRows.found, options.order, clock),

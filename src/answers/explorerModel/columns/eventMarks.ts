@@ -56,6 +56,15 @@ export class EventMarks {
     return count;
   }
 
+  /** The first and the last marked place; none if nothing is marked. */
+  ends(): readonly number[] {
+    const { words } = this;
+    const [first, last] = [words.findIndex(Boolean), words.findLastIndex(Boolean)];
+    if (first < 0) return [];
+    const [low, high] = [words[first] ?? 0, words[last] ?? 0];
+    return [(first << 5) + 31 - Math.clz32(low & -low), (last << 5) + 31 - Math.clz32(high)];
+  }
+
   /** A place with about `count` marks before it. */
   placeAfter(count: number): number {
     const { words } = this;

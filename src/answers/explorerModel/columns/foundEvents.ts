@@ -80,7 +80,7 @@ function searchOf(terms: readonly Term[]): Search {
 }
 
 /** By kind, 1 if its sample matches all terms. */
-function kindMarks(terms: readonly Term[], { kinds }: EventColumns): Uint8Array {
+export function kindMarks(terms: readonly Term[], { kinds }: EventColumns): Uint8Array {
   const marks = new Uint8Array(kinds.all.length);
   if (terms.length === 0) return marks.fill(1);
   const { table, kinds: numbers } = kinds.samples.all();

@@ -2,38 +2,44 @@ import * as l10n from '@vscode/l10n';
 import { firstAtLeast } from '../../../log/ordering/binarySearch';
 import type { Steps } from '../../../log/slices';
 import { countClientRows } from '../client/clientSelection';
-import type { Clock } from '../clock';
 import type { EventMarks } from '../columns/eventMarks';
 import { type Explored, timeEnds } from '../explored';
 import type { SearchedTime } from '../../../log/search/searchTimes';
+import type { Selection } from '../selection';
 import type { Chart } from '../shown';
+import { timeTicks } from '../timeTicks';
+import { isDate } from '../zoneDays';
 
 const bars = 120;
 /** About a millisecond of work if events are spread evenly. */
 const barsPerStep = 8;
-const second = 1000;
-const minute = 60 * second;
-const hour = 60 * minute;
-const day = 24 * hour;
-/** Possible tick intervals, in ms. Each is at most twice the last, so a chart has at least half of `maxTicks`. */
-const distances = [
-  ...[1, 2, 3, 5, 10, 15, 30].map((count) => count * second),
-  ...[1, 2, 3, 5, 10, 15, 30].map((count) => count * minute),
-  ...[1, 2, 3, 6, 12].map((count) => count * hour),
-  ...[1, 2, 4, 7, 14, 28, 56, 91, 182, 364, 728, 1456].map((count) => count * day),
-];
-const maxTicks = 8;
 
 /** The chart's time range, Unix ms; undefined if no event has a time. */
 export function chartSpan(
   explored: Explored,
+  selection: Selection,
   { from, to }: SearchedTime,
 ): { readonly from: number; readonly to: number } | undefined {
-  const [first, last] = timeEnds(explored) ?? [];
+  const [first, last] = chartedEnds(explored, selection) ?? [];
   if (first === undefined || last === undefined) return undefined;
   const start = Math.floor(Math.max(first, from) / 1000);
   const end = Math.ceil(Math.min(last, to) / 1000) + 1;
   return { from: start, to: Math.max(end, start + bars) };
+}
+
+/** Other HSMs may have logged years earlier, and would squeeze the searched ones into one bar. */
+function chartedEnds(
+  explored: Explored,
+  { hsms, clientRows: { foundEver } }: Selection,
+): readonly [number, number] | undefined {
+  if (hsms === undefined) return timeEnds(explored);
+  const { times } = explored.clients.rows;
+  const isCharted = (time: number, row: number): boolean => foundEver[row] === 1 && isDate(time);
+  const [first, last] = hsms.ends;
+  return [
+    Math.min(first, times.find(isCharted) ?? first),
+    Math.max(last, times.findLast(isCharted) ?? last),
+  ];
 }
 
 /** Counts the matching events and client rows per bar. */
@@ -74,26 +80,5 @@ export function* barsOf(
       ),
     );
   }
-  return { from, to, events, failed, labels, ticks: ticksOf(from, to, clock) };
-}
-
-/** Round times, few enough that their labels do not overlap. */
-function ticksOf(from: number, to: number, clock: Clock): Chart['ticks'] {
-  const distance = distances.find((one) => (to - from) / one <= maxTicks) ?? to - from;
-  const midnight = clock.dayStart(from * 1000) / 1000;
-  const ticks: { time: number; label: string }[] = [];
-  for (let even = midnight; even <= to; even += distance) {
-    // Midnight moves by an hour when the clocks change.
-    const time = distance >= day ? clock.dayStart((even + day / 2) * 1000) / 1000 : even;
-    if (time < from || time > to) continue;
-    const isMidnight = clock.dayStart(time * 1000) === time * 1000;
-    const label =
-      distance >= day || isMidnight
-        ? clock.date(time * 1000)
-        : distance < minute
-          ? clock.time(time * 1000)
-          : clock.minute(time * 1000);
-    ticks.push({ time, label });
-  }
-  return ticks;
+  return { from, to, events, failed, labels, ticks: timeTicks(from, to, clock) };
 }

@@ -19,7 +19,7 @@ const timeWithoutZone =
 /** Describes which events are shown and which are missing. */
 export function coverageOf(
   explored: Explored,
-  { search, counts, clientRows }: Selection,
+  { search, counts, clientRows, hsms }: Selection,
 ): Coverage {
   const { events, clients, logs, record, verdict, missing, state: reading, clock } = explored;
   const all = events.length;
@@ -29,12 +29,12 @@ export function coverageOf(
   const addBrief = (text: string): void => {
     notes.push({ ...remark(text), isBrief: true });
   };
-  if (all > 0) addBrief(formatSpan(explored, search.time));
+  if (all > 0) addBrief(formatSpan(explored, hsms, search.time));
   if (all > 0 && !reading.isReading) {
     if (record === undefined) addBrief(l10n.t('Looking for missing events…'));
     else if (!record.isMixed)
       notes.push({
-        ...missingNote(missingWithin(missing, search), unreadFor(explored, search), explored),
+        ...missingNote(missingWithin(missing, search), unreadFor(explored, search), hsms, explored),
         isBrief: true,
       });
     const isJudging = record !== undefined && verdict === undefined && !spanSeveralClusters(logs);
@@ -113,25 +113,37 @@ function formatCount(
 }
 
 /** `All 3 HSMs (1 deleted), 2 March – 17 April` */
-function formatSpan({ events, record, clock }: Explored, { from, to }: SearchedTime): string {
+function formatSpan(
+  explored: Explored,
+  searched: Selection['hsms'],
+  { from, to }: SearchedTime,
+): string {
+  const { events, clock } = explored;
   const { times } = events.columns;
-  const first = Math.max(times[0] ?? NaN, from);
-  const last = Math.min(times[events.length - 1] ?? NaN, to - 1);
-  const streams = events.kinds.all.flatMap(({ facts, hsm }) => (facts.isCertificate ? [] : hsm));
-  const hsms = [...new Set(streams)];
-  const deleted = record?.hsms.filter(({ ended }) => ended !== undefined).length ?? 0;
-  const few = [l10n.t('Certificate storage'), printable(hsms[0] ?? '', 64), l10n.t('Both HSMs')];
-  const all =
-    record?.hasGuessedHsms === true
-      ? l10n.t('Probably {0} HSMs', clock.count(record.hsms.length))
-      : (few[hsms.length] ?? l10n.t('All {0} HSMs', clock.count(hsms.length)));
-  // The sidebar counts only the HSMs that the cluster has now.
-  const which =
-    deleted === 0 || hsms.length === 1
-      ? all
-      : l10n.t('{0} ({1} deleted)', all, clock.count(deleted));
+  const [start = NaN, end = NaN] = searched?.ends ?? [times[0], times[events.length - 1]];
+  const [first, last] = [Math.max(start, from), Math.min(end, to - 1)];
+  const which = formatHsms(explored, searched);
   if (!Number.isFinite(last)) return l10n.t('{0}, without times', which);
-  return l10n.t('{0}, {1}', which, clock.span(first, last));
+  return first > last ? which : l10n.t('{0}, {1}', which, clock.span(first, last));
+}
+
+function formatHsms({ events, record, clock }: Explored, searched: Selection['hsms']): string {
+  const isShown = (hsm: string): boolean => searched?.names.has(hsm) !== false;
+  const all = new Set(
+    events.kinds.all.flatMap(({ facts, hsm }) => (facts.isCertificate ? [] : hsm)),
+  );
+  const hsms = [...all].filter(isShown);
+  const replayed = record?.hsms.filter(({ name }) => isShown(name)) ?? [];
+  const deleted = replayed.filter(({ ended }) => ended !== undefined).length;
+  let which = l10n.t('All {0} HSMs', clock.count(hsms.length));
+  if (replayed.length > 1 && replayed.some(({ name }) => record?.isGuessed(name)))
+    which = l10n.t('Probably {0} HSMs', clock.count(replayed.length));
+  else if (hsms.length === 0) return l10n.t('Certificate storage');
+  else if (hsms.length === 1) return printable(hsms[0] ?? '', 64);
+  else if (hsms.length < all.size) which = l10n.t('{0} HSMs', clock.count(hsms.length));
+  else if (hsms.length === 2) which = l10n.t('Both HSMs');
+  // The sidebar counts only the HSMs that the cluster has now.
+  return deleted === 0 ? which : l10n.t('{0} ({1} deleted)', which, clock.count(deleted));
 }
 
 /** One click fetches at most this many gaps, the newest ones. */
@@ -140,14 +152,15 @@ const maxFetched = 200;
 function missingNote(
   missing: readonly MissingEvents[],
   unread: readonly SearchedTime[],
+  searched: Selection['hsms'],
   { events, logs, record, verdict, state: { canFetch }, clock }: Explored,
 ): Note {
   const count = missing.reduce((sum, one) => sum + one.count, 0);
   if (count === 0) {
     if (logs.some(({ input }) => input !== undefined && input.unread.length > 0))
       return warning(l10n.t('Not everything could be read'));
-    if (record?.gaps.some(({ isBeginning, isGuessed }) => !isBeginning && isGuessed) === true)
-      return excerptNote();
+    const isGuessed = !searched || [...searched.names].some((hsm) => record?.isGuessed(hsm));
+    if (isGuessed && record?.mayBeExcerpt === true) return excerptNote();
     if (verdict?.facts.faults.some(({ kind }) => kind !== 'copied-group'))
       return warning(l10n.t('Not everything could be audited'));
     // Certificate storage events have no sequence numbers.

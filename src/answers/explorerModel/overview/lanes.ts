@@ -24,6 +24,7 @@ import { livesOfKey } from '../columns/keyLabels';
 /** A chart lane per HSM, with its restarts, its end, and breaks for missing or unread events. */
 export function hsmLanes(
   record: ClusterRecord,
+  { hsms: searched }: Selection,
   span: { readonly from: number; readonly to: number },
   explored: Explored,
 ): readonly HsmLane[] {
@@ -34,7 +35,9 @@ export function hsmLanes(
     ended ?? (record.isGuessed(name) || currentHsms?.includes(name) === false ? last : Infinity);
   const inSpan = (usecs: number): number => Math.min(Math.max(usecs / 1000, span.from), span.to);
   const isIn = (usecs: number): boolean => usecs / 1000 >= span.from && usecs / 1000 < span.to;
+  const isBeforeSearched = ({ last }: Hsm): boolean => last < (searched?.ends[0] ?? -Infinity);
   return record.hsms
+    .filter((hsm) => !isBeforeSearched(hsm))
     .filter((hsm) => endOf(hsm) / 1000 >= span.from && hsm.first / 1000 <= span.to)
     .map((hsm) => {
       const spans: [number, number][] = [];

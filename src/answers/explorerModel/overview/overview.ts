@@ -11,6 +11,7 @@ import { limitLanes } from './laneLimit';
 import { hsmLanes, lifeLanes } from './lanes';
 import { allTimes, type SearchedTime } from '../../../log/search/searchTimes';
 import type { KnownValue } from '../../../log/search/suggestions';
+import { recentTimes } from '../recentTimes';
 import type { Selection } from '../selection';
 import type { Chart, Overview } from '../shown';
 import { subjectOf } from './subjectFinding';
@@ -76,8 +77,8 @@ function* chartOf(explored: Explored, selection: Selection): Steps<Chart | undef
   const { search, foundEver, found, clientRows } = selection;
   const { time } = search;
   const subject = subjectOf(search);
-  const whole = chartSpan(explored, allTimes);
-  const own = chartSpan(explored, time);
+  const whole = chartSpan(explored, selection, allTimes);
+  const own = chartSpan(explored, selection, time);
   if (whole === undefined || own === undefined) return undefined;
   // Highlight a closed range within the whole chart, unless it would be too narrow to see.
   const isChosen =
@@ -87,7 +88,7 @@ function* chartOf(explored: Explored, selection: Selection): Steps<Chart | undef
   const lanes =
     record &&
     (subject === undefined
-      ? hsmLanes(record, span, explored)
+      ? hsmLanes(record, selection, span, explored)
       : yield* lifeLanes(record, subject, selection, span, explored));
   return {
     ...(yield* barsOf(explored, isChosen ? foundEver : found, rows, span)),
@@ -115,13 +116,7 @@ function searchHint(facets: Overview['facets']): string {
 
 /** The items of the time menu: the presets, plus the searched range if it is a custom one. */
 function timeChoices({ text, time }: Search, clock: Clock): Overview['times'] {
-  const choices = [
-    [l10n.t('Last hour'), 'since:1h'],
-    [l10n.t('Last 24 hours'), 'since:24h'],
-    [l10n.t('Last 7 days'), 'since:7d'],
-    [l10n.t('Last 30 days'), 'since:30d'],
-  ] as const;
-  const usual = choices.map(([label, term]) => ({
+  const usual = recentTimes().map(({ label, term }) => ({
     label,
     term,
     isChosen: stateOf(text, term) === 'only' && time.to === Infinity,

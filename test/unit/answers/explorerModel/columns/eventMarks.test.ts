@@ -4,6 +4,13 @@ import { atOnce } from '../../../../../src/log/slices';
 import { EventMarks } from '../../../../../src/answers/explorerModel/columns/eventMarks';
 
 describe('a set of events', () => {
+  it('knows its first and last place, also at the edges of a word', () => {
+    for (const first of [0, 31, 32])
+      for (const last of [32, 63, 64])
+        assert.deepEqual(new EventMarks(first, last + 1).ends(), [first, last]);
+    assert.deepEqual(new EventMarks(5, 5).ends(), []);
+  });
+
   it('holds the same places as a list, wherever its ranges begin and end', () => {
     const length = 100;
     const range = fc.tuple(fc.nat(length), fc.nat(length));

@@ -21,12 +21,26 @@ function chartOf(search: string) {
   return atOnce(model.search(search)).chart!;
 }
 
+describe('the chart of one stream', () => {
+  it('spans that stream, whatever else is searched for', () => {
+    for (const more of ['', 'opcode:CN_LOGOUT', 'since:2020-01-01']) {
+      const { from, to, lanes } = chartOf(`hsm:"${labHsm(19)}" ${more}`);
+      assert.deepEqual([from, to], [dayOf(19), dayOf(19) + 5001]);
+      assert.deepEqual(
+        lanes.map(({ name }) => name),
+        ['0019'],
+      );
+    }
+    assert.equal(chartOf(`hsm:${labHsm(2)}`).to, dayOf(2) + 5001);
+  });
+});
+
 describe('the lanes of many HSMs', () => {
   it('are those of the searched HSM, of gaps and of the latest, and one for the rest', () => {
-    const { lanes } = chartOf(`hsm:${labHsm(2)}`);
+    const { lanes } = chartOf(`hsm:${labHsm(0)},${labHsm(19)}`);
     assert.deepEqual(
       lanes.map(({ name }) => name),
-      ['0002', '0005', '0015', '0016', '0017', '0018', '0019', '13 more'],
+      ['0000', '0005', '0015', '0016', '0017', '0018', '0019', '13 more'],
     );
     assert.equal(lanes.at(-1)?.spans.length, 13);
   });
