@@ -2,6 +2,9 @@ import { randomBytes } from 'node:crypto';
 import * as vscode from 'vscode';
 import { pageHtml } from '../webview/pageHtml';
 
+/** Where the time zone that the user last chose is stored. */
+export const zoneKey = 'explorer zone';
+
 /** Loads a script of `dist/` into the panel, and gives its tab the extension's icon. */
 export function showPage(panel: vscode.WebviewPanel, extension: vscode.Uri, script: string): void {
   const { webview } = panel;

@@ -63,6 +63,7 @@ function manyEvents(count: number): Timeline {
 async function drawMs(view: BarePage<ToPage, FromPage>): Promise<number> {
   const page = healthPage({
     title: 'cluster',
+    summary: { level: 'tick', sentence: '1 HSM is healthy.', caveat: '' },
     span: 'month',
     range,
     metrics: { range, periodMs: 2 * hour, series: monthOfMetrics(), unread: [], notes: [] },

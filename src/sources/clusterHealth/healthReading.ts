@@ -212,8 +212,12 @@ function stateOf(
 }
 
 function isSilent(reading: HsmReading, now: number): boolean {
-  const { at, isUnread, hsmState } = reading;
-  return isInService(hsmState) && !isUnread && (at === undefined || now - at > freshMs);
+  return isInService(reading.hsmState) && !reading.isUnread && !hasRecentPoint(reading, now);
+}
+
+/** @param now Unix ms */
+export function hasRecentPoint({ at }: HsmReading, now: number): boolean {
+  return at !== undefined && now - at <= freshMs;
 }
 
 function hasPoint(reading: HsmReading): reading is HsmPoint {

@@ -29,6 +29,7 @@ export const spanLength: Readonly<Record<Span, number>> = {
 
 export interface PageParts {
   readonly title: string;
+  readonly summary: HealthPage['summary'];
   readonly span: Span;
   readonly range: TimeRange;
   /** Undefined if the metrics could not be read. */
@@ -48,20 +49,14 @@ export function healthPage(parts: PageParts): HealthPage {
   const hsms = [...new Set(series.map(seriesName))].sort();
   return {
     title: printable(parts.title),
+    summary: parts.summary,
     span: parts.span,
     from: parts.range.from,
     to: parts.range.to,
     hsms: hsms.map((hsm) => printable(hsm)),
-    notes: [...alarmNotes(parts.alarms), ...parts.notes].map((note) => printable(note, Infinity)),
+    notes: parts.notes.map((note) => printable(note, Infinity)),
     charts: metricNames.map((name) => chartOf(metrics[name], series, hsms, parts)),
   };
-}
-
-/** Notes for active alarms that have no chart. */
-function alarmNotes(alarms: readonly ClusterAlarm[]): readonly string[] {
-  return alarms.flatMap(({ name, metric, state }) =>
-    metric === undefined && state === 'ALARM' ? l10n.t('Alarm {0} is on.', printable(name)) : [],
-  );
 }
 
 function chartOf(

@@ -23,7 +23,7 @@ import {
   type EventPlace,
   type EventSources,
 } from './timelineEvents';
-import { showPage } from '../panelPage';
+import { showPage, zoneKey } from '../panelPage';
 import { type Cluster, clusterLabel } from '../../sources/logGroup';
 import type { TimeRange } from '../../sources/timeRange';
 
@@ -41,6 +41,8 @@ export interface ViewActions {
   range(of: ViewedCluster, range: TimeRange, sources: EventSources): Promise<void>;
   /** Prompts for a file and saves the export. */
   save(of: ViewedCluster, exported: HealthExport): Promise<void>;
+  /** Holds the time zone, which the explorer shares. */
+  readonly globalState: vscode.Memento;
 }
 
 export interface HealthExport {
@@ -95,13 +97,17 @@ export class HealthView implements vscode.Disposable {
   }
 
   private async receive(message: FromPage): Promise<void> {
+    const { globalState } = this.host.actions;
     switch (message.type) {
       case 'ready':
-        this.send({ type: 'words', words: pageWords() });
+        this.send({ type: 'words', words: pageWords(), zone: globalState.get(zoneKey) });
         await this.load(this.span);
         return;
       case 'span':
         if (spans.includes(message.span)) await this.load(message.span);
+        return;
+      case 'zone':
+        await globalState.update(zoneKey, message.zone);
         return;
       case 'open': {
         const place = this.events?.place(message.row);

@@ -1,22 +1,22 @@
 import * as l10n from '@vscode/l10n';
-import {
-  isInService,
-  type ClusterFacts,
-  type ClusterMetrics,
-  type HealthSource,
-  type ClusterAlarm,
-  type AlarmTime,
+import type {
+  ClusterFacts,
+  ClusterMetrics,
+  HealthSource,
+  ClusterAlarm,
+  AlarmTime,
 } from '../../sources/clusterHealth/healthSource';
 import { asHumanError } from '../../sources/humanError';
 import type { Cluster } from '../../sources/logGroup';
 import type { TimeRange } from '../../sources/timeRange';
-import type { PageParts } from './healthPage';
+import { type PageParts, spanLength } from './healthPage';
+import { summariseHealth } from './healthSummary';
 import { type Settled, settled } from '../../sources/clusterHealth/settled';
 
 /** The parts of a page that could be read. */
 export interface LoadedParts extends Pick<
   PageParts,
-  'metrics' | 'alarms' | 'alarmTimes' | 'hsmType' | 'notes'
+  'summary' | 'metrics' | 'alarms' | 'alarmTimes' | 'hsmType' | 'notes'
 > {
   /** Such as `ACTIVE` or `DEGRADED`; undefined if unknown. */
   readonly state: string | undefined;
@@ -35,23 +35,32 @@ export async function* loadParts(
   timeout: StartTimeout,
 ): AsyncGenerator<LoadedParts> {
   const alarms = settled(alarmsOf(health, cluster, range, signal));
-  const [metrics, facts] = await Promise.all([
-    settled(health.metrics(cluster, range, signal)),
+  const charted = settled(health.metrics(cluster, range, signal));
+  // A point of a longer range is the worst value of an hour or more, which says little about now.
+  const lastDay = { from: range.to - spanLength.day, to: range.to };
+  const [metrics, recent, facts] = await Promise.all([
+    charted,
+    range.from < lastDay.from ? settled(health.metrics(cluster, lastDay, signal)) : charted,
     settled(health.facts(cluster, signal)),
   ]);
-  for await (const read of soonOrLate(alarms, timeout, signal)) yield partsOf(metrics, facts, read);
+  for await (const read of soonOrLate(alarms, timeout, signal))
+    yield partsOf(metrics, recent, facts, read);
 }
 
 /** @param alarms undefined while they are being read */
 function partsOf(
   metrics: Settled<ClusterMetrics>,
+  recent: Settled<ClusterMetrics>,
   facts: Settled<ClusterFacts | undefined>,
   alarms: Settled<LoadedAlarms> | undefined,
 ): LoadedParts {
-  const failed = [metrics, alarms, facts].flatMap((part) => part?.causes ?? []);
+  const failed = [...new Set([metrics, recent, alarms, facts])].flatMap(
+    (part) => part?.causes ?? [],
+  );
   const { listed = [], times } = alarms?.value ?? {};
   const ofHistory = times?.causes ?? [];
   return {
+    summary: summariseHealth(recent.value, alarms?.value?.listed, facts),
     metrics: metrics.value,
     alarms: listed,
     alarmTimes: times?.value,
@@ -60,7 +69,6 @@ function partsOf(
     notes: [
       ...new Set(failed.map((one) => asHumanError(one).message)),
       ...(metrics.value?.notes ?? []),
-      ...(metrics.value && facts.value ? hsmNotes(metrics.value, facts.value) : []),
       ...(alarms === undefined ? [l10n.t('The alarms are still being read.')] : []),
       ...ofHistory.map(
         (cause) =>
@@ -69,25 +77,6 @@ function partsOf(
     ],
     causes: [...failed, ...ofHistory],
   };
-}
-
-/** Notes for what the charts cannot show: silent and degraded HSMs. */
-function hsmNotes({ series, unread }: ClusterMetrics, { hsms }: ClusterFacts): readonly string[] {
-  const reporting = new Set([...series, ...unread].map(({ hsm }) => hsm));
-  const silent = hsms.filter(({ id, state }) => isInService(state) && !reporting.has(id));
-  const degraded = hsms.filter(({ state }) => state === 'DEGRADED');
-  const ids = (of: typeof hsms): string => of.map(({ id }) => id).join(', ');
-  return [
-    ...(silent.length > 0 && series.length > 0
-      ? [
-          l10n.t(
-            'No data points in this time: {0}. An HSM that has failed may publish nothing.',
-            ids(silent),
-          ),
-        ]
-      : []),
-    ...(degraded.length > 0 ? [l10n.t('CloudHSM reports as degraded: {0}.', ids(degraded))] : []),
-  ];
 }
 
 interface LoadedAlarms {

@@ -42,7 +42,7 @@ class Page {
   private readonly live: HTMLButtonElement;
   private readonly back = button('', () => this.goBack(), { class: 'back', hidden: '' });
   private readonly heading = element('h1', { class: 'said' });
-  private readonly tabs: Tabs;
+  private readonly tabs: Tabs<ViewId>;
   private readonly coverage: CoverageLine;
   private readonly faults = element('div', { class: 'faults' });
   private readonly failure = element('p', { class: 'failure', role: 'alert' });
@@ -76,11 +76,7 @@ class Page {
       save: () => links.act('saveSearch'),
     });
     const beginTerm = (text: string): void => this.search.begin(text);
-    this.times = new TimeMenu(
-      words,
-      (text) => send({ type: 'time', term: text }),
-      () => beginTerm('since:'),
-    );
+    this.times = new TimeMenu(words.time);
     const toggleLive = (): void =>
       send({ type: 'live', state: this.overview?.live === 'on' ? 'off' : 'on' });
     this.live = button(words.live, toggleLive, { class: 'live' });
@@ -228,7 +224,7 @@ class Page {
     const { search, faults, coverage, live, empty } = overview;
     this.overview = overview;
     this.search.show(overview);
-    if (differs(before, overview, 'times')) this.times.show(overview);
+    if (differs(before, overview, 'times')) this.showTimes(overview);
     if (differs(before, overview, 'live')) this.showLive(live);
     if (differs(before, overview, 'coverage')) this.coverage.show(coverage);
     if (differs(before, overview, 'faults'))
@@ -239,6 +235,18 @@ class Page {
     if (this.view !== 'events') return;
     const counts = [coverage.count, ...coverage.notes.map(({ words }) => textOf(words))].join('. ');
     this.announcer.announce(empty === undefined ? counts : textOf(empty.words), live === 'on');
+  }
+
+  private showTimes({ times }: Overview): void {
+    const { words, search, send } = this;
+    const any = { label: words.anyTime, term: '', isChosen: !times.some((one) => one.isChosen) };
+    this.times.show([
+      ...[any, ...times].map((one) => ({
+        ...one,
+        choose: () => send({ type: 'time', term: one.term }),
+      })),
+      { label: words.otherTime, isChosen: false, choose: () => search.begin('since:') },
+    ]);
   }
 
   private showLive(live: Overview['live']): void {

@@ -1,14 +1,14 @@
 import { button, element } from '../rendering';
-import type { Badge, PageWords, ViewId } from './messages';
+import type { Badge } from './messages';
 
 /** The tabs of the views. They form one tab stop, and the arrow keys choose among them. */
-export class Tabs {
+export class Tabs<ViewId extends string> {
   readonly root = element('div', { class: 'tabs', role: 'tablist' });
   private readonly tabs = new Map<ViewId, HTMLButtonElement>();
 
   /** @param panels the element of each view, in the order of the tabs */
   constructor(
-    private readonly words: PageWords,
+    private readonly words: Readonly<Record<NoInfer<ViewId> | 'views', string>>,
     private readonly panels: ReadonlyMap<ViewId, { readonly root: HTMLElement }>,
     private readonly choose: (view: ViewId) => void,
   ) {

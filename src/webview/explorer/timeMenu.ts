@@ -1,21 +1,20 @@
-import type { Overview } from '../../answers/explorerModel/shown';
 import { button, element } from '../rendering';
 import { icon } from './icon';
-import type { PageWords } from './messages';
+
+export interface TimeMenuItem {
+  readonly label: string;
+  readonly isChosen: boolean;
+  readonly choose: () => void;
+}
 
 /** The time range menu. Its button shows the active range. */
 export class TimeMenu {
   readonly root: HTMLElement;
   private readonly opener: HTMLButtonElement;
   private readonly list = element('div', { class: 'popup', role: 'menu', hidden: '' });
-  private times: Overview['times'] = [];
+  private times: readonly TimeMenuItem[] = [];
 
-  constructor(
-    private readonly words: PageWords,
-    private readonly choose: (term: string) => void,
-    /** Lets the user type a custom time. */
-    private readonly typeOther: () => void,
-  ) {
+  constructor(private readonly title: string) {
     this.opener = button('', () => (this.list.hidden ? this.open() : this.close()));
     this.opener.setAttribute('aria-haspopup', 'menu');
     this.opener.setAttribute('aria-expanded', 'false');
@@ -26,34 +25,27 @@ export class TimeMenu {
     });
   }
 
-  show({ times }: Overview): void {
+  show(times: readonly TimeMenuItem[]): void {
     this.times = times;
-    const { words } = this;
-    const chosen = times.find(({ isChosen }) => isChosen)?.label ?? words.anyTime;
+    const chosen = times.find(({ isChosen }) => isChosen)?.label ?? '';
     this.opener.replaceChildren(element('span', {}, chosen), icon('down'));
-    this.opener.title = words.time;
-    this.opener.setAttribute('aria-label', `${words.time}: ${chosen}`);
+    this.opener.title = this.title;
+    this.opener.setAttribute('aria-label', `${this.title}: ${chosen}`);
   }
 
   open(): void {
-    const item = (label: string, isChosen: boolean, chosen: () => void): HTMLElement => {
+    const item = ({ label, isChosen, choose }: TimeMenuItem): HTMLElement => {
       const made = button(label, () => {
         this.close();
         this.opener.focus();
-        chosen();
+        choose();
       });
       made.setAttribute('role', 'menuitemradio');
       made.setAttribute('aria-checked', String(isChosen));
       made.tabIndex = -1;
       return made;
     };
-    this.list.replaceChildren(
-      item(this.words.anyTime, !this.times.some(({ isChosen }) => isChosen), () => this.choose('')),
-      ...this.times.map(({ label, term, isChosen }) =>
-        item(label, isChosen, () => this.choose(term)),
-      ),
-      item(this.words.otherTime, false, this.typeOther),
-    );
+    this.list.replaceChildren(...this.times.map(item));
     this.list.hidden = false;
     this.opener.setAttribute('aria-expanded', 'true');
     const items = this.items;

@@ -1,19 +1,22 @@
 import './validLocale';
 import uPlot from 'uplot';
 import { element, fillPlaceholders, makeSlider, placeTip, setSlider } from '../rendering';
-import type { Chart, Words } from './messages';
+import type { Chart } from './messages';
 import { nearMarks, paintMarks } from './markPainting';
+import type { PlotContext } from './plotContext';
 import { alarmDash, stripes, type Theme } from './theme';
 import { left, right } from './timelineScale';
-import { axisText, ownMarks, summary, timeText, valueText } from './values';
+import { ownMarks, summary, timeText, valueText } from './values';
 
 /** A taller tooltip would hide the chart. */
 const maxTipLines = 8;
 
-/** What the charts of a page share. */
-export interface ChartHost {
-  readonly words: Words;
-  theme(): Theme;
+/** The distances between the ticks of a value axis. There is no half key or connection. */
+const wholeSteps = Array.from({ length: 15 }, (_, power) =>
+  [1, 2, 5].map((digit) => digit * 10 ** power),
+).flat();
+
+export interface ChartHost extends PlotContext {
   /** Called when a range is selected, in Unix ms. */
   choose(from: number, to: number): void;
   /** Called with the hovered time in Unix ms, or undefined on leave. */
@@ -127,6 +130,8 @@ export class ChartView {
   ): uPlot.Options {
     const { format, series } = this.chart;
     const theme = this.host.theme();
+    const ticks = ({ scales: { x } }: uPlot) =>
+      this.host.ticks({ from: (x?.min ?? 0) * 1000, to: (x?.max ?? 0) * 1000 });
     const axis = {
       stroke: theme.muted,
       font: theme.font,
@@ -149,17 +154,17 @@ export class ChartView {
         x: { min: from / 1000, max: to / 1000 },
         y: { range: (_plot, least, most) => this.range(least, most) },
       },
-      tzDate: (seconds) => uPlot.tzDate(new Date(seconds * 1000), 'Etc/UTC'),
       axes: [
         {
           ...axis,
           size: 24,
-          values: (_plot, splits, _axis, _space, step) =>
-            splits.map((seconds) => axisText(seconds * 1000, step * 1000)),
+          splits: (plot) => ticks(plot).map(({ time }) => time / 1000),
+          values: (plot) => ticks(plot).map(({ label }) => label),
         },
         {
           ...axis,
           size: left,
+          incrs: wholeSteps,
           values: (_plot, splits) =>
             splits.map((value) => valueText(format, value, this.host.words)),
           ...(format === 'yes or no' && { splits: () => [0, 1] }),
@@ -251,7 +256,7 @@ export class ChartView {
     const more = values.length - maxTipLines;
     const shades = this.chart.shades.filter(({ from, to }) => from <= seconds && seconds < to);
     return [
-      `${timeText(seconds * 1000)} UTC`,
+      timeText(this.host.clock(), seconds * 1000),
       ...values
         .slice(0, maxTipLines)
         .map(({ name, value }) => `${name}: ${valueText(format, value, words)}`),

@@ -1,3 +1,4 @@
+import type { Clock } from '../../answers/explorerModel/clock';
 import { button, element, countText, fillPlaceholders } from '../rendering';
 import type { Timeline, Words } from './messages';
 import { table, tableRow, type Cell } from './table';
@@ -12,6 +13,7 @@ const rowsAtOnce = 200;
 export function eventTable(
   events: Timeline,
   words: Words,
+  clock: Clock,
   open: (row: number) => void,
 ): HTMLElement {
   const rows = [...events.times.keys()].filter((row) => events.again[row] !== 1).reverse();
@@ -19,9 +21,11 @@ export function eventTable(
     const { times, kind, kinds, place, places, lane, lanes, failed } = events;
     const what = kinds[kind[row] ?? 0] ?? '';
     return [
-      `${timeText(times[row] ?? 0)} UTC`,
+      timeText(clock, times[row] ?? 0),
       lanes[lane[row] ?? 0] ?? '',
-      button(failed[row] === 1 ? `${what} (${words.failed})` : what, () => open(row)),
+      button(failed[row] === 1 ? `${what} (${words.failed})` : what, () => open(row), {
+        class: 'link',
+      }),
       places[place[row] ?? 0] ?? '',
     ];
   };
@@ -52,6 +56,7 @@ export function eventTable(
       more.textContent = moreText();
       more.hidden = shown >= rows.length;
     });
+    more.className = 'link';
     section.append(more);
   }
   return section;

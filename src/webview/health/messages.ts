@@ -82,9 +82,19 @@ export interface Timeline {
   readonly places: readonly string[];
 }
 
+/** How the cluster is now, whatever time the charts show. */
+export interface HealthSummary {
+  /** `tick` only if everything was read and is fine, and `low` if something is unknown. */
+  readonly level: 'high' | 'medium' | 'low' | 'tick';
+  readonly sentence: string;
+  /** What was not read or cannot be told; may be empty. */
+  readonly caveat: string;
+}
+
 /** Everything on the page except the events. */
 export interface HealthPage {
   readonly title: string;
+  readonly summary: HealthSummary;
   readonly span: Span;
   /** Unix ms. */
   readonly from: number;
@@ -99,7 +109,7 @@ export interface HealthPage {
 export type Words = Readonly<ReturnType<typeof pageWords>>;
 
 export type ToPage =
-  | { readonly type: 'words'; readonly words: Words }
+  | { readonly type: 'words'; readonly words: Words; readonly zone?: string | undefined }
   | { readonly type: 'loading'; readonly span: Span }
   | { readonly type: 'page'; readonly page: HealthPage }
   /** Loading ended with an error. */
@@ -109,6 +119,8 @@ export type ToPage =
 export type FromPage =
   | { readonly type: 'ready' }
   | { readonly type: 'span'; readonly span: Span }
+  /** An IANA time zone, or undefined for UTC. */
+  | { readonly type: 'zone'; readonly zone: string | undefined }
   /** A row of the timeline. */
   | { readonly type: 'open'; readonly row: number }
   /** Unix ms. */

@@ -1,10 +1,11 @@
+import type { Clock } from '../../answers/explorerModel/clock';
 import { element, countText, fillPlaceholders } from '../rendering';
 import type { Chart, Words } from './messages';
 import { table } from './table';
 import { ownMarks, summary, timeText, valueText } from './values';
 
 /** A chart's content as tables, for screen readers and exact values. */
-export function metricTables(chart: Chart, words: Words): HTMLElement {
+export function metricTables(chart: Chart, words: Words, clock: Clock): HTMLElement {
   const { title, meaning, message, alarms } = chart;
   const section = element(
     'section',
@@ -15,9 +16,9 @@ export function metricTables(chart: Chart, words: Words): HTMLElement {
   const marks = ownMarks(chart);
   if (marks !== '') section.append(element('p', {}, marks));
   if (message !== undefined) section.append(element('p', {}, message));
-  else section.append(summaries(chart, words), allPoints(chart, words));
+  else section.append(summaries(chart, words), allPoints(chart, words, clock));
   if (alarms.length > 0) section.append(alarmThresholds(chart, words));
-  if (chart.shades.length > 0) section.append(alarmTimes(chart, words));
+  if (chart.shades.length > 0) section.append(alarmTimes(chart, words, clock));
   return section;
 }
 
@@ -42,17 +43,17 @@ function alarmThresholds({ alarms }: Chart, words: Words): HTMLElement {
   return table(words.alarms, head, rows);
 }
 
-function alarmTimes({ shades }: Chart, words: Words): HTMLElement {
+function alarmTimes({ shades }: Chart, words: Words, clock: Clock): HTMLElement {
   const rows = shades.map(({ alarm, from, to }) => [
     alarm,
-    `${timeText(from * 1000)} UTC`,
-    `${timeText(to * 1000)} UTC`,
+    timeText(clock, from * 1000),
+    timeText(clock, to * 1000),
   ]);
   return table(words.alarmTimes, [words.alarmName, words.from, words.to], rows);
 }
 
 /** Built on demand: a full cluster has 100,000 points. */
-function allPoints(chart: Chart, words: Words): HTMLElement {
+function allPoints(chart: Chart, words: Words, clock: Clock): HTMLElement {
   const { title, times, series, format } = chart;
   const rows = [...times.keys()].filter((at) =>
     series.some(({ values }) => typeof values[at] === 'number'),
@@ -63,7 +64,7 @@ function allPoints(chart: Chart, words: Words): HTMLElement {
     if (details.querySelector('table') !== null) return;
     const head = [words.time, ...series.map((one) => one.name)];
     const cells = rows.reverse().map((at) => [
-      `${timeText((times[at] ?? 0) * 1000)} UTC`,
+      timeText(clock, (times[at] ?? 0) * 1000),
       ...series.map(({ values }) => {
         const value = values[at];
         return typeof value === 'number' ? valueText(format, value, words) : '';

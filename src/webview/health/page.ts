@@ -1,16 +1,22 @@
 import plotStyle from 'uplot/dist/uPlot.min.css';
+import { Clock } from '../../answers/explorerModel/clock';
+import bannersStyle from '../explorer/events/banners.css';
+import explorerStyle from '../explorer/explorer.css';
+import controlsStyle from '../explorer/searchLine.css';
+import tabsStyle from '../explorer/tabs.css';
 import { ChartView, type ChartHost } from './chart';
-import { button, element, adoptStyle } from '../rendering';
+import { button, element, adoptStyle, fillPlaceholders } from '../rendering';
 import { eventTable } from './eventTable';
 import type { FromPage, HealthPage, Timeline, ToPage, Words } from './messages';
 import { metricTables } from './metricTables';
 import { drawPicture } from './picture';
+import type { PlotContext } from './plotContext';
 import { onThemeChange, readTheme, stripes, type Theme } from './theme';
-import type { TimeRange } from './timelineScale';
+import { TimelineScale, type TimeRange } from './timelineScale';
 import { TimelineView } from './timelineView';
 import { Toolbar } from './toolbar';
 import pageStyle from './page.css';
-import { timeText } from './values';
+import { timeRangeText } from './values';
 
 declare function acquireVsCodeApi(): { postMessage(message: FromPage): void };
 
@@ -20,6 +26,11 @@ const debounceMs = 80;
 /** The health page. Renders the extension's messages and sends back user input. */
 class Page {
   private readonly toolbar: Toolbar;
+  private readonly context: PlotContext;
+  private clock: Clock;
+  /** In CSS pixels. */
+  private chartWidth = 0;
+  private isLoading = true;
   private theme: Theme = readTheme();
   private page: HealthPage | undefined;
   private events: Timeline | undefined;
@@ -27,49 +38,56 @@ class Page {
   private timeline: TimelineView | undefined;
   private range: TimeRange | undefined;
   private debounceTimer: ReturnType<typeof setTimeout> | undefined;
-  private readonly notes = element('ul', { class: 'notes' });
+  private readonly notes = element('div', { class: 'faults', role: 'status' });
+  private readonly plots = element('div');
   private readonly over = element('div', { class: 'over' });
   private readonly lanes = element('div', { class: 'lanes' });
   private readonly rangeBar = element('div', { class: 'range', hidden: '' });
   private readonly grid = element('div', { class: 'grid column' });
   private readonly legend = element('ul', { class: 'legend' });
-  private readonly table = element('div', { class: 'tables', hidden: '' });
-  private readonly live = element('div', { class: 'live', 'aria-live': 'polite' });
+  private readonly table = element('div', { class: 'tables' });
+  private readonly live = element('div', { class: 'said', 'aria-live': 'polite' });
 
   constructor(
     private readonly words: Words,
+    zone: string | undefined,
     private readonly send: (message: FromPage) => void,
   ) {
-    this.toolbar = new Toolbar(words, {
+    this.clock = this.createClock(zone);
+    this.context = {
+      words,
+      theme: () => this.theme,
+      clock: () => this.clock,
+      // The timeline takes the charts' ticks, even if those are narrower.
+      ticks: (range) => new TimelineScale(this.chartWidth, range).ticks(this.clock),
+    };
+    const views = new Map([
+      ['charts', { root: this.plots }],
+      ['table', { root: this.table }],
+    ] as const);
+    this.toolbar = new Toolbar(words, views, {
       read: (span) => send({ type: 'span', span }),
-      showTables: (shown) => {
-        this.table.hidden = !shown;
-        this.grid.hidden = shown;
-        if (shown) this.showTables();
-        else this.recolour();
+      setZone: (chosen) => this.setZone(chosen),
+      showView: (view) => {
+        this.toolbar.tabs.show(view);
+        this.showTables();
+        this.redraw();
       },
-      showColumn: (isOne) => {
-        this.grid.classList.toggle('column', isOne);
-        if (this.range !== undefined && !this.grid.hidden) this.drawCharts(this.range);
+      toggleColumn: () => {
+        const isOne = this.grid.classList.toggle('column');
+        this.redraw();
+        return isOne;
       },
       savePicture: () => this.sendPicture(),
       savePoints: () => send({ type: 'csv' }),
     });
+    this.toolbar.zones.show(this.clock.zone);
     this.over.append(this.lanes, this.rangeBar);
+    this.plots.append(this.over, this.legend, this.grid);
     document.body.replaceChildren(
-      element(
-        'main',
-        {},
-        this.toolbar.root,
-        element('div', { role: 'status' }, this.notes),
-        this.over,
-        this.legend,
-        this.grid,
-        this.table,
-        this.live,
-      ),
+      element('main', {}, ...this.toolbar.roots, this.notes, this.plots, this.table, this.live),
     );
-    onThemeChange(() => this.recolour());
+    onThemeChange(() => this.redraw());
     new ResizeObserver(() => this.resize()).observe(this.grid);
   }
 
@@ -78,22 +96,50 @@ class Page {
       case 'words':
         break;
       case 'loading':
-        this.toolbar.loading(message.span);
+        this.isLoading = true;
+        this.toolbar.showStatus(this.words.loading, message.span);
         break;
       case 'page':
         this.show(message.page);
         break;
       case 'failed':
-        this.toolbar.done(this.page);
+        this.showReadTime();
+        this.toolbar.showSummary(undefined); // it may no longer be true
         this.showNotes([message.sentence, ...(this.page?.notes ?? [])]);
         if (this.events === undefined) this.showWhole();
         break;
       case 'timeline':
-        this.toolbar.done(this.page);
+        this.showReadTime();
         this.showNotes([...(this.page?.notes ?? []), ...message.notes]);
         this.showTimeline(message.timeline, message.notes.length > 0);
         break;
     }
+  }
+
+  /** Today is the day of the reading, which is fixed for the sample. */
+  private createClock(zone: string | undefined): Clock {
+    const now = (): number => this.page?.to ?? Date.now();
+    return new Clock({ now, locale: document.documentElement.lang, zone });
+  }
+
+  private setZone(zone: string | undefined): void {
+    this.clock = this.createClock(zone);
+    this.send({ type: 'zone', zone });
+    this.toolbar.zones.show(this.clock.zone);
+    if (!this.isLoading) this.showReadTime();
+    if (this.timeline !== undefined) this.showRange(this.timeline.selection);
+    this.showTables();
+    this.redraw();
+  }
+
+  /** The tab may stay open for days, so this names the date. */
+  private showReadTime(): void {
+    const { page, clock, words } = this;
+    this.isLoading = false;
+    const text =
+      page &&
+      fillPlaceholders(words.readAt, clock.date(page.to * 1000), clock.minute(page.to * 1000));
+    this.toolbar.showStatus(text ?? '', page?.span);
   }
 
   private show(page: HealthPage): void {
@@ -110,8 +156,7 @@ class Page {
     this.showNotes(page.notes);
     this.showLegend();
     const host: ChartHost = {
-      words,
-      theme: () => this.theme,
+      ...this.context,
       choose: (from, to) => this.timeline?.choose({ from, to }),
       point: (chart, time) => {
         this.timeline?.pointAt(time);
@@ -155,8 +200,7 @@ class Page {
       whole,
       this.range ?? whole,
       {
-        words,
-        theme: () => this.theme,
+        ...this.context,
         open: (row) => this.send({ type: 'open', row }),
         moved: (range) => this.moved(range),
         chosen: (range) => this.showRange(range),
@@ -166,7 +210,7 @@ class Page {
     );
     this.lanes.replaceChildren(this.timeline.root);
     this.timeline.paint();
-    this.showRange(undefined); // offers Show All if zoomed in
+    this.showRange(undefined); // offers “Show all” if zoomed in
     this.showTables();
   }
 
@@ -194,22 +238,23 @@ class Page {
       this.timeline?.choose(undefined);
       this.timeline?.canvas.focus(); // the button that had the focus is gone
     };
-    const showAll = button(words.wholeRange, () => show(whole));
+    const link = { class: 'link' };
+    const showAll = button(words.wholeRange, () => show(whole), link);
     if (range === undefined) {
       this.rangeBar.replaceChildren(showAll);
       return;
     }
     this.rangeBar.replaceChildren(
-      element('span', {}, `${timeText(range.from)} – ${timeText(range.to)} UTC`),
-      button(words.openRange, () => this.send({ type: 'openRange', ...range })),
-      button(words.zoomRange, () => show(range)),
+      element('span', {}, timeRangeText(this.clock, range)),
+      button(words.openRange, () => this.send({ type: 'openRange', ...range }), link),
+      button(words.zoomRange, () => show(range), link),
       showAll,
     );
     this.live.textContent = this.rangeBar.firstElementChild?.textContent ?? '';
   }
 
   private showNotes(notes: readonly string[]): void {
-    this.notes.replaceChildren(...notes.map((note) => element('li', {}, note)));
+    this.notes.replaceChildren(...notes.map((note) => element('p', {}, note)));
   }
 
   private showLegend(): void {
@@ -224,24 +269,27 @@ class Page {
   }
 
   private showTables(): void {
-    const { words, page, events } = this;
+    const { words, page, events, clock } = this;
     if (page === undefined || this.table.hidden) return;
     this.table.replaceChildren(
-      ...(events ? [eventTable(events, words, (row) => this.send({ type: 'open', row }))] : []),
-      ...page.charts.map((chart) => metricTables(chart, words)),
+      ...(events
+        ? [eventTable(events, words, clock, (row) => this.send({ type: 'open', row }))]
+        : []),
+      ...page.charts.map((chart) => metricTables(chart, words, clock)),
     );
   }
 
-  private recolour(): void {
+  private redraw(): void {
     this.theme = readTheme();
     const { page, range } = this;
     if (page === undefined || range === undefined) return;
     this.showLegend();
     this.drawCharts(range);
-    this.timeline?.draw();
+    this.timeline?.paint();
   }
 
   private resize(): void {
+    this.measureCharts();
     for (const chart of this.charts) chart.resize();
     this.timeline?.draw();
   }
@@ -249,12 +297,10 @@ class Page {
   private sendPicture(): void {
     const { page, range, grid } = this;
     if (page === undefined || range === undefined) return;
-    const { hidden } = grid;
-    if (hidden) {
-      // The charts were hidden by the tables, so their size and colours may be stale.
-      grid.hidden = false;
-      this.drawCharts(range);
-    }
+    const { hidden } = this.plots;
+    // If the charts were hidden by the tables, their size and colours may be stale.
+    this.plots.hidden = false;
+    if (hidden) this.redraw();
     // uPlot draws in microtasks queued before this one.
     queueMicrotask(() => {
       try {
@@ -270,25 +316,32 @@ class Page {
           timeline: timeline?.canvas,
           width: grid.clientWidth,
           theme,
+          clock: this.clock,
         });
         this.send({ type: 'png', url });
       } finally {
-        grid.hidden = hidden;
+        this.plots.hidden = hidden;
       }
     });
   }
 
   private drawCharts({ from, to }: TimeRange): void {
+    this.measureCharts();
     for (const chart of this.charts) chart.draw(from, to);
+  }
+
+  private measureCharts(): void {
+    this.chartWidth = this.charts[0]?.root.clientWidth ?? 0;
   }
 }
 
-adoptStyle(`${plotStyle}\n${pageStyle}`);
+adoptStyle(explorerStyle, controlsStyle, tabsStyle, bannersStyle, plotStyle, pageStyle);
 const api = acquireVsCodeApi();
 let page: Page | undefined;
 window.addEventListener('message', ({ data }) => {
   const message = data as ToPage;
-  if (message.type === 'words') page ??= new Page(message.words, (sent) => api.postMessage(sent));
+  if (message.type === 'words')
+    page ??= new Page(message.words, message.zone, (sent) => api.postMessage(sent));
   else page?.receive(message);
 });
 api.postMessage({ type: 'ready' });

@@ -1,24 +1,32 @@
 import * as l10n from '@vscode/l10n';
+import { recentTimes } from '../../answers/explorerModel/recentTimes';
+import { pageWords as explorerWords } from '../explorer/pageWords';
 
 /** The page's localised strings. The extension sends them, because a webview cannot call `l10n`. */
 export function pageWords() {
+  const { time, more, utc, local, timeZone, views } = explorerWords();
   return {
-    hour: l10n.t('Hour'),
-    day: l10n.t('Day'),
-    week: l10n.t('Week'),
-    month: l10n.t('Month'),
-    spans: l10n.t('Time shown'),
+    time,
+    more,
+    utc,
+    local,
+    timeZone,
+    views,
+    spans: recentTimes(),
     refresh: l10n.t('Refresh'),
-    readAt: l10n.t('Read at {0} UTC; CloudTrail runs a few minutes behind', '{0}'),
+    readAt: l10n.t('Read on {0} at {1}', '{0}', '{1}'),
+    trailDelay: l10n.t('CloudTrail runs a few minutes behind.'),
     loading: l10n.t('Reading the health of the cluster…'),
     loadingEvents: l10n.t('Reading the events…'),
-    table: l10n.t('As Table'),
-    column: l10n.t('One Column'),
+    charts: l10n.t('Charts'),
+    table: l10n.t('Table'),
+    sideBySide: l10n.t('Side by side'),
+    column: l10n.t('One column'),
     png: l10n.t('Save as PNG'),
     csv: l10n.t('Save as CSV'),
-    openRange: l10n.t('Open Events'),
-    zoomRange: l10n.t('Zoom In'),
-    wholeRange: l10n.t('Show All'),
+    openRange: l10n.t('Open events'),
+    zoomRange: l10n.t('Zoom in'),
+    wholeRange: l10n.t('Show all'),
     timeline: l10n.t('Events'),
     timelineHelp: l10n.t(
       'Left and right go from event to event, Enter opens one, plus and minus zoom, Shift with left and right moves, M marks the time that is shown and Escape unmarks it.',
@@ -42,11 +50,9 @@ export function pageWords() {
     newestEvents: l10n.t('{0} events, the newest {1} of them here', '{0}', '{1}'),
     failed: l10n.t('failed'),
     noEvents: l10n.t('No events in this time.'),
-    more: l10n.t('{0} more', '{0}'),
     yes: l10n.t('yes'),
     healthy: l10n.t('healthy'),
     unhealthy: l10n.t('unhealthy'),
-    time: l10n.t('Time'),
     lane: l10n.t('Lane'),
     event: l10n.t('Event'),
   };

@@ -1,8 +1,9 @@
+import type { Clock } from '../../answers/explorerModel/clock';
 import type { ChartView } from './chart';
 import type { Chart, HealthPage } from './messages';
 import { alarmDash, type Theme } from './theme';
 import type { TimeRange } from './timelineScale';
-import { ownMarks, timeText } from './values';
+import { ownMarks, timeRangeText } from './values';
 import { wrappedLines } from '../../log/text/wrappedLines';
 
 /** In CSS pixels. */
@@ -24,6 +25,7 @@ export interface PictureParts {
   /** The width of the chart grid in CSS pixels. */
   readonly width: number;
   readonly theme: Theme;
+  readonly clock: Clock;
 }
 
 /** Renders the timeline and charts as a PNG data URL at the screen's pixel ratio. */
@@ -50,7 +52,8 @@ export function drawPicture(parts: PictureParts): string {
   context.font = theme.font;
   const widthOf = (text: string): number => context.measureText(text).width;
   const fits = (text: string): boolean => widthOf(text) <= contentWidth;
-  const notes = parts.notes.flatMap((note) => wrappedLines(note, fits));
+  const summary = wrappedLines(`${page.summary.sentence} ${page.summary.caveat}`, fits);
+  const notes = [...summary, ...parts.notes.flatMap((note) => wrappedLines(note, fits))];
   const keys = flow(page.hsms, contentWidth, widthOf);
   const timelineTop = margin + line * (1 + notes.length);
   const timelineHeight = timeline === undefined ? 0 : timeline.height / ratio + margin;
@@ -82,11 +85,12 @@ export function drawPicture(parts: PictureParts): string {
     context.drawImage(canvas, x, y, canvas.width / ratio, canvas.height / ratio);
 
   context.font = `bold ${theme.font}`;
-  const time = `${timeText(shown.from)} – ${timeText(shown.to)} UTC`;
+  const time = timeRangeText(parts.clock, shown);
   write(`${page.title}  ${time}`, margin, margin + 8, theme.foreground, contentWidth);
   context.font = theme.font;
   for (const [index, note] of notes.entries()) {
-    write(note, margin, margin + 8 + line * (index + 1), theme.warning);
+    const colour = index < summary.length ? theme.foreground : theme.warning;
+    write(note, margin, margin + 8 + line * (index + 1), colour);
   }
   if (timeline !== undefined) copy(timeline, margin, timelineTop);
   const drawKey = (x: number, y: number, colour: string, dash: readonly number[]): void => {

@@ -1,3 +1,4 @@
+import type { TimeTick } from '../../answers/explorerModel/timeTicks';
 import { binEvents } from './bins';
 import type { Timeline } from './messages';
 import type { Theme } from './theme';
@@ -9,7 +10,6 @@ import {
   type TimelineScale,
   type TimeRange,
 } from './timelineScale';
-import { axisText } from './values';
 
 export interface TimelineMarks {
   readonly selection: TimeRange | undefined;
@@ -37,13 +37,13 @@ export class TimelinePainting {
   }
 
   /** @param emptyText shown if there are no events */
-  paint({ selection, row }: TimelineMarks, emptyText: string): void {
+  paint({ selection, row }: TimelineMarks, ticks: readonly TimeTick[], emptyText: string): void {
     this.context.clearRect(0, 0, this.scale.width, this.height);
     this.context.font = this.theme.font;
     if (selection !== undefined) this.paintSelection(selection);
     this.paintEvents();
     this.paintLanes();
-    this.paintAxis();
+    this.paintAxis(ticks);
     if (this.timeline.times.length === 0) this.paintEmpty(emptyText);
     if (row !== undefined) this.paintCursor(row);
   }
@@ -92,18 +92,16 @@ export class TimelinePainting {
     }
   }
 
-  private paintAxis(): void {
+  private paintAxis(ticks: readonly TimeTick[]): void {
     const { context, theme, scale } = this;
-    const { from, to } = scale.range;
-    const { width } = scale;
-    const step = axisStep((to - from) / Math.max(1, (width - left) / 110));
     context.fillStyle = theme.muted;
-    for (let time = Math.ceil(from / step) * step; time < to; time += step) {
-      const x = scale.xOf(time);
-      if (x > width - 60) break;
+    context.textAlign = 'center';
+    for (const { time, label } of ticks) {
+      const x = Math.round(scale.xOf(time));
       context.fillRect(x, this.height - axisHeight, 1, 4);
-      context.fillText(axisText(time, step), x + 3, this.height - axisHeight / 2);
+      context.fillText(label, x, this.height - axisHeight / 2 + 2);
     }
+    context.textAlign = 'start';
   }
 
   private paintSelection({ from, to }: TimeRange): void {
@@ -127,26 +125,4 @@ export class TimelinePainting {
     context.lineWidth = 2;
     context.strokeRect(x - 4, lane * laneHeight + 1, 9, laneHeight - 3);
   }
-}
-
-const steps = [
-  1,
-  5,
-  10,
-  30,
-  60,
-  300,
-  600,
-  1800,
-  3600,
-  3 * 3600,
-  6 * 3600,
-  12 * 3600,
-  86_400,
-  2 * 86_400,
-  7 * 86_400,
-].map((seconds) => seconds * 1000);
-
-function axisStep(least: number): number {
-  return steps.find((step) => step >= least) ?? 28 * 86_400_000;
 }

@@ -1,9 +1,14 @@
+import type { Clock } from '../../answers/explorerModel/clock';
+import { type TimeTick, timeTicks } from '../../answers/explorerModel/timeTicks';
+
 /** In CSS pixels. */
 export const laneHeight = 22;
 export const axisHeight = 20;
 /** Margins shared by the timeline and charts, so that their time axes align. */
 export const left = 72;
 export const right = 8;
+/** The average width of a character in a tick's label. */
+const characterWidth = 6;
 
 /** Unix ms. */
 export interface TimeRange {
@@ -25,6 +30,16 @@ export class TimelineScale {
   /** In ms. */
   get perPixel(): number {
     return (this.range.to - this.range.from) / this.plotWidth;
+  }
+
+  /** As many ticks as have room for their labels. */
+  ticks(clock: Clock, maxTicks = 8): readonly TimeTick[] {
+    const ticks = timeTicks(this.range.from, this.range.to, clock, maxTicks);
+    const widthOf = ({ label }: TimeTick): number => (label.length + 1) * characterWidth;
+    const [first = 0, second = Infinity] = ticks.map(({ time }) => this.xOf(time));
+    if (maxTicks > 1 && ticks.some((tick) => widthOf(tick) > second - first))
+      return this.ticks(clock, maxTicks - 1);
+    return ticks.filter((tick) => this.xOf(tick.time) + widthOf(tick) / 2 <= this.width);
   }
 
   xOf(time: number): number {

@@ -1,18 +1,16 @@
 import { firstAtLeast } from '../../log/ordering/binarySearch';
 import { nearestRow, zoomed } from './bins';
 import { element, countText, makeSlider, placeTip, setSlider } from '../rendering';
-import type { Timeline, Words } from './messages';
-import type { Theme } from './theme';
+import type { Timeline } from './messages';
+import type { PlotContext } from './plotContext';
 import { timelineHeight, TimelinePainting, type TimelineMarks } from './timelinePainting';
 import { laneHeight, TimelineScale, type TimeRange } from './timelineScale';
-import { timeText } from './values';
+import { timeRangeText, timeText } from './values';
 
 /** The hit radius of an event. */
 const reachPixels = 6;
 
-export interface TimelineHost {
-  readonly words: Words;
-  theme(): Theme;
+export interface TimelineHost extends PlotContext {
   /** Called after a pan or zoom. */
   moved(range: TimeRange): void;
   /** Called with the selected range, or undefined when it is cleared. */
@@ -109,7 +107,8 @@ export class TimelineView implements TimelineMarks {
     const context = canvas.getContext('2d');
     if (context === null) return;
     context.setTransform(ratio, 0, 0, ratio, 0, 0);
-    new TimelinePainting(timeline, context, this.host.theme(), scale).paint(this, this.emptyText);
+    const painting = new TimelinePainting(timeline, context, this.host.theme(), scale);
+    painting.paint(this, this.host.ticks(this.range), this.emptyText);
   }
 
   private get scale(): TimelineScale {
@@ -207,15 +206,14 @@ export class TimelineView implements TimelineMarks {
     const { times, kind, kinds, place, places, failed, lane, lanes } = this.timeline;
     const what = kinds[kind[row] ?? 0] ?? '';
     return [
-      `${timeText(times[row] ?? 0)} UTC`,
+      timeText(this.host.clock(), times[row] ?? 0),
       failed[row] === 1 ? `${what} (${this.host.words.failed})` : what,
       `${places[place[row] ?? 0] ?? ''} · ${lanes[lane[row] ?? 0] ?? ''}`,
     ];
   }
 
   private label(): string {
-    const { from, to } = this.whole;
-    return `${this.host.words.timeline}, ${timeText(from)} – ${timeText(to)} UTC`;
+    return `${this.host.words.timeline}, ${timeRangeText(this.host.clock(), this.whole)}`;
   }
 
   private counts(): string {

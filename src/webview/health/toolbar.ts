@@ -1,89 +1,96 @@
-import { button, element, fillPlaceholders } from '../rendering';
-import { spans, type HealthPage, type Span, type Words } from './messages';
-import { timeText } from './values';
+import { shape } from '../explorer/icon';
+import { Tabs } from '../explorer/tabs';
+import { TimeMenu } from '../explorer/timeMenu';
+import { ZoneSwitch } from '../explorer/zoneSwitch';
+import { button, element } from '../rendering';
+import type { HealthPage, HealthSummary, Span, Words } from './messages';
+
+export type HealthViewId = 'charts' | 'table';
 
 export interface ToolbarHost {
   /** Loads a span ending now, or reloads the current one. */
   read(span: Span): void;
-  showTables(shown: boolean): void;
-  showColumn(isOne: boolean): void;
+  setZone(zone: string | undefined): void;
+  showView(view: HealthViewId): void;
+  /** @returns whether the charts are now in one column */
+  toggleColumn(): boolean;
   savePicture(): void;
   savePoints(): void;
 }
 
-/** The page's title, buttons and status. It is never rebuilt, so it keeps focus. */
+/** The title, controls and summary above the charts. It is never rebuilt, so it keeps focus. */
 export class Toolbar {
-  readonly root: HTMLElement;
+  readonly roots: readonly HTMLElement[];
+  readonly zones: ZoneSwitch;
+  readonly tabs: Tabs<HealthViewId>;
+  private readonly times: TimeMenu;
   private readonly title = element('h1');
   private readonly status = element('span', { class: 'status', role: 'status' });
-  private readonly spanButtons: ReadonlyMap<Span, HTMLButtonElement>;
-  /**
-   * The buttons that need a loaded page. Those that load one stay visible, even after a failure.
-   */
-  private readonly ofPage: HTMLElement;
+  private readonly banner = element('div', { class: 'banners', role: 'status' });
+  /** The links that need a loaded page. */
+  private readonly links: readonly HTMLElement[];
   private span: Span = 'day';
 
   constructor(
     private readonly words: Words,
-    host: ToolbarHost,
+    views: ReadonlyMap<HealthViewId, { readonly root: HTMLElement }>,
+    private readonly host: ToolbarHost,
   ) {
-    this.spanButtons = new Map(
-      spans.map((span) => [span, button(words[span], () => host.read(span))]),
-    );
-    const reading = element(
-      'span',
-      { class: 'choices' },
-      element(
-        'span',
-        { role: 'group', 'aria-label': words.spans, class: 'choices' },
-        ...this.spanButtons.values(),
-      ),
-      button(words.refresh, () => host.read(this.span)),
-    );
-    this.ofPage = element(
-      'span',
-      { class: 'choices', hidden: '' },
-      toggle(words.column, true, (isOne) => host.showColumn(isOne)),
-      toggle(words.table, false, (isShown) => host.showTables(isShown)),
-      button(words.png, () => host.savePicture()),
-      button(words.csv, () => host.savePoints()),
-    );
-    this.root = element('nav', {}, this.title, reading, this.ofPage, this.status);
-  }
-
-  loading(span: Span): void {
-    this.status.textContent = this.words.loading;
-    this.press(span);
+    this.zones = new ZoneSwitch(words, (zone) => host.setZone(zone));
+    this.tabs = new Tabs(words, views, (view) => host.showView(view));
+    this.times = new TimeMenu(words.time);
+    const link = { class: 'link' };
+    const toggleColumn = (): void => {
+      layout.textContent = host.toggleColumn() ? words.sideBySide : words.column;
+    };
+    const layout = button(words.sideBySide, toggleColumn, link);
+    this.links = [
+      layout,
+      button(words.png, () => host.savePicture(), link),
+      button(words.csv, () => host.savePoints(), link),
+    ].map((one) => element('span', { hidden: '' }, one));
+    const refresh = button(words.refresh, () => host.read(this.span));
+    const summary = element('div', { class: 'summary' }, this.status, ...this.links);
+    const coverage = element('div', { class: 'coverage' }, summary);
+    this.roots = [
+      element('div', { class: 'ask' }, this.title, this.zones.root, this.times.root, refresh),
+      element('div', { class: 'tabBar' }, this.tabs.root, coverage),
+      this.banner,
+    ];
+    this.status.title = words.trailDelay;
+    this.tabs.show('charts');
   }
 
   /** The metrics have arrived and the events are loading. */
-  show({ title, span }: HealthPage): void {
+  show({ title, span, summary }: HealthPage): void {
     this.title.textContent = title;
-    this.ofPage.hidden = false;
-    this.status.textContent = this.words.loadingEvents;
-    this.press(span);
+    for (const link of this.links) link.hidden = false;
+    this.showSummary(summary);
+    this.showStatus(this.words.loadingEvents, span);
   }
 
-  /** Loading has ended. `page` is the one on screen, if any. */
-  done(page: HealthPage | undefined): void {
-    this.status.textContent = page ? fillPlaceholders(this.words.readAt, timeText(page.to)) : '';
-    if (page) this.press(page.span);
+  showSummary(summary: HealthSummary | undefined): void {
+    this.banner.replaceChildren();
+    if (summary === undefined) return;
+    const { level, sentence, caveat } = summary;
+    const text = element(
+      'span',
+      { class: 'sentence' },
+      element('strong', {}, sentence),
+      ` ${caveat}`,
+    );
+    this.banner.append(element('p', { class: level }, shape(level), text));
   }
 
-  private press(span: Span): void {
-    this.span = span;
-    for (const [own, made] of this.spanButtons) {
-      made.setAttribute('aria-pressed', String(own === span));
-    }
+  showStatus(text: string, chosen = this.span): void {
+    this.status.textContent = text;
+    this.span = chosen;
+    this.times.show(
+      this.words.spans.map(({ label, span }) => ({
+        label,
+        isChosen: span === chosen,
+        choose: () => this.host.read(span),
+      })),
+    );
   }
-}
-
-function toggle(text: string, isOn: boolean, changed: (isOn: boolean) => void): HTMLButtonElement {
-  const made = button(text, () => {
-    const isPressed = made.getAttribute('aria-pressed') !== 'true';
-    made.setAttribute('aria-pressed', String(isPressed));
-    changed(isPressed);
-  });
-  made.setAttribute('aria-pressed', String(isOn));
-  return made;
 }

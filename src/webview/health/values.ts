@@ -1,5 +1,7 @@
+import type { Clock } from '../../answers/explorerModel/clock';
 import { formatDecimal, formatMetricValue } from '../../log/text/quantities';
 import type { Chart, Words } from './messages';
+import type { TimeRange } from './timelineScale';
 
 /** Formats a value: `412`, `48.3 °C`, `1.2 kB/s`, `healthy`, or `-` for none. */
 export function valueText(
@@ -9,7 +11,7 @@ export function valueText(
 ): string {
   if (value === undefined) return '-';
   if (format === 'yes or no') return value > 0 ? words.unhealthy : words.healthy;
-  return format === 'count' ? formatDecimal(value, 1) : formatMetricValue({ unit: format }, value);
+  return format === 'count' ? formatDecimal(value) : formatMetricValue({ unit: format }, value);
 }
 
 /** The labels of a metric's own thresholds, without alarms, on one line. */
@@ -20,17 +22,13 @@ export function ownMarks({ marks }: Pick<Chart, 'marks'>): string {
     .join(' · ');
 }
 
-/** Unix ms as `2026-03-26 06:47:52` in UTC. */
-export function timeText(time: number): string {
-  return new Date(time).toISOString().slice(0, 19).replace('T', ' ');
+/** Formats Unix ms as the explorer does, to the second. */
+export function timeText(clock: Clock, ms: number): string {
+  return clock.full(ms * 1000, 'seconds');
 }
 
-/** Formats Unix ms for an axis: `06:00`, or the date at midnight and for steps of a day or more. */
-export function axisText(time: number, step: number): string {
-  const text = timeText(time);
-  if (step >= 86_400_000) return text.slice(5, 10);
-  const clock = step >= 60_000 ? text.slice(11, 16) : text.slice(11, 19);
-  return clock === '00:00' || clock === '00:00:00' ? text.slice(5, 10) : clock;
+export function timeRangeText(clock: Clock, { from, to }: TimeRange): string {
+  return `${timeText(clock, from)} – ${timeText(clock, to)}`;
 }
 
 /** Summary statistics of a series. */

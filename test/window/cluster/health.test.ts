@@ -38,9 +38,10 @@ describe('the health of a cluster in the window', () => {
   /** Waits for the HSM that failed in that month. */
   async function showMonth(): Promise<void> {
     await showHealth();
-    await view().locator('button', { hasText: 'Month' }).click();
+    await view().getByRole('button', { name: 'Time: Last 24 hours' }).click();
+    await view().getByRole('menuitemradio', { name: 'Last 30 days' }).click();
     await view().locator('.legend li', { hasText: 'hsm-b6jx3rfdhyu' }).waitFor();
-    await view().locator('nav .status', { hasText: 'Read at' }).waitFor();
+    await view().locator('.status', { hasText: 'Read on' }).waitFor();
   }
 
   it('appears under the cluster, with the value of each metric', async () => {
@@ -68,6 +69,10 @@ describe('the health of a cluster in the window', () => {
     assert.match(
       await view().locator('h1').innerText(),
       /cluster-sampledemo2 · hsm1\.medium · ACTIVE/,
+    );
+    assert.equal(
+      await view().locator('.banners p.high').innerText(),
+      'Alarm payments-hsm-no-clients is on. 2 HSMs are healthy.',
     );
     const legend = await view().locator('.legend li').allInnerTexts();
     assert.deepEqual(legend, ['hsm-a4tzqk7wnme', 'hsm-c2pmvg5lsoa']);
@@ -105,11 +110,11 @@ describe('the health of a cluster in the window', () => {
     await timeline.focus();
     await window().page.keyboard.press('Home');
     const first = await said(timeline);
-    assert.match(first, /^2026-03-\d\d .* UTC, CN_\w+/);
+    assert.match(first, /^March \d\d, 2026, .* UTC, CN_\w+/);
     const [, hsm = ''] = /(hsm-\w+)/.exec(first) ?? [];
     await window().page.keyboard.press('Enter');
     await window().editorShown(hsm);
-    const [, time = ''] = /^\S+ (\d\d:\d\d:\d\d)/.exec(first) ?? [];
+    const [, time = ''] = / (\d\d:\d\d:\d\d)/.exec(first) ?? [];
     await window().line(time);
     await window().page.locator('.tab', { hasText: 'Health of' }).click();
     await view().locator('.timeline canvas[style*="width"]').waitFor();
@@ -126,7 +131,7 @@ describe('the health of a cluster in the window', () => {
     await mouse.move(box.x + box.width * 0.32, box.y + 30, { steps: 4 });
     await mouse.up();
     await picture(window(), 'health-range');
-    await view().locator('button', { hasText: 'Open Events' }).click();
+    await view().locator('button', { hasText: 'Open events' }).click();
     await window()
       .page.locator('.tab.active', { hasText: /^cluster-sampledemo2$/ })
       .waitFor();
@@ -149,9 +154,9 @@ describe('the health of a cluster in the window', () => {
     await timeline.focus();
     await window().page.keyboard.press('End');
     const last = await said(timeline);
-    const [, day = '', time = '', lane = ''] = /^(\S+) ([\d:.]+) UTC, .* · (\w+)$/.exec(last) ?? [];
+    const [, day = '', time = '', lane = ''] = /^(.+?) ([\d:.]+) UTC, .* · (\w+)$/.exec(last) ?? [];
     const shown = { from: sampleNow - spanLength.month, to: sampleNow };
-    const x = new TimelineScale(box.width, shown).xOf(Date.parse(`${day}T${time}Z`));
+    const x = new TimelineScale(box.width, shown).xOf(Date.parse(`${day} ${time} UTC`));
     const y = (['Failures', 'Users', 'Keys', 'Backups'].indexOf(lane) + 0.5) * laneHeight;
     await timeline.hover({ position: { x, y } });
     const tip = await view().locator('.timeline .tip').innerText();

@@ -75,13 +75,20 @@ describe("the health view's page in a browser of its own", function () {
   beforeEach(() => open('dark'));
   afterEach(() => view.page.close());
 
-  async function open(theme: PageTheme): Promise<void> {
+  async function open(theme: PageTheme, zone?: string): Promise<void> {
     const script = path.join(projectRoot, 'dist', 'health.js');
     view = await openBarePage(browser, script, { size: { width: 900, height: 800 }, theme });
-    await view.send({ type: 'words', words: pageWords() });
+    await view.send({ type: 'words', words: pageWords(), zone });
   }
 
   const press = (name: string): Promise<void> => view.page.getByRole('button', { name }).click();
+
+  const showTab = (name: string): Promise<void> => view.page.getByRole('tab', { name }).click();
+
+  async function chooseTime(name: string): Promise<void> {
+    await press('Time:');
+    await view.page.getByRole('menuitemradio', { name }).click();
+  }
 
   /** The URL of the next image the page sends. */
   async function savedPicture(): Promise<string> {
@@ -102,7 +109,7 @@ describe("the health view's page in a browser of its own", function () {
     await view.send({ type: 'page', page: busy });
     await view.send({ type: 'timeline', timeline, notes: [] });
     await assertAccessible(view.page);
-    await press('As Table');
+    await showTab('Table');
     await assertAccessible(view.page);
   });
 
@@ -114,12 +121,12 @@ describe("the health view's page in a browser of its own", function () {
         body.setAttribute('data-vscode-theme-id', to); // how VS Code signals a theme change
       }, colour);
     await view.send({ type: 'page', page: quiet });
-    await press('As Table');
+    await showTab('Table');
     await view.send({ type: 'page', page: busy });
     await recolour('#ff00ff');
     const beside = await savedPicture();
     assert.equal(await view.page.locator('.chart canvas').first().isVisible(), false);
-    await press('As Table');
+    await showTab('Charts');
     assert.equal(beside, await savedPicture());
     await recolour('#00ff00');
     assert.notEqual(beside, await savedPicture(), 'the charts are in it');
@@ -148,21 +155,21 @@ describe("the health view's page in a browser of its own", function () {
     assert.ok(above + below >= 8, `two points, not ${above + below} pixels`);
   });
 
-  it('marks a time range by keyboard, and offers Show All while zoomed in', async () => {
+  it('marks a time range by keyboard, and offers Show all while zoomed in', async () => {
     const { page } = view;
     await view.send({ type: 'page', page: quiet });
     await view.send({ type: 'timeline', timeline, notes: [] });
-    await page.getByRole('button', { name: 'Show All' }).waitFor({ state: 'hidden' });
+    await page.getByRole('button', { name: 'Show all' }).waitFor({ state: 'hidden' });
     await page.locator('.timeline canvas').focus();
     await page.keyboard.press('+');
-    await page.getByRole('button', { name: 'Show All' }).waitFor();
+    await page.getByRole('button', { name: 'Show all' }).waitFor();
     await page.keyboard.press('m');
-    await press('Open Events');
+    await press('Open events');
     const opened = (await view.sent()).at(-1);
     assert.ok(opened?.type === 'openRange');
     assert.ok(opened.to - opened.from < quiet.to - quiet.from);
-    await press('Show All');
-    await page.getByRole('button', { name: 'Show All' }).waitFor({ state: 'hidden' });
+    await press('Show all');
+    await page.getByRole('button', { name: 'Show all' }).waitFor({ state: 'hidden' });
   });
 
   it('draws no warning on a chart that is far from its thresholds, and lines on others', async () => {
@@ -204,7 +211,7 @@ describe("the health view's page in a browser of its own", function () {
     await view.send({ type: 'page', page: pageOf([points]) });
     const [plain, named] = [await savedPicture(), without];
     assert.notEqual(plain, named);
-    await press('As Table');
+    await showTab('Table');
     assert.equal(await view.page.locator('.tables caption', { hasText: /^Alarms$/ }).count(), 0);
     await view.send({ type: 'page', page: pageOf([points], { alarms }) });
     const table = view.page.locator('.tables [data-metric="HsmSessionCount"] table', {
@@ -234,7 +241,7 @@ describe("the health view's page in a browser of its own", function () {
     await canvas.hover({ position: { x, y } });
     assert.equal(
       await view.page.locator('.timeline .tip').innerText(),
-      '1970-01-01 00:02:00 UTC\nDeleteHsm\nCloudTrail · CloudTrail',
+      'January 1, 1970, 00:02:00 UTC\nDeleteHsm\nCloudTrail · CloudTrail',
     );
     await canvas.click({ position: { x, y } });
     assert.deepEqual((await view.sent()).at(-1), { type: 'open', row: 1 });
@@ -242,10 +249,10 @@ describe("the health view's page in a browser of its own", function () {
 
   it('keeps its zoom after a reload while that range still exists', async () => {
     const { page } = view;
-    const showAll = page.getByRole('button', { name: 'Show All' });
+    const showAll = page.getByRole('button', { name: 'Show all' });
     const shown = async (): Promise<number> => {
       await page.locator('.timeline canvas').press('m');
-      await press('Open Events');
+      await press('Open events');
       const opened = (await view.sent()).at(-1);
       assert.ok(opened?.type === 'openRange');
       await page.locator('.timeline canvas').press('Escape');
@@ -279,7 +286,7 @@ describe("the health view's page in a browser of its own", function () {
       page: pageOf([points], { alarms: [sessionAlarm], alarmTimes }),
     });
     await view.send({ type: 'timeline', timeline, notes: [] });
-    await press('As Table');
+    await showTab('Table');
     const section = view.page.locator('.tables [data-metric="HsmSessionCount"]');
     const text = await section.innerText();
     assert.match(text, /^Connections\n+How many connections to the HSM are open, at most 2,048\./);
@@ -287,13 +294,13 @@ describe("the health view's page in a browser of its own", function () {
     assert.match(text, /HSM\tnewest\tlowest\thighest\tpoints\s+hsm-a\t5\t3\t5\t2\n/);
     assert.match(
       text,
-      /Times of alarms\nAlarm\tfrom\tto\s+many\\u202e\t1970-01-01 00:01:00 UTC\t1970-01-01 00:02:00 UTC/,
+      /Times of alarms\nAlarm\tfrom\tto\s+many\\u202e\tJanuary 1, 1970, 00:01:00 UTC\tJanuary 1, 1970, 00:02:00 UTC/,
     );
     assert.equal(await section.locator('details table').count(), 0, 'made when it is asked for');
     await section.getByText('All points, 2 times').click();
     assert.match(
       await section.locator('details table').innerText(),
-      /Time\thsm-a\s+1970-01-01 00:19:00 UTC\t5\s+1970-01-01 00:00:00 UTC\t3$/,
+      /Time\thsm-a\s+January 1, 1970, 00:19:00 UTC\t5\s+January 1, 1970, 00:00:00 UTC\t3$/,
     );
     const unread = view.page.locator('.tables [data-metric="HsmUnhealthy"]');
     assert.match(await unread.innerText(), /no data points$/);
@@ -314,7 +321,7 @@ describe("the health view's page in a browser of its own", function () {
     };
     await view.send({ type: 'page', page: quiet });
     await view.send({ type: 'timeline', timeline: many, notes: [] });
-    await press('As Table');
+    await showTab('Table');
     const events = view.page.locator('.events');
     const caption = events.locator('caption');
     assert.equal(await caption.innerText(), '251 events, the newest 200 of them here');
@@ -324,7 +331,7 @@ describe("the health view's page in a browser of its own", function () {
     assert.equal(await events.getByRole('button', { name: 'more' }).isVisible(), false);
     const focused = events.locator('tbody button:focus');
     assert.equal(await focused.count(), 1, 'the keyboard goes on at the first new one');
-    await press('As Table');
+    await showTab('Charts');
     const canvas = view.page.locator('.timeline canvas');
     await canvas.press('End');
     const last = await canvas.getAttribute('aria-valuenow');
@@ -340,7 +347,7 @@ describe("the health view's page in a browser of its own", function () {
     assert.match((await plot.getAttribute('aria-valuetext')) ?? '', /00:19:00 UTC, hsm-a: 5$/);
     await plot.press('Home');
     assert.match((await plot.getAttribute('aria-valuetext')) ?? '', /00:00:00 UTC, hsm-a: 3$/);
-    const lanes = page.getByRole('slider', { name: 'Events, 1970-01-01 00:00:00' });
+    const lanes = page.getByRole('slider', { name: 'Events, January 1, 1970, 00:00:00' });
     assert.equal(await lanes.getAttribute('aria-valuetext'), 'Failures: 1, Users: 1');
     await lanes.press('End');
     assert.match(
@@ -376,7 +383,7 @@ describe("the health view's page in a browser of its own", function () {
     const pointedBack = await place('.timeline .pointer');
     assert.ok(Math.abs(pointedBack - (await place(inChart))) < 1.5);
     assert.ok(pointedBack > pointed + 50);
-    await press('One Column');
+    await press('Side by side');
     await page
       .locator('[data-metric="HsmSessionCount"] .u-over')
       .hover({ position: { x: 20, y: 40 } });
@@ -387,34 +394,27 @@ describe("the health view's page in a browser of its own", function () {
 
   it('says what it is reading and when it was read, and keeps the focus on what was pressed', async () => {
     const { page } = view;
-    const status = page.locator('nav .status');
+    const status = page.locator('.status');
     await view.send({ type: 'loading', span: 'hour' });
     await view.send({ type: 'page', page: quiet });
     assert.equal(await status.innerText(), 'Reading the events…');
     assert.equal(await page.locator('.waiting').innerText(), 'Reading the events…');
     await view.send({ type: 'timeline', timeline, notes: [] });
-    assert.equal(
-      await status.innerText(),
-      'Read at 1970-01-01 00:20:00 UTC; CloudTrail runs a few minutes behind',
-    );
+    assert.equal(await status.innerText(), 'Read on January 1 at 00:20');
     await press('Refresh');
     assert.deepEqual((await view.sent()).at(-1), { type: 'span', span: 'hour' });
-    await press('Week');
+    await chooseTime('Last 7 days');
     await view.send({ type: 'loading', span: 'week' });
     assert.equal(await status.innerText(), 'Reading the health of the cluster…');
     await view.send({ type: 'page', page: { ...busy, span: 'week' } });
     const pressed = page.locator('button:focus');
-    assert.equal(await pressed.innerText(), 'Week');
-    assert.equal(await pressed.getAttribute('aria-pressed'), 'true');
-    await press('Day');
+    assert.equal(await pressed.innerText(), 'Last 7 days');
+    await chooseTime('Last 24 hours');
     await view.send({ type: 'loading', span: 'day' });
     await view.send({ type: 'failed', sentence: 'No network.' });
-    assert.equal(
-      await status.innerText(),
-      'Read at 1970-01-01 00:20:00 UTC; CloudTrail runs a few minutes behind',
-    );
-    const week = page.getByRole('button', { name: 'Week' });
-    assert.equal(await week.getAttribute('aria-pressed'), 'true', 'that is what is shown');
+    assert.equal(await status.innerText(), 'Read on January 1 at 00:20');
+    assert.equal(await pressed.innerText(), 'Last 7 days', 'that is what is shown');
+    assert.equal(await page.locator('.banners').innerText(), '');
   });
 
   it('includes empty charts, dashed lines and notes in the saved picture', async () => {
@@ -478,15 +478,33 @@ describe("the health view's page in a browser of its own", function () {
 
   it('says what failed in place of what was loading', async () => {
     await view.send({ type: 'loading', span: 'day' });
-    const status = view.page.locator('nav .status');
+    const status = view.page.locator('.status');
     assert.equal(await status.textContent(), 'Reading the health of the cluster…');
     await view.send({ type: 'failed', sentence: 'There is no connection "prod".' });
     assert.equal(await status.textContent(), '');
-    assert.equal(await view.page.locator('.notes').innerText(), 'There is no connection "prod".');
+    assert.equal(await view.page.locator('.faults').innerText(), 'There is no connection "prod".');
     const buttons = view.page.getByRole('button');
-    assert.deepEqual(await buttons.allInnerTexts(), ['Hour', 'Day', 'Week', 'Month', 'Refresh']);
+    assert.deepEqual(await buttons.allInnerTexts(), ['UTC', 'Local', 'Last 24 hours', 'Refresh']);
     await press('Refresh');
     assert.deepEqual((await view.sent()).at(-1), { type: 'span', span: 'day' });
+  });
+
+  it('labels the same times on all axes, in the chosen zone, and counts in whole numbers', async () => {
+    await view.page.close();
+    await open('dark', 'Asia/Kolkata');
+    await view.page.evaluate(`void (CanvasRenderingContext2D.prototype.fillText = function (text) {
+      (this.canvas.labels ??= new Set()).add(text);
+    })`);
+    const labels = (selector: string): Promise<string[]> =>
+      view.page.evaluate(`[...document.querySelector('${selector} canvas').labels]`);
+    await view.send({ type: 'page', page: pageOf([sessionsOf('hsm-a', [[3, 1]])]) });
+    await view.send({ type: 'timeline', timeline, notes: [] });
+    const times = (await labels('.timeline')).slice(timeline.lanes.length);
+    assert.equal(times[0], '05:30');
+    assert.deepEqual(await labels('.chart'), [...times, '0', '1']);
+    await press('UTC');
+    assert.deepEqual((await view.sent()).at(-1), { type: 'zone', zone: undefined });
+    assert.equal((await labels('.chart'))[0], 'January 1');
   });
 
   it('fits a narrow window', async () => {

@@ -45,6 +45,7 @@ function viewActions(context: Context): ViewActions {
     ),
     range: reported((of, range, sources) => openEvents(context, of, range, sources)),
     save: reported(saveExport),
+    globalState: context.memory,
   };
 }
 

@@ -6,6 +6,7 @@ import type { PageView } from '../pageView';
 import { actionButton, renderWords } from '../wording';
 import { Banners, type BannerHost } from './banners';
 import { ChartView } from './chart';
+import bannersStyle from './banners.css';
 import chartStyle from './chart.css';
 import { DetailsView } from './details';
 import detailsStyle from './details.css';
@@ -15,7 +16,7 @@ import { Splitter } from './splitter';
 import { Table, type TableHost } from './table';
 import tableStyle from './table.css';
 
-export const eventsStyles = [style, chartStyle, tableStyle, detailsStyle];
+export const eventsStyles = [bannersStyle, style, chartStyle, tableStyle, detailsStyle];
 
 export interface EventsHost extends BannerHost, FacetHost, Omit<TableHost, 'placed' | 'openText'> {
   readonly kept: PageState;

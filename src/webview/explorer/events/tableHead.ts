@@ -1,40 +1,35 @@
 import type { Overview } from '../../../answers/explorerModel/shown';
 import { button, element } from '../../rendering';
 import type { FromPage, PageWords } from '../messages';
+import { ZoneSwitch } from '../zoneSwitch';
 import { addedCell } from './lineView';
 
 /** The table's column headers, with the switches for the time zone and the order. */
 export class TableHead {
   readonly root: HTMLElement;
   private readonly time: HTMLElement;
-  private readonly utc: HTMLButtonElement;
-  private readonly local: HTMLButtonElement;
+  private readonly zones: ZoneSwitch;
   private readonly sorter: HTMLButtonElement;
   private readonly hsm = element('span', { role: 'columnheader', class: 'hsms' });
   private readonly hint: HTMLElement;
-  private readonly ownZone = new Intl.DateTimeFormat().resolvedOptions().timeZone;
   private order: Overview['order'] = 'newest';
 
   constructor(
     private readonly words: PageWords,
     send: (message: FromPage) => void,
   ) {
-    const zone = this.ownZone;
-    this.utc = button(words.utc, () => send({ type: 'zone', zone: undefined }));
-    this.local = button(words.local, () => send({ type: 'zone', zone }), { title: zone });
+    this.zones = new ZoneSwitch(words, (zone) => send({ type: 'zone', zone }));
     this.sorter = button('', () =>
       send({ type: 'order', order: this.order === 'newest' ? 'oldest' : 'newest' }),
     );
     this.hint = element('span', { class: 'hint inferred', 'aria-hidden': 'true', hidden: '' });
     this.hint.textContent = words.inferred;
-    const zones = element('span', { class: 'zones', role: 'group' }, this.utc, this.local);
-    zones.setAttribute('aria-label', words.timeZone);
     const header = { role: 'columnheader' };
     this.time = element(
       'span',
       { ...header, class: 'when', 'aria-label': words.time },
       this.sorter,
-      zones,
+      this.zones.root,
     );
     this.root = element(
       'div',
@@ -54,9 +49,7 @@ export class TableHead {
   show({ zone, order, columns }: Pick<Overview, 'zone' | 'order' | 'columns'>): void {
     const { words, sorter } = this;
     const isNewest = (this.order = order) === 'newest';
-    this.utc.setAttribute('aria-pressed', String(zone === undefined));
-    this.local.setAttribute('aria-pressed', String(zone !== undefined));
-    this.local.title = zone ?? this.ownZone;
+    this.zones.show(zone);
     sorter.textContent = isNewest ? '↓' : '↑';
     sorter.title = isNewest ? words.newestFirst : words.oldestFirst;
     sorter.setAttribute('aria-label', sorter.title);

@@ -11,7 +11,7 @@ describe('the parts of a health page', () => {
   const source = new SampleSource();
   const range = { from: sampleNow - 24 * 60 * minute, to: sampleNow };
 
-  async function load(denied: readonly string[]) {
+  async function load(denied: readonly string[], from = range.from) {
     const health = await source.health();
     const broken = Object.create(health) as typeof health;
     for (const name of denied) {
@@ -20,7 +20,13 @@ describe('the parts of a health page', () => {
       });
     }
     const [cluster] = await listedItems(source.clusters());
-    const parts = loadParts(broken, cluster!, range, new AbortController().signal, endless);
+    const parts = loadParts(
+      broken,
+      cluster!,
+      { ...range, from },
+      new AbortController().signal,
+      endless,
+    );
     return (await lastOf(parts))!;
   }
 
@@ -72,10 +78,17 @@ describe('the parts of a health page', () => {
     });
     const { signal } = new AbortController();
     const parts = await lastOf(loadParts(failing, cluster!, range, signal, endless));
-    assert.deepEqual(parts?.notes, [
-      'No data points in this time: hsm-dead. An HSM that has failed may publish nothing.',
-      'CloudHSM reports as degraded: hsm-c2pmvg5lsoa.',
-    ]);
+    assert.match(
+      parts!.summary.sentence,
+      /^CloudHSM reports hsm-c2pmvg5lsoa as degraded\..* No recent data from hsm-dead\.$/,
+    );
+  });
+
+  it('say the same about now, however long the charted time is', async () => {
+    for (const denied of [[], ['facts']]) {
+      const month = await load(denied, sampleNow - 30 * 24 * 60 * minute);
+      assert.deepEqual(month.summary, (await load(denied)).summary);
+    }
   });
 
   for (const name of ['metrics', 'alarms', 'facts']) {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import * as fc from 'fast-check';
 import { binEvents, nearestRow, zoomed } from '../../../../src/webview/health/bins';
-import { axisText, summary, valueText } from '../../../../src/webview/health/values';
+import { summary, valueText } from '../../../../src/webview/health/values';
 
 const lanes = ['one', 'two', 'three'];
 
@@ -104,14 +104,6 @@ describe('the words of the page', () => {
     assert.equal(valueText('°C', 48.25, words), '48.3 °C');
     assert.equal(valueText('count', 2048, words), '2,048');
     assert.equal(valueText('bytes/s', 1234567, words), '1.2 MB/s');
-  });
-
-  it('write a time of an axis as a clock, and as a day at midnight', () => {
-    const noon = Date.UTC(2026, 2, 26, 12);
-    assert.equal(axisText(noon, 3_600_000), '12:00');
-    assert.equal(axisText(Date.UTC(2026, 2, 26), 3_600_000), '03-26');
-    assert.equal(axisText(noon, 86_400_000), '03-26');
-    assert.equal(axisText(noon, 1000), '12:00:00');
   });
 
   it('summarise a series, ignoring its gaps', () => {

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { Clock } from '../../../../src/answers/explorerModel/clock';
 import * as fc from 'fast-check';
 import { left, right, TimelineScale } from '../../../../src/webview/health/timelineScale';
 
@@ -27,5 +28,16 @@ describe('the scale of a timeline', () => {
     const scale = new TimelineScale(10, { from: 0, to: 1000 });
     assert.equal(scale.plotWidth, 1);
     assert.equal(scale.timeAt(left), 0);
+  });
+});
+
+describe('the ticks of a narrow chart', () => {
+  it('are as many as have room for their dates', () => {
+    const range = { from: Date.UTC(2026, 8, 1, 12), to: Date.UTC(2026, 9, 1, 12) };
+    const clock = new Clock({ now: () => range.to, locale: 'en' });
+    assert.deepEqual(
+      new TimelineScale(340, range).ticks(clock).map(({ label }) => label),
+      ['September 11', 'September 21'],
+    );
   });
 });

@@ -1,0 +1,75 @@
+import assert from 'node:assert/strict';
+import type {
+  ClusterAlarm,
+  ClusterFacts,
+  MetricSeries,
+} from '../../../../src/sources/clusterHealth/healthSource';
+import { summariseHealth } from '../../../../src/vscode/health/healthSummary';
+import { minute, sessionAlarm, sessionsOf } from '../../../fixtures/healthPages';
+
+const statusOf = (hsm: string, value = 0, at = 59): MetricSeries => ({
+  ...sessionsOf(hsm, [[at, value]]),
+  metric: 'HsmUnhealthy',
+});
+const metricsOf = (...series: MetricSeries[]) => ({
+  range: { from: 0, to: 60 * minute },
+  periodMs: minute,
+  series,
+  unread: [],
+  notes: [],
+});
+const alarmIn = (state: ClusterAlarm['state']): ClusterAlarm => ({ ...sessionAlarm, state });
+const hsms = ['hsm-a', 'hsm-b'].map((id) => ({ id, state: 'ACTIVE' }));
+const listed = { value: { state: 'ACTIVE', hsms } as unknown as ClusterFacts, causes: [] };
+const denied = { value: undefined, causes: [new Error('denied')] };
+const both = [statusOf('hsm-a'), statusOf('hsm-b')];
+
+function lineOf(...read: Parameters<typeof summariseHealth>): string {
+  const { level, sentence, caveat } = summariseHealth(...read);
+  return `${level}: ${sentence} ${caveat}`.trim();
+}
+
+describe('the summary of a cluster’s health', () => {
+  it('has a tick if all is read and fine, whatever a replaced HSM reported', () => {
+    assert.equal(
+      lineOf(metricsOf(...both, statusOf('hsm-old', 1)), [alarmIn('OK')], listed),
+      'tick: 2 HSMs are healthy. No alarm is on.',
+    );
+  });
+
+  it('names an unhealthy HSM, and an alarm once and as text', () => {
+    const metrics = metricsOf(statusOf('hsm-a', 1), statusOf('hsm-b'));
+    assert.equal(
+      lineOf(metrics, [alarmIn('ALARM'), alarmIn('ALARM')], listed),
+      'high: hsm-a is unhealthy. Alarm many\\u202e is on.',
+    );
+  });
+
+  it('warns of a metric near its limit, and of a silent HSM', () => {
+    const metrics = metricsOf(statusOf('hsm-a'), sessionsOf('hsm-a', [[59, 2000]]));
+    assert.equal(
+      lineOf(metrics, [], listed),
+      'medium: At the warning level: Connections. No recent data from hsm-b. 1 HSM is healthy.',
+    );
+  });
+
+  it('does not take an old point for the present', () => {
+    assert.equal(
+      lineOf(metricsOf(statusOf('hsm-a'), statusOf('hsm-b', 1, 5)), [], denied),
+      'low: 1 HSM is healthy. No alarms are set up. No recent data from hsm-b. Not read: the list of HSMs.',
+    );
+  });
+
+  it('claims nothing about what was not read', () => {
+    assert.equal(
+      lineOf(undefined, undefined, denied),
+      'low: The health of the HSMs is unknown. Not read: the metrics, the alarms and the list of HSMs.',
+    );
+    const partial = { ...metricsOf(...both), unread: [sessionsOf('hsm-a', [])] };
+    assert.match(lineOf(partial, [], listed), /^low: .* Not read: some metrics\.$/);
+    assert.match(
+      lineOf(metricsOf(...both), [alarmIn('INSUFFICIENT_DATA')], listed),
+      /^low: .* has too little data\.$/,
+    );
+  });
+});
