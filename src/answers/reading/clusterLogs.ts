@@ -32,6 +32,7 @@ import {
   chosenBy,
   defaultAllowance,
   nextPart,
+  nextPartWithin,
   type ReadingState,
   Slices,
 } from './readingPlan';
@@ -82,6 +83,7 @@ export class ClusterLogs implements ReadableLogs {
   /** Lifts the allowance. It is not remembered, so the cluster opens as quickly the next time. */
   private isRestWanted = false;
   private isReading = false;
+  private doneSearch: ReadLogs['doneSearch'];
   private following: TailStatus | undefined;
 
   constructor(private readonly host: ClusterLogsHost) {
@@ -170,6 +172,7 @@ export class ClusterLogs implements ReadableLogs {
       this.isThorough &&= this.isReloadWanted;
     } finally {
       this.isReading = false;
+      this.doneSearch = undefined;
       await this.publish(onRead);
     }
   }
@@ -251,6 +254,7 @@ export class ClusterLogs implements ReadableLogs {
     const all = this.streams.all.map(({ stream }) => stream);
     const prefetched = new Set<LogStream>();
     for (let part = nextPart(this.state, search); part; part = nextPart(this.state, search)) {
+      await this.publishIfDone(search, onRead);
       const streams = part.streams.filter((stream) => !prefetched.has(stream));
       await fetching.reader.prefetch({ ...fetching, streams, range: allTime });
       for (const stream of streams) prefetched.add(stream);
@@ -265,6 +269,18 @@ export class ClusterLogs implements ReadableLogs {
         );
       }
     }
+  }
+
+  /** Says once that the streams which a search shows are read, so that an export can begin. */
+  private async publishIfDone(search: Search, onRead: ReadListener): Promise<void> {
+    if (this.doneSearch !== undefined) return;
+    const time = searchedRange(search.time);
+    const streams = chosenBy(search, this.streams.all);
+    if (nextPartWithin({ ...this.state, streams }, time) !== undefined) return;
+    if (this.unread(time, search).length > 0 && this.searches.needs(search)) return;
+    await this.streams.logs.index();
+    this.doneSearch = search.text;
+    onRead(this.soFar());
   }
 
   /** A time of this host by the service's clock, which dates the events. Unix ms. */
@@ -289,7 +305,8 @@ export class ClusterLogs implements ReadableLogs {
       readAt,
       unread: this.streams.unreadOf(log.origin).map(inUsecs),
     }));
-    return { ...indexed, logs, readTo, unread: this.unread().map(inUsecs) };
+    const { doneSearch } = this;
+    return { ...indexed, logs, readTo, doneSearch, unread: this.unread().map(inUsecs) };
   }
 
   private get progressMessage(): string {

@@ -23,6 +23,8 @@ export interface ReadLogs extends ClientInput {
   readonly readTo: string;
   /** Times that were not read, oldest first. */
   readonly unread?: readonly SearchedTime[];
+  /** While only other streams are still being read: the search whose own streams are done. */
+  readonly doneSearch?: string | undefined;
 }
 
 /** Called whenever more has been read. */

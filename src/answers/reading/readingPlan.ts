@@ -42,18 +42,18 @@ export interface ReadingState {
  */
 export function nextPart(state: ReadingState, search: Search): Part | undefined {
   const time = searchedRange(search.time);
-  const scopes = [
-    [chosenBy(search, state.streams), time],
-    [state.streams, time],
-    [state.streams, allTime],
-  ] as const;
-  for (const [streams, range] of scopes) {
-    const outdated = newestPart(streams, (one) => one.outdated);
-    if (outdated !== undefined) return outdated;
-    const unread = newestPart(streams, ({ read }) => uncovered(range, read));
-    if (unread && charactersRead({ ...state, streams }, range) < state.allowance) return unread;
-  }
-  return undefined;
+  const chosen = { ...state, streams: chosenBy(search, state.streams) };
+  return (
+    nextPartWithin(chosen, time) ?? nextPartWithin(state, time) ?? nextPartWithin(state, allTime)
+  );
+}
+
+/** The next part of a range; undefined once it is up to date, and read as far as the allowance goes. */
+export function nextPartWithin(state: ReadingState, range: TimeRange): Part | undefined {
+  const outdated = newestPart(state.streams, (one) => one.outdated);
+  if (outdated !== undefined) return outdated;
+  const unread = newestPart(state.streams, ({ read }) => uncovered(range, read));
+  return unread && charactersRead(state, range) < state.allowance ? unread : undefined;
 }
 
 /** The streams that a search's `hsm:` terms name. All, if they name none, as for a guessed HSM. */

@@ -8,7 +8,7 @@ import type { ExplorerState } from '../../answers/explorerModel/explored';
 import { ExplorerModel } from '../../answers/explorerModel/explorerModel';
 import { withIncidents } from '../../answers/explorerModel/incidentSearch';
 import { withFixedTimes } from '../../log/search/searchText';
-import type { Search } from '../../log/search/search';
+import { needsLabels, type Search } from '../../log/search/search';
 import { timeOfId } from '../../answers/explorerModel/columns/eventIds';
 import { searchAround } from '../../answers/explorerModel/surroundings';
 import { sameUri } from '../openTexts';
@@ -23,6 +23,7 @@ import { ModelWork } from './modelWork';
 import { PageOutbox } from './pageOutbox';
 import { readingOverview } from './readingOverview';
 import { expectEchoes } from '../pageEcho';
+import { zoneKey } from '../panelPage';
 import { tableText } from './tableText';
 import { TabActions } from './tabActions';
 import { TabNotes } from './tabNotes';
@@ -35,8 +36,6 @@ import type { TabRequest } from './tabRequest';
 
 /** The debounce delay between typing and a CloudWatch request, in ms. */
 const debounceMs = 500;
-/** Where the time zone that the user last chose is stored. */
-const zoneKey = 'explorer zone';
 
 /**
  * Passes messages between a tab's page and its model. The page holds no log: it receives only the
@@ -65,7 +64,7 @@ export class ExplorerTab implements vscode.Disposable {
   private currentHsms: readonly string[] | undefined;
   private covering = new AbortController();
   private debounce: NodeJS.Timeout | undefined;
-  private isClosed = false;
+  isClosed = false;
   /** A panel throws once it is disposed. */
   private readonly isShown = (): boolean => !this.isClosed && this.panel.visible;
 
@@ -182,6 +181,16 @@ export class ExplorerTab implements vscode.Disposable {
   get logs(): readonly SourceLog[] {
     const { search, document, work } = this;
     return (work.taken?.logs ?? []).map((log) => document.explored.sourceLog(log, search));
+  }
+
+  /** Whether the streams that are still being read cannot change what the search finds. */
+  get hasAllMatches(): boolean {
+    const { search, work } = this;
+    // Senders, labels and incidents come from the replay of the whole cluster.
+    const inferred = ['word', 'user', 'by', 'incident'];
+    const needsCluster =
+      needsLabels(search) || search.terms.some(({ wanted }) => inferred.includes(wanted.kind));
+    return !needsCluster && work.taken?.doneSearch === search.text;
   }
 
   /** The events of the table, and which of them is selected. */
@@ -372,6 +381,7 @@ export class ExplorerTab implements vscode.Disposable {
     const notes = [
       ...reading.source.notes(this.search),
       ...live.notes,
+      ...(document.explored.safety?.notes ?? []),
       ...this.notes.notes(this.host.rules.fault, isSettled),
     ];
     const overview = readingOverview(

@@ -15,16 +15,33 @@ type Entries = ReturnType<typeof labEntries>;
 
 const cluster = 'cluster-abcdefghij2';
 const daysAgo = (days: number): number => Date.now() - days * 86_400_000;
+const documentedEntries = (): Entries =>
+  documentedPage().map((message) => ({
+    message,
+    timestamp: Number(/usecs:(\d{13})/.exec(message)?.[1]),
+  }));
+const fileEntries = labEntries(Date.UTC(2026, 0, 1));
 
 describe('the tab of a stream', () => {
   let endpoint: Endpoint;
+  /** Requests for this stream get no answer. */
+  let stalled: string | undefined;
   beforeEach(async () => {
-    endpoint = await startEndpoint();
+    stalled = undefined;
+    endpoint = await startEndpoint({
+      onRequest: ({ input }) => {
+        if (stalled !== undefined && JSON.stringify(input).includes(stalled))
+          endpoint.faults.add({ kind: 'latency', milliseconds: 3_600_000 }, { next: 1 });
+      },
+    });
   });
   afterEach(() => endpoint.stop());
 
   const window = useWindow(() => ({
-    files: { 'notes.txt': 'Notes\n' },
+    files: {
+      'notes.txt': 'Notes\n',
+      'lab.hsmaudit': fileEntries.map(({ message }) => message).join('\n\n'),
+    },
     size: { width: 1280, height: 800 },
     settings: {
       'cloudhsm.showSample': false,
@@ -49,11 +66,15 @@ describe('the tab of a stream', () => {
     });
   }
 
-  async function open(stream: string, count: string): Promise<void> {
+  async function click(stream: string): Promise<void> {
     await window().showSideBar('CloudHSM');
     await window().expandTreeRow('prod');
     await window().expandTreeRow(cluster);
     await explorer.open(stream);
+  }
+
+  async function open(stream: string, count: string): Promise<void> {
+    await click(stream);
     await explorer.covered(new RegExp(`^${count} events`));
     await explorer.covered(/None missing|May be an excerpt/);
     await explorer.row('Logged').waitFor();
@@ -83,10 +104,7 @@ describe('the tab of a stream', () => {
   }
 
   it('shows events like those that AWS documents, and saves them from the palette', async () => {
-    const entries = documentedPage().map((message) => ({
-      message,
-      timestamp: Number(/usecs:(\d{13})/.exec(message)?.[1]),
-    }));
+    const entries = documentedEntries();
     seed(labHsm(1), entries);
     await open(labHsm(1), '29');
     await picture(window(), 'stream-documented');
@@ -111,17 +129,50 @@ describe('the tab of a stream', () => {
     listHsms(labHsm(0));
     await open(labHsm(15), '6 of 2,400');
     const lanes = explorer.page.locator('.chart g:has(.span)');
-    assert.equal(await lanes.count(), 8);
-    assert.equal(
-      await lanes
-        .filter({ hasText: labHsm(15) })
-        .locator('.span')
-        .getAttribute('width'),
-      '4',
-    );
+    assert.equal(await lanes.count(), 1);
+    await lanes.filter({ hasText: labHsm(15) }).waitFor();
     await picture(window(), 'stream-of-many');
     await window().runCommand('File: Save As...');
     await assertExports(streams[15]!);
+  });
+
+  it('ignores an old sibling, and says quietly which permission is missing', async () => {
+    seed(labHsm(1), documentedEntries());
+    seed(labHsm(2), labEntries(daysAgo(0.01), 400));
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeClusters' });
+    await open(labHsm(2), '400 of 429');
+    await explorer.covered(new RegExp(`${labHsm(2)}, .*None missing.*cloudhsm:DescribeClusters`));
+    await picture(window(), 'stream-denied');
+    assert.equal(await explorer.page.locator('.banners .high, .coverage .isWarning').count(), 0);
+    assert.equal(await explorer.page.locator('.chart g:has(.span)').count(), 1);
+  });
+
+  it('exports before the other streams are read, unless the format names senders', async () => {
+    const entries = seed(labHsm(1), labEntries(daysAgo(1), 3000));
+    seed(labHsm(2), labEntries(daysAgo(2)));
+    stalled = labHsm(2);
+    await click(labHsm(1));
+    await explorer.row('Logged').waitFor();
+    await window().runCommand('CloudHSM: Export Events…');
+    await assertExports(entries);
+    await window().runCommand('CloudHSM: Export Events…');
+    await window().pick('CSV');
+    await window().notification('Reading the rest of the cluster');
+    stalled = undefined;
+    await editorAction(window(), 'Reload Events');
+    assert.equal((await saved('.csv')).trim().split('\r\n').length, 1 + entries.length);
+  });
+
+  it('exports the matches with Save As if the stream is a file', async () => {
+    await window().openFile('lab.hsmaudit');
+    await editorAction(window(), 'Open Log Decoded');
+    await explorer.explained();
+    await explorer.find('opcode:CN_LOGOUT');
+    await window().runCommand('File: Save As...');
+    await assertExports(
+      fileEntries.filter(({ message }) => message.includes('CN_LOGOUT')),
+      'lab',
+    );
   });
 
   it('saves a stream with an odd name in each form, and leaves other tabs to VS Code', async () => {

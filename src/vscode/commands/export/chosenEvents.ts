@@ -1,3 +1,4 @@
+import { setTimeout } from 'node:timers/promises';
 import * as vscode from 'vscode';
 import { type ShownEvent } from '../../../answers/namedLog';
 import { type EventOrder } from '../../../answers/timeline';
@@ -7,6 +8,8 @@ import type { EventList } from '../../documents/export/exportedEvents';
 import { HumanError } from '../../../sources/humanError';
 import { activeLog, type ActiveLog, type ChosenEvents, type LogContext } from '../activeLog';
 import { LogSet } from '../../../answers/logSet';
+import type { ExplorerTab } from '../../explorer/explorerTab';
+import { withCancellableProgress } from '../progress';
 import { pickItem } from '../../prompts';
 
 /** @throws HumanError if the active editor shows no audit events, nor client lines that the command takes */
@@ -30,22 +33,52 @@ export async function chosenEvents(
   return chosen;
 }
 
-/** Like `chosenEvents`, but throws while the logs are still loading. */
-export async function allChosenEvents(
-  ...args: Parameters<typeof chosenEvents>
+const pollMs = 200;
+
+/**
+ * Like `chosenEvents`, with client lines, but waits while the explorer reads what is needed.
+ * @param tab the explorer in which the command began, if any; the user may leave it meanwhile
+ * @param needed the events that the search finds, or also who sent them, which takes all streams
+ */
+export async function waitForEvents(
+  context: LogContext,
+  tab: ExplorerTab | undefined,
+  needed: 'matches' | 'senders',
 ): Promise<ChosenEvents> {
-  const chosen = await chosenEvents(...args);
-  if (chosen.isReading === true)
+  const take = () =>
+    chosenEvents({ ...context, activeExplorer: () => tab }, { takesClients: true });
+  if (tab === undefined) return take();
+  const title =
+    needed === 'matches'
+      ? vscode.l10n.t('Reading the events to export')
+      : vscode.l10n.t('Reading the rest of the cluster, to tell who sent each command');
+  return withCancellableProgress(title, async (signal) => {
+    while (!tab.isClosed) {
+      if (needed === 'matches' && tab.hasAllMatches) return take();
+      const chosen = tab.document.explored.reading.isReading ? undefined : await take();
+      if (chosen?.isReading === false) return chosen;
+      await setTimeout(pollMs);
+      signal.throwIfAborted();
+    }
     throw new HumanError(
-      vscode.l10n.t('The logs are still being read. Try again when that is done.'),
-      'retry',
+      vscode.l10n.t('The tab was closed, so nothing was exported. Open it and try again.'),
     );
-  return chosen;
+  });
 }
 
-/** Narrows logs to a contiguous part: in evidence and reports, unread events would look lost. */
+/**
+ * Narrows logs to a contiguous part: in evidence and reports, unread events would look lost.
+ * @throws HumanError while the logs are still loading
+ */
 export async function contiguousEvents(context: LogContext): Promise<ChosenEvents> {
-  const chosen = await allChosenEvents(context);
+  const chosen = await chosenEvents(context);
+  if (chosen.isReading === true)
+    throw new HumanError(
+      vscode.l10n.t(
+        'This needs all the logs, which are still being read. Try again when that is done.',
+      ),
+      'retry',
+    );
   if (chosen.logs.every(({ unbroken }) => unbroken === undefined)) return chosen;
   return {
     ...chosen,

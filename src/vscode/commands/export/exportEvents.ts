@@ -4,6 +4,7 @@ import { withoutLinks } from '../../../log/text/withoutLinks';
 import {
   exportSteps,
   fileOf,
+  namesSenders,
   type EventList,
   type ExportedRow,
   type ExportFormat,
@@ -13,7 +14,7 @@ import { baseName, bareName } from '../../documents/files/tabName';
 import { writeFileAtomically } from '../../documents/files/atomicFiles';
 import type { ShownClients } from '../../../answers/explorerModel/client/clientSelection';
 import type { CommandFactory } from '../context';
-import { allChosenEvents, exportChoice } from './chosenEvents';
+import { exportChoice, waitForEvents } from './chosenEvents';
 import { askForTarget, folderOf, offerToOpen } from './exportTarget';
 import { withCancellableProgress } from '../progress';
 import { pickItem } from '../../prompts';
@@ -21,14 +22,19 @@ import { pickItem } from '../../prompts';
 /** Writes the events and client lines that the editor shows, or the selected ones, into a file. */
 export const exportEvents: CommandFactory = (context) => async () => {
   const tab = context.activeExplorer();
-  const chosen = await allChosenEvents(context, { takesClients: true });
+  const chosen = await waitForEvents(context, tab, 'matches');
   const clients = await tab?.shownClients();
-  const choice = await exportChoice(chosen, context.clock(), clients?.count);
+  let choice = await exportChoice(chosen, context.clock(), clients?.count);
   if (choice === undefined) return;
   if (!choice.isSelection && !(await acceptsPart(choice.list))) return;
-  const list = await inSlices(withClientRows(choice.list, clients), hostSlicing);
   const format = await askForFormat();
   if (format === undefined) return;
+  if (chosen.isReading === true && namesSenders(format.format)) {
+    const { logs } = await waitForEvents(context, tab, 'senders');
+    choice = await exportChoice({ ...chosen, logs }, context.clock(), clients?.count);
+    if (choice === undefined) return;
+  }
+  const list = await inSlices(withClientRows(choice.list, clients), hostSlicing);
   const [source, second] = chosen.address.sources;
   // The tab of a stream reads its whole cluster, but has the stream's name.
   const named = tab?.document.address.kind === 'cluster' ? tab.document.uri : source;
@@ -105,7 +111,7 @@ async function askForFormat(): Promise<Format | undefined> {
     {
       label: vscode.l10n.t('JSON lines with who did it'),
       description: '.ndjson',
-      detail: vscode.l10n.t('Format version 2, as “cloudhsm-logs decode --who” writes it'),
+      detail: vscode.l10n.t('Format version 2, which adds the user who sent each command'),
       format: 'ndjson-who',
     },
     {

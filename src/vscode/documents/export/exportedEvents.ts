@@ -20,6 +20,10 @@ import { clusterAt } from '../../../sources/logGroup';
 /** `ndjson-who` is version 2 of JSON lines, which adds who sent each command. */
 export type ExportFormat = 'raw' | 'ndjson' | 'ndjson-who' | 'csv';
 
+export function namesSenders(format: ExportFormat): boolean {
+  return format === 'csv' || format === 'ndjson-who';
+}
+
 /** An audit event, or a row of a client log. */
 export type ExportedRow = ShownEvent | ExportedClientRow;
 
@@ -51,10 +55,7 @@ export function* exportSteps(
   progress: (part: number) => void,
 ): Generator<undefined, Uint8Array, undefined> {
   const { events, logs } = list;
-  const who =
-    format === 'csv' || format === 'ndjson-who'
-      ? yield* new LogSet(logs).senderLookup()
-      : undefined;
+  const who = namesSenders(format) ? yield* new LogSet(logs).senderLookup() : undefined;
   const encoder = new TextEncoder();
   const pieces = format === 'csv' ? [encoder.encode(csvByteOrderMark + csvHeader(true))] : [];
   for (let from = 0; from < events.length; from += pieceLength) {
