@@ -287,6 +287,7 @@ export class ExplorerTab implements vscode.Disposable {
   private receive(message: FromPage): void {
     const { model } = this;
     if (message.type === 'echo') return;
+    if (message.type === 'action' || message.type === 'live') this.host.onUserAction?.();
     if ('version' in message && message.version !== model.overview.version) return;
     switch (message.type) {
       case 'ready':

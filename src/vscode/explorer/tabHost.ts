@@ -20,6 +20,8 @@ export interface TabHost {
   readonly savedSearches: SearchSetting;
   /** The link to a search and an event. */
   readonly linkTo: (address: ExplorerAddress, search: string, event: string) => string;
+  /** Called before a button of the page acts, so that it may prompt for an MFA code. */
+  readonly onUserAction?: () => void;
   /** Logs an error. */
   readonly report: (error: unknown) => void;
 }
