@@ -1,5 +1,5 @@
 // npm run generate: writes the rules' ids, thresholds and columns into the rules' schema and the settings,
-// and the labels of fields into the grammar.
+// the labels of fields into the grammar, and the known names into the extension's entry.
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';

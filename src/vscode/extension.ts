@@ -26,6 +26,7 @@ import {
   trailLanguage,
 } from './editor/languages';
 import { watchLargeTabs } from './editor/largeTabs';
+import { watchVisibleEvents } from './editor/visibleEvents';
 import type { ExplorerDocument } from './explorer/explorerSource';
 import { lazy, nextTurn } from './lazy';
 import { registerServers } from './serverProvider';
@@ -133,6 +134,15 @@ export async function activate({
     );
     return embeddedHover(piece, locale);
   });
+  const colours = lazy(async () => {
+    await workbench(); // loads the shared code over several turns
+    const { EmbeddedColours } = await import(
+      /* webpackChunkName: "language" */ './editor/embeddedColours.js'
+    );
+    const made = new EmbeddedColours();
+    subscriptions.push(made);
+    return made;
+  });
   const onEvents = (uri: vscode.Uri): void => withEvents.add(uri);
 
   const loadFor = (languages: vscode.DocumentSelector, load: () => Promise<void>) =>
@@ -200,6 +210,7 @@ export async function activate({
       vscode.l10n.t('A query result is read-only. Save As makes a copy.'),
     ),
     withEvents.register(),
+    watchVisibleEvents(enabled, colours, report),
     watchLargeTabs(async (uri, head) => {
       if (enabled.valueFor(uri) || uri.path.endsWith('.hsmaudit'))
         await (await workbench()).run('offerExplorer', [uri, head, onEvents]);

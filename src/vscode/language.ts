@@ -8,6 +8,7 @@ import { DecodedHover } from './editor/decoded/decodedHover';
 import { DecodedNavigation } from './editor/decoded/decodedNavigation';
 import { DecodedOutline } from './editor/decoded/decodedOutline';
 import { Definitions } from './editor/references/definitions';
+import { withEmbeddedHovers } from './editor/embeddedHover';
 import { EndLenses } from './editor/endLenses';
 import { markFailures } from './editor/decoded/failureMarks';
 import { Folding } from './editor/symbols/folding';
@@ -68,10 +69,11 @@ function registerReading(workbench: Workbench): vscode.Disposable {
   const hintSetting = new ConfigValue<'on' | 'off'>('inlayHints', 'on');
   const hints = new InlayHints(audit, hintSetting, labels);
   const lenses = new EndLenses((uri) => streams.get(uri), streams.onDidChange);
+  const hover = withEmbeddedHovers(new AuditHover(audit, locale, labels), locale);
   const colours = new ViewportColours(audit);
   return vscode.Disposable.from(
     labels,
-    languages.registerHoverProvider(auditLanguage, new AuditHover(audit, locale, labels)),
+    languages.registerHoverProvider(auditLanguage, hover),
     registerOutline(audit, labels),
     languages.registerFoldingRangeProvider(auditLanguage, new Folding(audit)),
     languages.registerDefinitionProvider(auditLanguage, new Definitions(audit, decoded)),

@@ -1,4 +1,4 @@
-/** Times the audit log grammar against VS Code's `.log` grammar, using VS Code's own engine. */
+/** Times the audit log grammar, and what our grammars cost other people's JSON, with VS Code's own engine. */
 import { readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { loadWASM, OnigScanner, OnigString } from 'vscode-oniguruma';
@@ -8,28 +8,48 @@ import { servedInstall } from '../host/servedInstall';
 import { vscodeVersionNamed } from '../host/vscodeVersions';
 import { auditLogText } from './fixtures/auditLog';
 import { amount, mediansInTurn, timed } from './measure';
-import { countWords, printReport, runBench, timeWords } from './report';
+import { countWords, type Figure, printReport, runBench, timeWords } from './report';
 
 const events = amount(20_000, 100);
 const seed = 20_210_304;
 const rounds = 7;
 const maxRatio = 0.5;
+const maxJsonRatio = 1.05;
 
 const ownGrammar = path.join(projectRoot, 'syntaxes/cloudhsm-audit.tmLanguage.json');
 
-/** The path of the `log` grammar in a VS Code server. */
-function logGrammar(serverMain: string): string {
-  return path.join(serverMain, '../../extensions/log/syntaxes/log.tmLanguage.json');
+/** The path of a built-in grammar in a VS Code server. */
+function builtInGrammar(serverMain: string, name: string): string {
+  return path.join(
+    serverMain,
+    `../../extensions/${name.toLowerCase()}/syntaxes/${name}.tmLanguage.json`,
+  );
 }
 
-async function loadGrammar(grammarPath: string): Promise<IGrammar> {
-  const raw = parseRawGrammar(readFileSync(grammarPath, 'utf8'), grammarPath);
+interface ContributedGrammar {
+  readonly scopeName: string;
+  readonly path: string;
+  readonly injectTo?: readonly string[];
+}
+
+const readGrammar = (file: string) => parseRawGrammar(readFileSync(file, 'utf8'), file);
+
+async function loadGrammar(
+  grammarPath: string,
+  contributed: readonly ContributedGrammar[] = [],
+): Promise<IGrammar> {
+  const raw = readGrammar(grammarPath);
+  const all = [raw, ...contributed.map((one) => readGrammar(path.join(projectRoot, one.path)))];
   const registry = new Registry({
     onigLib: Promise.resolve({
       createOnigScanner: (patterns) => new OnigScanner(patterns),
       createOnigString: (text) => new OnigString(text),
     }),
-    loadGrammar: (scopeName) => Promise.resolve(scopeName === raw.scopeName ? raw : null),
+    loadGrammar: (scopeName) => Promise.resolve(all.find((one) => one.scopeName === scopeName)),
+    getInjections: (scope) =>
+      contributed
+        .filter(({ injectTo = [] }) => injectTo.includes(scope))
+        .map((one) => one.scopeName),
   });
   const grammar = await registry.loadGrammar(raw.scopeName);
   if (grammar === null) throw new Error(`${grammarPath} is no grammar.`);
@@ -42,12 +62,36 @@ function tokenise(grammar: IGrammar, lines: readonly string[]): void {
   for (const line of lines) state = grammar.tokenizeLine2(line, state).ruleStack;
 }
 
+async function timeOtherJson(grammarPath: string): Promise<Figure> {
+  const manifest = readFileSync(path.join(projectRoot, 'package.json'), 'utf8');
+  const { contributes } = JSON.parse(manifest) as {
+    contributes: { grammars: ContributedGrammar[] };
+  };
+  const withOurs = await loadGrammar(grammarPath, contributes.grammars);
+  const alone = await loadGrammar(grammarPath);
+  const lines = manifest.split('\n');
+  const ms = mediansInTurn(
+    {
+      withOurs: timed(() => tokenise(withOurs, lines)),
+      alone: timed(() => tokenise(alone, lines)),
+    },
+    amount(101, 1),
+  );
+  const ratio = ms.withOurs / ms.alone;
+  return {
+    what: 'package.json, with our grammars',
+    measured: timeWords(ms.withOurs),
+    beside: { what: 'without them', measured: timeWords(ms.alone), ratio },
+    goal: { words: `under ${maxJsonRatio} times that`, met: ratio < maxJsonRatio },
+  };
+}
+
 async function tokeniseBench(): Promise<void> {
   const version = vscodeVersionNamed('1.100');
   const { serverMain } = await servedInstall(version);
   await loadWASM(readFileSync(require.resolve('vscode-oniguruma/release/onig.wasm')));
   const own = await loadGrammar(ownGrammar);
-  const builtIn = await loadGrammar(logGrammar(serverMain));
+  const builtIn = await loadGrammar(builtInGrammar(serverMain, 'log'));
   const lines = auditLogText(events, seed).split('\n');
 
   const ms = mediansInTurn(
@@ -75,6 +119,7 @@ async function tokeniseBench(): Promise<void> {
         },
         goal: { words: `at most ${maxRatio} of its time`, met: ratio <= maxRatio },
       },
+      await timeOtherJson(builtInGrammar(serverMain, 'JSON')),
     ],
   );
 }

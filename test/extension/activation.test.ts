@@ -19,7 +19,10 @@ describe('the extension', () => {
   it('loads neither the AWS SDK nor the sample nor the decoder to activate, or for other people’s files', async () => {
     const dist = path.join((await activated()).extensionPath, 'dist');
     for (const name of ['a.json', 'a.csv', 'a.md']) {
-      const { uri } = await opened(`others/${name}`, '{ "Response": "zh_CN_Hans", "Time": 1 }');
+      const { uri } = await opened(
+        `others/${name}`,
+        '{ "CN_NORTH_1": "a CN_LOGIN is a CN_MGMT_CMD", "Time": 1 }',
+      );
       await vscode.commands.executeCommand(
         'vscode.executeHoverProvider',
         uri,

@@ -1,10 +1,8 @@
-/** Undoes what a document did to the text of an event, and remembers where each character stood. */
-
-export interface MappedText {
-  readonly text: string;
-  /** Converts an offset in `text` to one in the document's piece. */
-  readonly outerOffset: (offset: number) => number;
-}
+/** Undoes the escapes and colour codes that a document put into the text of an event. */
+import { ContainerHead } from '../containers/containerHead';
+import { colouredTexts } from '../containers/lines/colouredText';
+import { terminalCodes } from '../text/printable';
+import { joinParts, type MappedPart, type MappedText } from './mappedText';
 
 /** A way in which a document holds a text. */
 interface Wrapping {
@@ -33,20 +31,13 @@ const csvCell: Wrapping = { token: /("")|"/g, plain: () => '"' };
 
 /** Nobody escapes a delimiter in a user's name, but the user's type always follows. */
 const tableCellOrCode: Wrapping = {
-  token: /(<br ?\/?>|\\[|_])|[|`](?!.{0,64}User Type\s*:)/g,
+  token: /(<br ?\/?>(?:\r?\n)?|\\[|_])|[|`](?!.{0,64}User Type\s*:)/g,
   plain: (escape) => (escape.startsWith('<') ? '\n' : escape.charAt(1)),
 };
 
-/** A cell without quotes. The tabs around a label's colon do not end it, and the next row does. */
-const bareCell: Wrapping = {
-  token: /;(?!.{0,64}User Type\s*:)|(?<![\t :])\t(?![ \t]*:)|\n(?=.*[\t;]Time\s*:)/g,
-  plain: String,
-};
-
-/** Lines of Markdown, which may be quoted or listed, up to the end of a fence. */
-const lines: Wrapping = {
-  token: /\n[ \t>]*(?:```|~~~)|((?:<br ?\/?>)?\r?\n[ \t>]*(?:[-*+] )?|<br ?\/?>)/g,
-  plain: () => '\n',
+const terminalOutput: Wrapping = {
+  token: new RegExp(`(${terminalCodes.source})`, 'g'),
+  plain: () => '',
 };
 
 /** An event's first line break or quote comes within this length, and before any text that a user chose. */
@@ -55,56 +46,66 @@ const headLength = 80;
 /** A string in a string in a string, as in a queued record of a collector. */
 const maxDepth = 3;
 
-/** The text from `start` to the end of the string, cell or fence in which it stands. */
-export function unescapedText(piece: string, start: number): MappedText {
-  let cut: MappedText = { text: piece.slice(start), outerOffset: (offset) => start + offset };
-  const isStringInCell = piece.endsWith('""', start);
-  let wrapping = isStringInCell ? csvCell : wrappingOfHead(cut.text);
-  wrapping ??= wrappingAround(piece, start);
+/** Removes a terminal's colour codes, unless a user may have typed them into a name. */
+export function stripColourCodes(piece: MappedText): MappedText {
+  if (!piece.text.includes('\u001b')) return piece;
+  const isInName = piece.text.match(/User Name.{0,40}/g)?.some((name) => name.includes('\u001b'));
+  const head = new ContainerHead(piece.text);
+  const mayBeTyped = isInName === true && !colouredTexts.some((form) => form.recognises(head));
+  return mayBeTyped ? piece : unwrap(piece, terminalOutput);
+}
+
+/**
+ * Unescapes a text up to the end of the string or cell in which it starts.
+ * @param before the text that precedes it
+ * @returns undefined if it stands in neither
+ */
+export function unescapeEnclosed(rest: MappedText, before: string): MappedText | undefined {
+  let wrapping = before.endsWith('""') ? csvCell : wrappingOfHead(rest.text);
+  wrapping ??= wrappingAround(before, rest.text);
+  let inner: MappedText | undefined;
   for (let depth = 0; wrapping !== undefined && depth < maxDepth; depth++) {
-    cut = unwrapped(cut, wrapping);
-    wrapping = wrappingOfHead(cut.text);
+    inner = unwrap(inner ?? rest, wrapping);
+    wrapping = wrappingOfHead(inner.text);
   }
-  return cut;
+  return inner;
 }
 
 /** The wrapping that the first escape gives away. */
 function wrappingOfHead(text: string): Wrapping | undefined {
-  const [first = ''] = /\\+[nrtu"]|#01[125]|^\{\s*""|["\n]/.exec(text.slice(0, headLength)) ?? [];
+  const [first = ''] =
+    /\\+[nrtu"]|#01[125]|^\{\s*""|<br|["\n]|Name\s*:/.exec(text.slice(0, headLength)) ?? [];
   if (first.startsWith('\\')) return escaped;
   if (first.startsWith('#')) return rsyslogLine;
+  if (first === '<br') return /^.*<br ?\/?> ?\S/.test(text) ? tableCellOrCode : undefined;
   return first.startsWith('{') ? csvCell : undefined;
 }
 
-/** The wrapping that was opened last on the line before `start`. */
-function wrappingAround(piece: string, start: number): Wrapping {
-  const before = piece.slice(Math.max(0, start - 8), start);
-  if (/[\w"][\t;]$/.test(before)) return bareCell;
-  if (/[,;\t]"\r?\n\s*$/.test(before)) return csvCell;
-  const opener = Math.max(...Array.from('"|`\n', (mark) => piece.lastIndexOf(mark, start)));
-  const mark = piece.charAt(opener);
-  if (mark === '|' || mark === '`') return tableCellOrCode;
+/** The wrapping that was opened last before a text, on its line. */
+function wrappingAround(before: string, text: string): Wrapping | undefined {
   // An object whose quotes are not escaped stands in no string.
-  if (mark !== '"' || piece.charAt(start) === '{') return lines;
-  const isOneLine = !piece.slice(start, start + headLength).includes('\n');
-  return isOneLine && /[:[ ]/.test(piece.charAt(opener - 1)) ? escaped : csvCell;
+  if (text.startsWith('{')) return undefined;
+  if (/[,;\t]"\r?\n\s*$/.test(before)) return csvCell;
+  const line = before.slice(before.lastIndexOf('\n') + 1);
+  // A spreadsheet quotes the first line of an event, because of its comma.
+  if (line === '"' && /^.{1,64}",*\r?\n\w/.test(text)) return undefined;
+  const [, beforeQuote] = /(^|[,;\t:[ =(])"(?!,)[^"|`]*$/.exec(line) ?? [];
+  if (beforeQuote !== undefined)
+    return /[:[ =(]/.test(beforeQuote) && /^.*"|^.*$/.test(text) ? escaped : csvCell;
+  const isOneLine = /^.{1,64}usecs:\s*\d+[^\S\n]+[A-Z]/.test(text);
+  return isOneLine && /[|`]/.test(line) ? tableCellOrCode : undefined;
 }
 
-function unwrapped(outer: MappedText, { token, plain }: Wrapping): MappedText {
-  /** From each of these offsets on, the outer text is ahead by so much. */
-  const shifts: { readonly from: number; readonly by: number }[] = [];
-  let text = '';
-  let read = 0;
+function unwrap(outer: MappedText, { token, plain }: Wrapping): MappedText {
+  const parts: MappedPart[] = [];
+  let start = 0;
   token.lastIndex = 0;
   let found = token.exec(outer.text);
   for (; found?.[1] !== undefined; found = token.exec(outer.text)) {
-    text += outer.text.slice(read, found.index) + plain(found[1]);
-    read = token.lastIndex;
-    shifts.push({ from: text.length, by: read - text.length });
+    parts.push({ start, end: found.index });
+    start = token.lastIndex;
+    parts.push({ start: found.index, end: start, text: plain(found[1]) });
   }
-  return {
-    text: text + outer.text.slice(read, found?.index),
-    outerOffset: (offset) =>
-      outer.outerOffset(offset + (shifts.findLast(({ from }) => from <= offset)?.by ?? 0)),
-  };
+  parts.push({ start, end: found?.index ?? outer.text.length });
+  return joinParts(outer, parts);
 }

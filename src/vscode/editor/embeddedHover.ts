@@ -1,21 +1,34 @@
 import * as vscode from 'vscode';
 import { describeField } from '../../cluster/describe/describeField';
-import { embeddedEventAt } from '../../log/embedded/embeddedEvent';
+import { findFieldAt } from '../../log/embedded/embeddedFields';
 import type { Locale } from '../../log/time/moments';
 import { descriptionMarkdown } from './descriptionMarkdown';
-import type { Piece } from './eventDocuments';
+import { type Piece, pieceWithClue } from './documentPieces';
+import { isRawAt } from './reading/rawLines';
 
-/** Explains a field of an event in another kind of document. What needs other events is left out. */
+/** Explains a field of an event, or a known name, outside a raw log. What needs other events is left out. */
 export function embeddedHover(piece: Piece, locale: Locale): vscode.Hover | undefined {
-  const found = embeddedEventAt(piece.text, piece.at);
+  const found = findFieldAt(piece.text, piece.start);
   if (found === undefined) return undefined;
-  const { event, outerOffset } = found;
-  const field = event.fields.findLast(({ labelSpan }) => outerOffset(labelSpan.offset) <= piece.at);
-  if (field === undefined) return undefined;
-  const end = outerOffset(field.valueSpan.offset + field.valueSpan.length);
-  if (piece.at > end) return undefined;
   return new vscode.Hover(
-    descriptionMarkdown(describeField(field, event, locale)),
-    new vscode.Range(piece.positionAt(outerOffset(field.labelSpan.offset)), piece.positionAt(end)),
+    descriptionMarkdown(describeField(found.field, found.event, locale)),
+    piece.rangeOf(found),
   );
+}
+
+/** Adds what a raw log's hover cannot read: prefixed or escaped lines, and names between events. */
+export function withEmbeddedHovers(
+  raw: vscode.HoverProvider,
+  locale: Locale,
+): vscode.HoverProvider {
+  return {
+    async provideHover(document, position, token) {
+      const hover = isRawAt(document, position)
+        ? await raw.provideHover(document, position, token)
+        : undefined;
+      if (hover !== undefined) return hover;
+      const piece = pieceWithClue(document, position);
+      return piece && embeddedHover(piece, locale);
+    },
+  };
 }

@@ -1,8 +1,9 @@
 import * as vscode from 'vscode';
-import { eventClue, eventReach } from '../../log/embedded/eventClue';
-import { isOwnLanguage } from './languages';
+import { knownNameAt } from '../../log/embedded/eventClue';
+import { type Piece, pieceWithClue } from './documentPieces';
+import { auditLanguage, clientLanguage, decodedLanguage, isOwnLanguage } from './languages';
 
-/** Where events are looked for. The names serve files whose language another extension decides. */
+/** The documents that can get the menus of a log. The names serve files whose language another extension decides. */
 const searched: vscode.DocumentSelector = [
   'json',
   'jsonc',
@@ -23,28 +24,6 @@ export function mayHoldEvents(document: vscode.TextDocument): boolean {
   return !isOwnLanguage(document.languageId) && vscode.languages.match(searched, document) > 0;
 }
 
-/** The text around a position. */
-export interface Piece {
-  readonly text: string;
-  /** The position's offset in `text`. */
-  readonly at: number;
-  readonly positionAt: (offset: number) => vscode.Position;
-}
-
-/** A bounded piece around a position, if it has the clue of an event. */
-export function pieceWithClue(
-  document: vscode.TextDocument,
-  position: vscode.Position,
-): Piece | undefined {
-  const offset = document.offsetAt(position);
-  const start = document.positionAt(offset - eventReach);
-  const text = document.getText(new vscode.Range(start, document.positionAt(offset + eventReach)));
-  if (!eventClue.test(text)) return undefined;
-  // A position cannot stand between CR and LF, so the start may have moved.
-  const from = document.offsetAt(start);
-  return { text, at: offset - from, positionAt: (at) => document.positionAt(from + at) };
-}
-
 /** Gives hovers and the menus of a log to documents that hold events but keep their own language. */
 export class EventDocuments implements vscode.HoverProvider {
   private readonly known = new Map<string, vscode.Uri>();
@@ -60,7 +39,7 @@ export class EventDocuments implements vscode.HoverProvider {
 
   register(): vscode.Disposable {
     return vscode.Disposable.from(
-      vscode.languages.registerHoverProvider(searched, this),
+      vscode.languages.registerHoverProvider('*', this),
       vscode.workspace.onDidCloseTextDocument(({ uri }) => {
         if (this.known.delete(uri.toString())) this.publish();
       }),
@@ -77,12 +56,18 @@ export class EventDocuments implements vscode.HoverProvider {
     document: vscode.TextDocument,
     position: vscode.Position,
   ): Promise<vscode.Hover | undefined> {
-    if (isOwnLanguage(document.languageId)) return undefined;
+    if ([auditLanguage, decodedLanguage].includes(document.languageId)) return undefined;
     const piece = pieceWithClue(document, position);
     if (piece === undefined || !this.enabled.valueFor(document.uri)) return undefined;
+    const name = knownNameAt(piece.text, piece.start);
+    // The hover of a client's line explains its response, but not its opcode.
+    if (document.languageId === clientLanguage && name?.startsWith('CN_') !== true)
+      return undefined;
     const hover = await this.explain(piece);
     // The first event may come later than detection looks.
-    if (hover !== undefined && document.offsetAt(position) > headLength) this.add(document.uri);
+    const isEvent = hover !== undefined && /usecs:|op_code/.test(piece.text);
+    if (isEvent && document.offsetAt(position) > headLength && mayHoldEvents(document))
+      this.add(document.uri);
     return hover;
   }
 

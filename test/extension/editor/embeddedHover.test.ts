@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { eventReach } from '../../../src/log/embedded/eventClue';
 import { EventDocuments } from '../../../src/vscode/editor/eventDocuments';
-import { auditLog, auditText, hostileNames, loginOf } from '../auditTexts';
+import { auditLog, auditText, hostileNames, loginOf, someTime } from '../auditTexts';
 import { activated, closeEditors, opened, resetSettings, set, until } from '../openDocuments';
 import { hoverAt, hoverOn, liveMarkup } from './hovers';
 
@@ -14,6 +14,8 @@ const exported = auditText({
   opcode: { name: 'CN_WRAP_KEY', code: 0x1a },
   details: { kind: 'keys', secret: 262_152, public: 0 },
 });
+const earlier = auditText({ usecs: someTime - 1n });
+const header = 'Mar 12 04:12:08 fwd app: ';
 const json = (text: string): string => JSON.stringify(text).slice(1, -1);
 const page = (...messages: string[]): string =>
   JSON.stringify({ events: messages.map((message) => ({ timestamp: 1, message })) }, undefined, 4);
@@ -28,6 +30,22 @@ describe('a hover on an event in another kind of document', () => {
   for (const [name, language, text, written] of [
     ['a.json', 'json', page(refusal), json],
     ['a.jsonl', 'jsonl', `${JSON.stringify({ message: refusal })}\n`, json],
+    ['a.py', 'python', `event = "${json(refusal)}"\n`, json],
+    ['grep.hsmaudit', 'cloudhsm-audit', refusal.replace(/^/gm, '12:'), String],
+    ['syslog.hsmaudit', 'cloudhsm-audit', refusal.replace(/^/gm, header), String],
+    ['escaped.hsmaudit', 'cloudhsm-audit', header + json(refusal), json],
+    [
+      'columns.hsmaudit',
+      'cloudhsm-audit',
+      `\n${refusal}\t1773285127140\thsm-abcdefghij2\n`,
+      String,
+    ],
+    [
+      'mixed.hsmaudit',
+      'cloudhsm-audit',
+      `\n${auditLog(earlier, earlier)}${refusal.replace(/^/gm, header)}`,
+      String,
+    ],
     ['json.log', 'log', page(refusal), json],
     ['a.csv', 'plaintext', `timestamp,message\n1773285127140,"${refusal}\n"\n`, String],
     [
@@ -61,6 +79,33 @@ describe('a hover on an event in another kind of document', () => {
       assert.doesNotMatch(words, /missing|this log|other event|unknown|inferred/i);
     }
   });
+
+  for (const [name, text] of [
+    ['note.md', 'We saw `NAME` twice.'],
+    ['alarm.yaml', `FilterPattern: '"NAME"'`],
+    ['query.cwli', 'filter @message like /NAME/'],
+    ['note.hsmaudit', 'Look for NAME below.'],
+  ] as const) {
+    it(`explains a known name in ${name}, and no other word`, async () => {
+      const meanings = {
+        CN_WRAP_KEY: /export/i,
+        CN_MGMT_CMD: /management/i,
+        CN_CRYPTO_USER: /crypto user/i,
+        RET_USER_LOGIN_FAILURE: /password/i,
+      };
+      const lines = ['CN_NORTH_1', ...Object.keys(meanings)].map((one) =>
+        text.replace('NAME', one),
+      );
+      const document = await opened(`embedded/${name}`, lines.join('\n'));
+      for (const [word, meaning] of Object.entries(meanings)) {
+        const { words, range } = await hoverOn(document, word);
+        assert.match(words, meaning);
+        assert.equal(document.getText(range), word);
+      }
+      for (const column of [1, text.indexOf('NAME') + 1])
+        assert.equal(await hoverAt(document, new vscode.Position(0, column)), undefined);
+    });
+  }
 
   it('shows hostile names as text', async () => {
     const document = await opened(

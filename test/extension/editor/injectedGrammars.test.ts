@@ -6,7 +6,7 @@ import * as vscode from 'vscode';
 import { loadWASM, OnigScanner, OnigString } from 'vscode-oniguruma';
 import { INITIAL, parseRawGrammar, Registry } from 'vscode-textmate';
 import { projectRoot } from '../../host/projectPaths';
-import { auditText, loginOf } from '../auditTexts';
+import { auditText } from '../auditTexts';
 
 interface Manifest {
   readonly contributes?: {
@@ -15,7 +15,6 @@ interface Manifest {
 }
 
 const markdown = 'text.html.markdown';
-const jsonScopes = ['source.json', 'source.json.lines', 'source.json.comments'];
 
 function registry(hasInjections: boolean): Registry {
   const grammars = vscode.extensions.all
@@ -75,45 +74,10 @@ describe('the grammars for events in other documents', () => {
     [ours, plain] = [registry(true), registry(false)];
   });
 
-  it('colour the command type, the opcode and the response in a JSON string', async () => {
-    const login = [
-      'support: CN_MGMT_CMD',
-      'constant: (0x0)',
-      'entity: CN_LOGIN',
-      'constant: (0xd)',
-    ];
-    const failed = [...login, 'invalid: 163', 'invalid: HSM Error: RET_USER_LOGIN_FAILURE'];
-    for (const [message, expected] of [
-      [refusal, failed],
-      [refusal.replaceAll(' : ', '\t\t: '), failed],
-      [refusal.replaceAll('\n', ' '), failed],
-      [JSON.stringify({ message: refusal }), failed],
-      [loginOf('x Response:HSM Error: no'), [...login, 'markup: 0', 'markup: HSM Return: SUCCESS']],
-    ] as const) {
-      for (const scope of jsonScopes)
-        assert.deepEqual(
-          coloured(await tokens(ours, scope, JSON.stringify({ message }))),
-          expected,
-        );
-    }
-  });
-
-  it('end a string where JSON does, wherever the event is cut', async () => {
-    for (let length = 0; length < refusal.length; length++) {
-      const text = JSON.stringify([refusal.slice(0, length), ')', 7]);
-      const [own, usual] = await Promise.all(
-        [ours, plain].map((one) => tokens(one, 'source.json', text)),
-      );
-      assert.deepEqual(own?.slice(-8), usual?.slice(-8), text);
-    }
-  });
-
-  it('leave the tokens of JSON and Markdown without events as they are', async () => {
-    const similar = 'Opcode : ADD (0x1)\nResponse : 0\nResponse: 404: ERR_FAILED CN_LOGIN';
+  it('leave the tokens of all JSON, and of Markdown without our fence, as they are', async () => {
     const own = (file: string) => readFile(path.join(projectRoot, file), 'utf8');
     for (const [scope, text] of [
-      ['source.json', JSON.stringify({ Opcode: similar, [similar]: 1 })],
-      ['source.json', await own('package.json')],
+      ['source.json', JSON.stringify({ message: refusal })],
       [markdown, await own('README.md')],
       [markdown, `~~~~\n~~~cloudhsm\n${refusal}\n~~~\n~~~~\n~~~cloudhsm-cli\n${refusal}\n~~~`],
     ] as const)

@@ -1,11 +1,15 @@
 import * as assert from 'node:assert/strict';
 import { gzipSync } from 'node:zlib';
 import { auditLog, auditText, loginOf, someTime } from '../../extension/auditTexts';
+import { subscriptionRecord } from '../../fixtures/containers/recordForms';
+import { themeSetting } from '../../host/themeSetting';
+import { until } from '../../host/until';
 import { colourOf } from '../colours';
 import { ExplorerPage } from '../explorerPage';
 import { picture } from '../pictures';
 import { editorAction } from '../treeActions';
 import { useWindow } from '../useWindow';
+import { changeSettings } from '../userSettings';
 
 const messages = [
   auditText({ response: { code: 163, verdict: 'error', text: 'RET_USER_LOGIN_FAILURE' } }),
@@ -14,6 +18,8 @@ const messages = [
 const log = auditLog(...messages);
 const events = messages.map((message) => ({ timestamp: 1_773_285_127_140, message }));
 const table = `timestamp,message\n${events.map((one) => `${one.timestamp},"${one.message}"\n`).join('')}`;
+const stored = events.map((one) => ({ ...one, stream: 'hsm-abcdefghij2' }));
+const packed = gzipSync(subscriptionRecord(stored)).toString('base64');
 
 describe('events in other people’s files', () => {
   const window = useWindow(() => ({
@@ -24,6 +30,11 @@ describe('events in other people’s files', () => {
       'claimed.csv': table,
       'console.csv': table,
       'ticket.md': `# Login fails\n\nWe saw this:\n\n\`\`\`cloudhsm\n${log.trim()}\n\`\`\`\n\nWhy?\n`,
+      'fence.md': `# Login fails\n\nAfter a CN_WRAP_KEY, we saw this:\n\n~~~\n${log}~~~\n`,
+      'syslog.log': log.replace(/^(?=.)/gm, 'Mar 12 04:12:08 fwd app: '),
+      'late.md': `${'A line of the ticket.\n'.repeat(1000)}${log}`,
+      'lambda.json': JSON.stringify({ awslogs: { data: packed } }),
+      'record.b64': packed,
       'claimed.log': log,
       'associated.log': log,
       'chosen.log': log,
@@ -58,13 +69,62 @@ describe('events in other people’s files', () => {
     });
   }
 
-  it('have colours in JSON and Markdown', async () => {
-    for (const file of ['page.json', 'ticket.md']) {
+  const colourOfWord = async (word: string) => colourOf(await window().tokens(word, 1), word);
+  const untilColoured = (word: string, colour: string) =>
+    until(`${word} has the colour ${colour}`, async () => (await colourOfWord(word)) === colour);
+
+  for (const [theme, opcode, failure] of [
+    ['Dark Modern', 'rgb(220, 220, 170)', 'rgb(244, 71, 71)'],
+    ['Light Modern', 'rgb(121, 94, 38)', 'rgb(205, 49, 49)'],
+    ['Dark High Contrast', 'rgb(220, 220, 170)', 'rgb(244, 71, 71)'],
+  ] as const) {
+    it(`have the colours of a raw log in ${theme}, and a name on its own has none`, async () => {
+      await changeSettings(window(), {
+        'editor.wordWrap': 'on',
+        'workbench.colorTheme': themeSetting(theme),
+      });
+      for (const file of [
+        'claimed.log',
+        'ticket.md',
+        'page.json',
+        'claimed.csv',
+        'syslog.log',
+        'fence.md',
+      ]) {
+        await window().openFile(file);
+        await untilColoured('CN_LOGIN', opcode);
+        await untilColoured('RET_USER', failure);
+        await picture(window(), `colours-${file}-${theme.toLowerCase().replaceAll(' ', '-')}`);
+      }
+      assert.notEqual(await colourOfWord('CN_WRAP_KEY'), opcode);
+      assert.match(await window().hover('CN_WRAP_KEY'), /export/i);
+      await picture(window(), `name-${theme.toLowerCase().replaceAll(' ', '-')}`);
+    });
+  }
+
+  it('get decorations when they scroll into view, unless a grammar colours them or detection is off', async () => {
+    const blue = 'rgb(0, 0, 255)';
+    const colours = { 'workbench.colorCustomizations': { 'cloudhsm.opcodeForeground': '#00f' } };
+    await changeSettings(window(), colours);
+    for (const file of ['ticket.md', 'claimed.log']) {
       await window().openFile(file);
-      const tokens = await window().tokens('CN_LOGIN', 4);
-      assert.equal(colourOf(tokens, 'CN_LOGIN'), 'rgb(220, 220, 170)', file);
+      await window().hover('CN_LOGIN');
+      assert.notEqual(await colourOfWord('CN_LOGIN'), blue);
     }
+    await window().openFile('late.md');
+    await window().goToLine(1005);
+    await untilColoured('CN_LOGIN', blue);
+    await changeSettings(window(), { ...colours, 'cloudhsm.detectLogFiles': false });
+    await until('the colour is gone', async () => (await colourOfWord('CN_LOGIN')) !== blue);
   });
+
+  for (const file of ['lambda.json', 'record.b64']) {
+    it(`open decoded with a click although they are packed, in ${file}`, async () => {
+      await window().openFile(file);
+      await editorAction(window(), decoded);
+      await explorer.covered('2 events');
+    });
+  }
 
   it('get the palette entry of a raw log', async () => {
     for (const [file, name, entry] of [

@@ -17,7 +17,7 @@ export function labelPlace(
 }
 
 /** A file name in a prefix, as `grep` prints for multiple files. */
-const fileName = /[^\s:]*[^\s:\d][^\s:]*\.[A-Za-z]\w{0,8}(?=[:-])/;
+const fileName = /(?<![^\s:])\d*[^\s:\d][^\s:]*\.[A-Za-z]\w{0,8}(?=[:-])/;
 
 /** A parsed line prefix. */
 export interface LineStart {

@@ -32,7 +32,7 @@ const ofFile = {
   python:
     'this is a printed Python dictionary, which is not JSON. Write the events with json.dump.',
   table:
-    'this is a table of decoded events, which lacks some of their fields. Read the original log, or decode it with --format ndjson or csv.',
+    'this is a table of decoded events, which lacks some of their fields. Read the original log, or export it as JSON lines or CSV.',
   lines:
     'this is a CloudHSM audit log whose lines were sorted, cut off at the start or written with different characters or spacing, so they cannot be grouped into events. Get the log again as the HSM wrote it.',
 };

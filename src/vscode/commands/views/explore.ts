@@ -4,14 +4,15 @@ import { parseSearch } from '../../../log/search/parseSearch';
 import { withoutTime } from '../../../log/search/search';
 import { withTerm } from '../../../log/search/searchTerms';
 import { clockOfNow } from '../../../log/search/searchTimes';
-import { embeddedEventAt } from '../../../log/embedded/embeddedEvent';
+import { findFieldAt } from '../../../log/embedded/embeddedFields';
 import { holdsEvents } from '../../../answers/input/textKind';
 import { AuditLog } from '../../../log/table/auditLog';
 import { withoutLinks } from '../../../log/text/withoutLinks';
 import type { DecodedAddress } from '../../documents/asText/decodedAddress';
 import { clusterUri } from '../../documents/explorerAddress';
 import { baseName } from '../../documents/files/tabName';
-import { mayHoldEvents, pieceWithClue } from '../../editor/eventDocuments';
+import { pieceWithClue } from '../../editor/documentPieces';
+import { mayHoldEvents } from '../../editor/eventDocuments';
 import { clientLanguage, isAudit } from '../../editor/languages';
 import type { TabRequest } from '../../explorer/tabRequest';
 import { ReadAction } from '../../../answers/reading/readableLogs';
@@ -88,8 +89,8 @@ async function cursorId(
   const { line } = selection.active;
   if (document.languageId === clientLanguage) return line === 0 ? undefined : clientId(line + 1);
   const piece = mayHoldEvents(document) ? pieceWithClue(document, selection.active) : undefined;
-  const found = piece && embeddedEventAt(piece.text, piece.at);
-  return found && idOfRow(AuditLog.of(found.text).table, 0);
+  const found = piece && findFieldAt(piece.text, piece.start);
+  return found && idOfRow(AuditLog.of(found.eventText).table, 0);
 }
 
 /** Goes back to the explorer that led to a text. It keeps its search if that shows the cursor's event. */

@@ -1,6 +1,12 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { detectContainer } from '../../../../../src/log/containers/containers';
+import {
+  eachLine,
+  grep,
+  lineChanges,
+  messageLines,
+} from '../../../../fixtures/containers/changedForms';
 import { readBytes } from '../../../../fixtures/containers/readBytes';
 import { piped } from '../../../../fixtures/containers/readLog';
 import {
@@ -11,73 +17,11 @@ import {
 
 const isAudit = ({ message }: StoredEvent): boolean => message.startsWith('Time');
 
-const lines = (events: readonly StoredEvent[]): readonly string[] =>
-  events.flatMap(({ message }) => message.split('\n'));
-
-/** Rewrites each line with `write`, numbering from 1. */
-const eachLine =
-  (write: (line: string, number: number) => string) =>
-  (events: readonly StoredEvent[]): string =>
-    lines(events)
-      .map((line, index) => `${write(line, index + 1)}\n`)
-      .join('');
-
-/** Wraps lines like `fold` or a terminal, with tab stops every eight columns. */
-const broken = (width: number) =>
-  eachLine((line) => {
-    let text = '';
-    let columns = 0;
-    for (const character of line) {
-      const own = (): number => (character === '\t' ? 8 - (columns % 8) : 1);
-      if (columns + own() > width) {
-        text += '\n';
-        columns = 0;
-      }
-      text += character;
-      columns += own();
-    }
-    return text;
-  });
-
-const grep = (file: string, line: string, number = ''): string => {
-  const sign = line.startsWith('Time') ? ':' : '-';
-  return `${file}${sign}${number === '' ? '' : `${number}${sign}`}${line}`;
-};
-
-const changes: Readonly<Record<string, (events: readonly StoredEvent[]) => string>> = {
-  'numbers, as cat -n prints them': eachLine(
-    (line, number) => `${String(number).padStart(6)}\t${line}`,
-  ),
-  'the name of a file, as grep prints it': eachLine((line) => grep('logs/a.log', line)),
-  'the name of a file and a number, as grep -n prints them': eachLine((line, number) =>
-    grep('hsm-aaaaaaaaaaa.log', line, String(number)),
-  ),
-  'what a mail puts before a quotation': eachLine((line) => `> ${line}`),
-  'a header of syslog': eachLine(
-    (line, number) =>
-      `Mar  2 03:12:${String(number % 60).padStart(2, '0')} collector hsm[12]: ${line}`,
-  ),
-  'marks at the ends of lines': eachLine((line) => `${line}<br>`),
-  'the frame of a table': eachLine((line) => `| ${line} |`),
-  'a frame that is drawn': eachLine((line) => `│ ${line} │`),
-  'quotes around lines with a comma, as a spreadsheet saves them': eachLine((line) =>
-    line.includes(',') ? `"${line}"` : line,
-  ),
-  'lines in reverse order': (events) => `${lines(events).toReversed().join('\n')}\n`,
-  'lines broken at a blank, as mail programs do': eachLine((line) =>
-    line.replace(/ (?=usecs:)|(?<=HSM Error:) (?=\w+$)/, '\n'),
-  ),
-  'lines broken at column 50': broken(50),
-  'lines with tabs, broken behind 30 characters': eachLine((line) =>
-    line.replace(/.{30}(?=.)/g, '$&\n'),
-  ),
-};
-
 const messages = (content: string, sizes?: readonly number[]): readonly string[] =>
   readBytes(content, sizes).records.map(({ message }) => message);
 
 describe('lines that a tool has changed', () => {
-  for (const [what, write] of Object.entries(changes)) {
+  for (const [what, write] of Object.entries(lineChanges)) {
     it(`give the events as they are stored: ${what}`, () => {
       const events = sampleEvents().filter(isAudit);
       const stored = events.map(({ message }) => message);
@@ -126,7 +70,7 @@ describe('lines that a tool has changed', () => {
   });
 
   it('are reported if they are sorted, or their labels are damaged', async () => {
-    const own = lines(sampleEvents().filter(isAudit));
+    const own = messageLines(sampleEvents().filter(isAudit));
     for (const [text, damage] of [
       [own.toSorted().join('\n'), 'lines'],
       [own.map((line) => line.slice(3)).join('\n'), 'lines'],
@@ -148,7 +92,7 @@ describe('lines that a tool has changed', () => {
   });
 
   it('are not detected because of an unknown label after the longest lines', () => {
-    const own = lines(sampleEvents().filter(isAudit)).map((line) => `${line}\n`);
+    const own = messageLines(sampleEvents().filter(isAudit)).map((line) => `${line}\n`);
     const longest = `User Name : ${'x'.repeat(60)}\n`;
     for (const [before, behind] of [
       [/^Time.*\n/, '$&Host Serial : ab\n'],
@@ -169,7 +113,7 @@ describe('lines that a tool has changed', () => {
   });
 
   it('are not detected in a log that starts in mid-event, however little has arrived', () => {
-    const own = lines(sampleEvents().filter(isAudit));
+    const own = messageLines(sampleEvents().filter(isAudit));
     const text = `${own.slice(4).join('\n')}\n`;
     const next = text.indexOf('\n', text.indexOf('Time')) + 1;
     assert.equal(detectContainer(text.slice(0, next), true), undefined);
@@ -177,7 +121,9 @@ describe('lines that a tool has changed', () => {
   });
 
   it('are not reported if only the Time lines are missing', async () => {
-    const own = lines(sampleEvents().filter(isAudit)).filter((line) => !line.startsWith('Time'));
+    const own = messageLines(sampleEvents().filter(isAudit)).filter(
+      (line) => !line.startsWith('Time'),
+    );
     const { log, records } = await piped([Buffer.from(own.join('\n'))]);
     assert.notEqual(records.length, 0);
     assert.deepEqual(log.reading.damaged, []);
@@ -199,7 +145,7 @@ describe('a few prefixed lines before one of several megabytes', () => {
 
 describe('a log that is cut just before a response', () => {
   it('is not mistaken for excerpts that begin there', () => {
-    const text = `${lines(sampleEvents().filter(isAudit)).join('\n')}\n`;
+    const text = `${messageLines(sampleEvents().filter(isAudit)).join('\n')}\n`;
     assert.equal(readBytes(text.slice(text.indexOf('Response'))).container, 'raw');
   });
 });

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { colourings, colourJson, grepMatch } from '../../../../fixtures/containers/changedForms';
 import { readBytes } from '../../../../fixtures/containers/readBytes';
 import { recordForms } from '../../../../fixtures/containers/recordForms';
 import { sampleEvents } from '../../../../fixtures/containers/storedEvents';
@@ -7,30 +8,10 @@ const events = sampleEvents(1, 4).filter(({ message }) => message.startsWith('Ti
 const stored = events.map(({ message }) => message);
 const log = stored.map((message) => `${message}\n`).join('');
 
-const found = (text: string): string => `\u001b[01;31m\u001b[K${text}\u001b[m\u001b[K`;
-const sign = (text: string): string => `\u001b[36m\u001b[K${text}\u001b[m\u001b[K`;
-
-/** As `jq -C` colours JSON. */
-const coloured = (json: string): string =>
-  json.replace(
-    /"(?:[^"\\]|\\.)*"|[[\]{},:]/g,
-    (token) => `\u001b[${token.startsWith('"') ? '0;32' : '1;39'}m${token}\u001b[0m`,
-  );
-
 describe('a log that a tool has coloured', () => {
-  for (const [what, text] of Object.entries({
-    'words that grep has found': log.replaceAll('CN_LOGIN', found('CN_LOGIN')),
-    'parts of words': log.replaceAll(/(?<=Opcode\s*: CN_)\w/g, found('$&')),
-    'labels, in the codes of other tools': log.replace(
-      /^Response/gm,
-      '\u001b[1mResponse\u001b[22m',
-    ),
-    'the name of a file and the line before each line': log.replace(
-      /^(?=.)/gm,
-      `\u001b[35m\u001b[Ka.log\u001b[m\u001b[K${sign(':')}`,
-    ),
-  })) {
+  for (const [what, colour] of Object.entries(colourings)) {
     it(`gives the events as they are stored: ${what}`, () => {
+      const text = colour(log);
       const whole = readBytes(text);
       assert.deepEqual(
         whole.records.map(({ message }) => message),
@@ -45,7 +26,7 @@ describe('a log that a tool has coloured', () => {
     for (const { title, write } of recordForms.filter(
       ({ container, reread }) => container === 'json' && reread !== undefined,
     )) {
-      const text = coloured(write(events) as string);
+      const text = colourJson(write(events) as string);
       const { records } = readBytes(text);
       assert.deepEqual(
         records.map(({ message }) => message),
@@ -62,7 +43,7 @@ describe('a log that a tool has coloured', () => {
 
   it('reports the colour codes that it removes from names, since a user may have typed them', () => {
     const name = /^User Name\s*: (\w+)/m.exec(log)?.[1] ?? '';
-    const { records, reading } = readBytes(log.replaceAll(name, found(name)));
+    const { records, reading } = readBytes(log.replaceAll(name, grepMatch(name)));
     assert.deepEqual(
       records.map(({ message }) => message),
       stored,
@@ -73,7 +54,7 @@ describe('a log that a tool has coloured', () => {
 
   it('is not detected because of colour codes in a user name', () => {
     const name = /^User Name\s*: (\w+)/m.exec(log)?.[1] ?? '';
-    for (const typed of [found(name), `\u001b[31m${name}x\u001b[0m`]) {
+    for (const typed of [grepMatch(name), `\u001b[31m${name}x\u001b[0m`]) {
       const { container, records } = readBytes(log.replace(name, typed) + log);
       assert.equal(container, 'raw');
       assert.ok(records.some(({ message }) => message.includes(typed)));

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { linePrefixes } from '../../../../fixtures/containers/changedForms';
 import { readBytes } from '../../../../fixtures/containers/readBytes';
 import { recordForms } from '../../../../fixtures/containers/recordForms';
 import { sampleEvents } from '../../../../fixtures/containers/storedEvents';
@@ -6,20 +7,8 @@ import { sampleEvents } from '../../../../fixtures/containers/storedEvents';
 const events = sampleEvents(1, 4);
 const stored = events.map(({ message }) => message);
 
-/** Each tool's prefix for a given line number. */
-const prefixes: Readonly<Record<string, (line: number) => string>> = {
-  'a file’s name by grep': () => 'logs/a.jsonl:',
-  'a number by grep': (line) => `${line}:`,
-  'a service by docker compose': () => 'collector-1  | ',
-  'a header by syslog': (line) =>
-    `Mar 12 03:12:${String(line % 60).padStart(2, '0')} host app[7]: `,
-  'a header with data by syslog': () => '<134>1 2026-03-12T03:12:07Z host app 7 - [x@1 a="b"] ',
-  'a time and a tag by Fluentd': () => '2026-03-12 03:12:07 +0000\thsm.audit\t',
-  'a sign by a mail': () => '> ',
-};
-
 describe('JSON with a prefix on each line', () => {
-  for (const [what, prefix] of Object.entries(prefixes)) {
+  for (const [what, prefix] of Object.entries(linePrefixes)) {
     it(`is read in any form, and says where each event stands: ${what}`, () => {
       for (const { title, write, reread } of recordForms) {
         const inside = write(events).toString();

@@ -1,0 +1,61 @@
+/** Cuts bounded pieces out of a document of any size. */
+import * as vscode from 'vscode';
+import { eventClue, eventReach, knownNameAt } from '../../log/embedded/eventClue';
+import type { Extent } from '../../log/embedded/mappedText';
+
+/** A text that goes `eventReach` beyond the extent that is wanted. */
+export interface Piece extends Extent {
+  readonly text: string;
+  readonly rangeOf: (extent: Extent) => vscode.Range;
+}
+
+/** The piece around a position, if it has the clue of an event or the position is on a known name. */
+export function pieceWithClue(
+  document: vscode.TextDocument,
+  position: vscode.Position,
+): Piece | undefined {
+  const offset = document.offsetAt(position);
+  const piece = cutPiece(document, { start: offset, end: offset });
+  const hasClue = eventClue.test(piece.text) || knownNameAt(piece.text, piece.start) !== undefined;
+  return hasClue ? piece : undefined;
+}
+
+/** By default, VS Code draws only 10,000 characters of a line. A screen of wrapped text has more. */
+const maxLineLength = 20_000;
+
+/** Characters on each side of the screen, so that scrolling shows lines that already have colours. */
+const margin = 2048;
+
+/** The pieces on the screen that have the clue of an event. */
+export function visiblePieces({ document, visibleRanges }: vscode.TextEditor): readonly Piece[] {
+  const extents: Extent[] = [];
+  for (const range of visibleRanges) {
+    const end = document.offsetAt(range.end) + margin;
+    let lineStart = document.offsetAt(range.start);
+    let start = lineStart - margin;
+    for (let line = range.start.line; line <= range.end.line; line++) {
+      const next = Math.min(end, document.offsetAt(new vscode.Position(line + 1, 0)));
+      if (next - lineStart > maxLineLength) {
+        extents.push({ start, end: lineStart + maxLineLength });
+        start = next;
+      }
+      lineStart = next;
+    }
+    extents.push({ start, end });
+  }
+  return extents.map((one) => cutPiece(document, one)).filter(({ text }) => eventClue.test(text));
+}
+
+function cutPiece(document: vscode.TextDocument, { start, end }: Extent): Piece {
+  const rangeBetween = (from: number, to: number): vscode.Range =>
+    new vscode.Range(document.positionAt(from), document.positionAt(to));
+  const range = rangeBetween(start - eventReach, end + eventReach);
+  // A position cannot stand between CR and LF, so the start may have moved.
+  const offset = document.offsetAt(range.start);
+  return {
+    text: document.getText(range),
+    start: start - offset,
+    end: end - offset,
+    rangeOf: (extent) => rangeBetween(offset + extent.start, offset + extent.end),
+  };
+}

@@ -1,0 +1,35 @@
+import * as vscode from 'vscode';
+import { headLength, wrappingContainer } from '../../../log/containers/containers';
+import { labelPlace } from '../../../log/containers/lines/repeatedPrefix';
+import { escapedEvent } from '../../../log/containers/records/escapedEvents';
+import { knownLabel } from '../../../log/text/fieldLine';
+
+const escapedTime = new RegExp(`^${escapedEvent}`);
+
+/** Detecting a container takes much longer than a hover. */
+const detected = new WeakMap<vscode.TextDocument, { version: number; isWrapped: boolean }>();
+
+/**
+ * Whether the index and the grammar can read a line of an audit log as it stands. A document can
+ * have that language although a tool has changed all its lines, or some that were pasted into it.
+ */
+export function isRawAt(document: vscode.TextDocument, position: vscode.Position): boolean {
+  if (isWrapped(document)) return false;
+  const { text } = document.lineAt(position);
+  const at = labelPlace(text)?.at;
+  if (at === undefined) return true;
+  if (escapedTime.test(text.slice(at))) return false;
+  // An unknown label may end in a known one.
+  return knownLabel(text, 0) !== undefined || /^[a-z\s]+$/i.test(text.slice(0, at));
+}
+
+function isWrapped(document: vscode.TextDocument): boolean {
+  let known = detected.get(document);
+  if (known?.version !== document.version) {
+    const head = new vscode.Range(document.positionAt(0), document.positionAt(headLength));
+    const container = wrappingContainer(document.getText(head));
+    known = { version: document.version, isWrapped: container !== undefined };
+    detected.set(document, known);
+  }
+  return known.isWrapped;
+}
