@@ -94,9 +94,6 @@ export async function activate({
       storage: globalStorageUri,
       version: (extension.packageJSON as Manifest).version,
       id: extension.id,
-      showTreeMessage: (message) => {
-        view.message = message ?? '';
-      },
       onSharingChanged: () => sharing.fire(),
     });
     subscriptions.push(

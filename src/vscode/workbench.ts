@@ -62,8 +62,6 @@ export interface WorkbenchHost {
   /** The folder for fetched events. It need not exist. */
   readonly storage: vscode.Uri;
   readonly globalState: vscode.Memento;
-  /** Shows a message above the cluster tree; undefined clears it. */
-  readonly showTreeMessage: (message: string | undefined) => void;
   /** Makes VS Code ask again which servers there are for assistants. */
   readonly onSharingChanged: () => void;
 }

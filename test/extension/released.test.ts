@@ -78,7 +78,6 @@ describe('what version 0.1.0 stored', () => {
       state: memento(state.workspaceState),
       globalState: memento(state.globalState),
       storage: onShare(storage.path),
-      showTreeMessage: () => undefined,
       onSharingChanged: () => undefined,
     });
   });
