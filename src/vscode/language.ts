@@ -157,6 +157,7 @@ function registerProblems({
   const rules: ProblemRules = {
     levels: (uri) => ruleSetting.valueFor(uri),
     isHidden: (uri, code) => hiddenProblems.isHidden(uri, code),
+    isCheckedAsWhole: (uri) => hiddenProblems.isCheckedAsWhole(uri),
     onDidChange: (listener) =>
       vscode.Disposable.from(
         ruleSetting.onDidChange(listener),
