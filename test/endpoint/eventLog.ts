@@ -10,6 +10,8 @@ import {
 
 /** One stream's events, sorted by time and then arrival. */
 export class EventLog {
+  /** The time of the newest event that has expired, Unix ms. */
+  lastExpired = -Infinity;
   private readonly events: LogEvent[] = [];
 
   get length(): number {
@@ -32,7 +34,8 @@ export class EventLog {
 
   /** Removes the events before a time, as the retention period does. */
   expire(before: number): void {
-    this.events.splice(0, this.indexOf(keyAtTime(before)));
+    const expired = this.events.splice(0, this.indexOf(keyAtTime(before)));
+    this.lastExpired = expired.at(-1)?.timestamp ?? this.lastExpired;
   }
 
   /** The times of the events that had arrived by a time; undefined if none had. */

@@ -2,6 +2,13 @@ export interface PageLimits {
   readonly events: number;
   /** The messages' UTF-8 length plus 26 bytes per event. */
   readonly bytes: number;
+  /** A page of GetLogEvents covers at most this much time, and so may be empty (boto/boto3#3718). */
+  readonly spanMs?: number | undefined;
+  /**
+   * The directions in which GetLogEvents gives new tokens for ever, if a range has only expired events.
+   * boto/boto3#4591 reports `forward`.
+   */
+  readonly endless?: readonly ('forward' | 'backward')[];
 }
 
 /** The service's own limits: 10,000 events or 1 MB. */

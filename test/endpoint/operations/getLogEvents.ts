@@ -1,6 +1,13 @@
 import type { GetLogEventsResponse } from '@aws-sdk/client-cloudwatch-logs';
 import { EVENTS_LIMIT, LOG_STREAM_NAME, TIMESTAMP, TOKEN } from '../constraints';
-import { keyAfter, keyAtTime, keyBefore, type LogEvent } from '../eventKey';
+import {
+  eventKey,
+  type EventKey,
+  keyAfter,
+  keyAtTime,
+  keyBefore,
+  type LogEvent,
+} from '../eventKey';
 import type { EventLog } from '../eventLog';
 import { PageRoom } from '../pageRoom';
 import type { InputMembers } from '../inputMembers';
@@ -13,10 +20,47 @@ export const getLogEvents: Operation = (input, context): GetLogEventsResponse =>
   const streamName = input.requiredText('logStreamName', LOG_STREAM_NAME);
   const { events: log } = context.store.stream(pagedLogGroup(input, context), streamName);
   const range = askedRange(input, log);
-  const place = askedPlace(input) ?? startPlace(input, log, range);
-  if (context.emptyPage) return answer([], nudge(place));
-  return answer(eventsFrom(log, range, place, room(input, context)), place);
+  const { spanMs, endless = [] } = context.pageLimits;
+  const keys = spanMs === undefined ? undefined : scannedKeys(input, log, context.now);
+  const place = askedPlace(input) ?? startPlace(input, keys ?? keysOf(log, range));
+  const hasExpired =
+    range.high <= range.low && log.lastExpired >= (input.integer('startTime', TIMESTAMP) ?? 0);
+  if (context.emptyPage || (hasExpired && endless.includes(place.direction)))
+    return answer([], nudge(place));
+  const events = eventsFrom(log, range, place, room(input, context));
+  return keys === undefined ? answer(events, place) : cutByTime(events, place, keys, spanMs ?? 0);
 };
+
+interface KeyBounds {
+  readonly low: EventKey;
+  readonly high: EventKey;
+}
+
+function keysOf(log: EventLog, { low, high }: IndexRange): KeyBounds {
+  return { low: log.boundaryAt(low), high: log.boundaryAt(high) };
+}
+
+/** Pages that are cut by time go from the stream's first event to the end of today. */
+function scannedKeys(input: InputMembers, log: EventLog, now: number): KeyBounds {
+  const newest = Math.max(now, log.at(log.length - 1)?.timestamp ?? 0);
+  const end = (Math.floor(newest / 86_400_000) + 1) * 86_400_000;
+  const from = Math.max(input.integer('startTime', TIMESTAMP) ?? 0, log.at(0)?.timestamp ?? end);
+  const to = Math.min(input.integer('endTime', TIMESTAMP) ?? end, end);
+  return { low: keyAtTime(from), high: keyAtTime(Math.max(from, to)) };
+}
+
+function cutByTime(
+  events: readonly LogEvent[],
+  { direction, boundary }: StreamPlace,
+  { low, high }: KeyBounds,
+  spanMs: number,
+): GetLogEventsResponse {
+  const from = boundary - keyAtTime(spanMs);
+  const to = boundary + keyAtTime(spanMs);
+  const near = events.filter((event) => eventKey(event) >= from && eventKey(event) < to);
+  const reached = { forward: to < high ? to : high, backward: from > low ? from : low };
+  return answer(near, { direction, boundary: reached[direction] });
+}
 
 /** Indices into the log: `low` inclusive, `high` exclusive. Empty when `high` is not above `low`. */
 interface IndexRange {
@@ -42,10 +86,10 @@ function askedPlace(input: InputMembers): StreamPlace | undefined {
   return place;
 }
 
-function startPlace(input: InputMembers, log: EventLog, { low, high }: IndexRange): StreamPlace {
+function startPlace(input: InputMembers, { low, high }: KeyBounds): StreamPlace {
   return input.flag('startFromHead') === true
-    ? { direction: 'forward', boundary: log.boundaryAt(low) }
-    : { direction: 'backward', boundary: log.boundaryAt(high) };
+    ? { direction: 'forward', boundary: low }
+    : { direction: 'backward', boundary: high };
 }
 
 function room(input: InputMembers, { pageLimits }: OperationContext): PageRoom {
