@@ -6,8 +6,8 @@ import type { AwsConnection, EndpointOverride } from './connections/connection';
 import type { InsightsSource } from './insights/insightsSource';
 import { allTime, type TimeRange } from './timeRange';
 import { HumanError } from './humanError';
-import type { Cluster, GroupSettings, LogStream, StreamName, StoredEvent } from './logGroup';
-import { type ListPage, allItems } from './listPage';
+import type { Cluster, GroupSettings, KnownStream, LogStream, StoredEvent } from './logGroup';
+import { type ListPage, allItems, firstItem } from './listPage';
 
 /** A page of events, oldest first. May be empty. */
 export interface EventPage {
@@ -83,6 +83,8 @@ export interface SearchOptions {
   readonly streams?: readonly string[] | undefined;
   /** Keeps events of one millisecond in the order in which `read` gives them. */
   readonly isOldestFirst?: boolean;
+  /** Maximum events per page. By default the source decides. */
+  readonly pageEvents?: number;
   /** The `next` of an earlier page of the same search. */
   readonly from?: string | undefined;
   readonly signal?: AbortSignal | undefined;
@@ -137,7 +139,7 @@ export interface LogSource {
   settings?(cluster: Cluster, signal?: AbortSignal): Promise<GroupSettings | undefined>;
   /** The current rate limit of `read`, if any. */
   readonly pace?: ReadingPace;
-  read(stream: StreamName, options: ReadOptions): AsyncIterable<EventPage>;
+  read(stream: KnownStream, options: ReadOptions): AsyncIterable<EventPage>;
   /**
    * Streams a cluster's events until the service ends the session. Throws an `unavailable` error if
    * live tail cannot be used here. Omitted if the source never supports it.
@@ -162,6 +164,23 @@ export async function allStreams(
 ): Promise<readonly LogStream[]> {
   const streams = await allItems(source.streams(cluster, signal));
   return streams.sort((one, other) => (one.name < other.name ? -1 : 1));
+}
+
+/** Adds what the list says about a stream. Reading must work without it, and offline. */
+export async function withListing(
+  source: LogSource,
+  stream: KnownStream,
+  signal?: AbortSignal,
+): Promise<KnownStream> {
+  if (source.service === undefined) return stream;
+  try {
+    // An exact match sorts first.
+    const first = await firstItem(source.streams(stream.cluster, signal, stream.name));
+    return first?.name === stream.name ? first : stream;
+  } catch (error) {
+    if (error instanceof HumanError || signal?.aborted === true) return stream;
+    throw error;
+  }
 }
 
 /** Margin for a stale last event time, in ms. Far more than the usual lag. */
@@ -189,14 +208,14 @@ export async function healthOf(source: LogSource): Promise<HealthSource> {
  */
 export const firstEvents = 250;
 
-/** Reads a stream's newest events. */
+/** Reads a stream's newest events, or with the direction `newer`, its oldest. */
 export async function firstPage(
   source: LogSource,
-  stream: StreamName,
+  stream: KnownStream,
   signal?: AbortSignal,
-  { range = allTime, pageEvents = firstEvents } = {},
+  { direction = 'older', range = allTime, pageEvents = firstEvents }: Partial<ReadOptions> = {},
 ): Promise<readonly StoredEvent[]> {
-  const options = { direction: 'older', range, pageEvents, signal } as const;
+  const options = { direction, range, pageEvents, signal };
   for await (const { events } of source.read(stream, options)) if (events.length > 0) return events;
   return [];
 }

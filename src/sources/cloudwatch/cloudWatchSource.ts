@@ -13,8 +13,9 @@ import {
   type SearchOptions,
   seemsActiveSince,
 } from '../logSource';
+import { type OnTrouble, Retries } from '../fetch/retries';
 import { allItems, type ListPage } from '../listPage';
-import type { Cluster, GroupSettings, LogStream, StreamName } from '../logGroup';
+import type { Cluster, GroupSettings, KnownStream, LogStream } from '../logGroup';
 import { endOfTime } from '../timeRange';
 import { accountOf } from './arn';
 import type { HealthSource } from '../clusterHealth/healthSource';
@@ -22,6 +23,7 @@ import type { InsightsSource } from '../insights/insightsSource';
 import { endpointOverrides } from './calls/serviceConnection';
 import { type GroupChoice, LogLists } from './logLists';
 import { type LogsApi, type LogsApiListener, openLogsApi } from './logsApi';
+import { StreamPager } from './streamPager';
 import { CloudWatchInsights } from './cloudWatchInsights';
 import { awsCauseOf, awsErrorKind } from './errors/awsErrorKind';
 import { mayBeLogClassError, insightsOnlyError } from './errors/queryErrors';
@@ -46,6 +48,8 @@ export interface CloudWatchOptions extends ServiceClientOptions, GroupChoice {
   readonly open?: typeof openLogsApi;
   /** Rate limiters, shared by all sources in the process. */
   readonly rates?: RequestRates;
+  /** If set, lists are retried as long as pages of events are, and this hears of repeated failures. */
+  readonly onListTrouble?: OnTrouble | undefined;
 }
 
 /** Reads the clusters of one account and region from CloudWatch Logs, on demand. */
@@ -82,7 +86,10 @@ export class CloudWatchSource implements LogSource {
       const account = accountOf(arn);
       if (account !== undefined) this.rates.learnAccount(account);
     };
-    this.lists = new LogLists(connection, this.client, onArn, options);
+    const { onListTrouble } = options;
+    const newRetries = () =>
+      onListTrouble && new Retries(rates.clock, () => Math.random(), onListTrouble);
+    this.lists = new LogLists(connection, this.client, onArn, options, newRetries);
     this.insights = new CloudWatchInsights(this.client, this.lists, () => this.clockAhead);
   }
 
@@ -132,24 +139,19 @@ export class CloudWatchSource implements LogSource {
   }
 
   /**
-   * Yields the service's pages, up to 1 MB each. Empty pages are skipped, except the last, whose
+   * Yields the service's pages, up to 1 MB each. Most empty pages are skipped, but not the last, whose
    * `next` is undefined. A `next` token is valid for 24 hours.
    */
-  async *read(stream: StreamName, { from, ...options }: ReadOptions): AsyncIterable<EventPage> {
-    let place = from;
-    do place = yield* this.pageAt(stream, options, place);
-    while (place !== undefined);
+  read(stream: KnownStream, options: ReadOptions): AsyncIterable<EventPage> {
+    return new StreamPager(this, stream, options, (range, from) =>
+      this.requestEvents(stream, { ...options, range, from }),
+    ).pages();
   }
 
-  /**
-   * Yields one page and returns the next token. A separate generator, so that the page can be
-   * garbage-collected while the next one loads.
-   */
-  private async *pageAt(
-    { cluster: { logGroup }, name }: StreamName,
-    { direction, range, pageEvents, signal }: Omit<ReadOptions, 'from'>,
-    place: string | undefined,
-  ): AsyncGenerator<EventPage, string | undefined> {
+  private async requestEvents(
+    { cluster: { logGroup }, name }: KnownStream,
+    { direction, range, pageEvents, signal, from: place }: ReadOptions,
+  ): Promise<EventPage> {
     const older = direction === 'older';
     const request = {
       ...(await this.lists.named(logGroup, signal)),
@@ -167,8 +169,7 @@ export class CloudWatchSource implements LogSource {
       timestamp,
       message,
     }));
-    if (events.length > 0 || next === undefined) yield { events, next };
-    return next;
+    return { events, next };
   }
 
   async *liveTail(
@@ -205,10 +206,10 @@ export class CloudWatchSource implements LogSource {
     }
   }
 
-  /** Yields the service's pages, including the empty ones it returns while scanning. */
+  /** Yields the service's pages, including the empty ones it returns while scanning. The caller sets a limit. */
   async *search(
     cluster: Cluster,
-    { pattern, range, streams, isOldestFirst, from, signal }: SearchOptions,
+    { pattern, range, streams, isOldestFirst, pageEvents, from, signal }: SearchOptions,
   ): AsyncIterable<FoundPage> {
     const { logGroup } = cluster;
     // With more streams than the limit, the caller filters.
@@ -219,6 +220,7 @@ export class CloudWatchSource implements LogSource {
       startTime: range.from,
       ...(range.to < endOfTime && { endTime: range.to - 1 }),
       ...(range.from >= newestFirstSince && !isOldestFirst && { startFromHead: false }),
+      ...(pageEvents !== undefined && { limit: pageEvents }),
       ...(pattern !== '' && { filterPattern: pattern }),
       ...(named !== undefined && { logStreamNames: [...named] }),
     };

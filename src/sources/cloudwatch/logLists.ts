@@ -1,8 +1,9 @@
-import type { LogGroup } from '@aws-sdk/client-cloudwatch-logs';
+import type { DescribeLogStreamsResponse, LogGroup } from '@aws-sdk/client-cloudwatch-logs';
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
 import { clusterId } from '../clusterHealth/healthSource';
 import { type AwsConnection, defaultLogGroupPrefix } from '../connections/connection';
+import type { Retries } from '../fetch/retries';
 import { HumanError } from '../humanError';
 import { type ListPage, allItems } from '../listPage';
 import type { Cluster, LogStream } from '../logGroup';
@@ -50,6 +51,7 @@ export class LogLists {
     private readonly client: ServiceClient<LogsApi>,
     private readonly onArn: (arn: string) => void,
     private readonly choice: GroupChoice,
+    private readonly newRetries: () => Retries | undefined,
   ) {
     const { logGroupPrefix = defaultLogGroupPrefix, linkedAccounts } = connection;
     this.prefix = logGroupPrefix;
@@ -98,7 +100,7 @@ export class LogLists {
       limit: listPageSize,
     };
     const what = { operation: 'DescribeLogStreams', logGroup } as const;
-    yield* this.client.pages(what, request, signal, ({ logStreams = [] }) =>
+    const streamsIn = ({ logStreams = [] }: DescribeLogStreamsResponse) =>
       logStreams.flatMap((stream): LogStream | [] => {
         const { logStreamName: name, arn, creationTime, lastIngestionTime } = stream;
         if (name === undefined) return [];
@@ -113,8 +115,8 @@ export class LogLists {
           ...(creationTime !== undefined && { creationTime }),
           ...(lastIngestionTime !== undefined && { lastIngestionTime }),
         };
-      }),
-    );
+      });
+    yield* this.client.pages(what, request, signal, streamsIn, this.newRetries());
   }
 
   /** Returns the request parameter for a log group. Linked accounts require the ARN. */
@@ -200,7 +202,13 @@ export class LogLists {
     const linked = this.isLinked && { includeLinkedAccounts: true };
     const request = { logGroupNamePrefix, limit: listPageSize, ...linked };
     const what = { operation: 'DescribeLogGroups', ...target } as const;
-    const pages = this.client.pages(what, request, signal, ({ logGroups = [] }) => logGroups);
+    const pages = this.client.pages(
+      what,
+      request,
+      signal,
+      ({ logGroups = [] }) => logGroups,
+      this.newRetries(),
+    );
     if (this.isLinked) yield { items: await allItems(pages), hasMore: false };
     else yield* pages;
   }

@@ -3,7 +3,7 @@ import { compareEvents } from '../eventOrder';
 import type { StoredEvent, StreamName } from '../logGroup';
 import type { TimeRange } from '../timeRange';
 import type { FetchTarget } from './lanePlan';
-import type { FetchProgress, RangeFetch } from './rangeFetch';
+import type { FetchProgress, RangeFetch, Unread } from './rangeFetch';
 
 export interface StreamEvent {
   readonly stream: StreamName;
@@ -72,13 +72,14 @@ const pagesPerCheck = 6;
 
 /**
  * Runs a fetch and yields the merged events, oldest first, as soon as nothing can precede them.
- * Events after an unreadable part are yielded at the end; see `fetch.unread`.
+ * Events after an unreadable part are yielded at the end, after `onUnread` has named it.
  */
 export async function* orderedFetch(
   fetch: RangeFetch,
   streams: readonly FetchTarget[],
   range: TimeRange,
   onProgress: (progress: FetchProgress) => void = () => undefined,
+  onUnread?: (unread: readonly Unread[]) => void,
 ): AsyncGenerator<readonly StreamEvent[]> {
   let { from } = range;
   let looked = 0;
@@ -91,5 +92,9 @@ export async function* orderedFetch(
     yield* mergedEvents(streams, { from, to });
     from = to;
   }
-  if (from < range.to) yield* mergedEvents(streams, { from, to: range.to });
+  const { frontier, unread } = fetch;
+  if (from < frontier) yield* mergedEvents(streams, { from, to: frontier });
+  if (unread.length === 0) return;
+  onUnread?.(unread);
+  yield* mergedEvents(streams, { from: Math.max(from, frontier), to: range.to });
 }

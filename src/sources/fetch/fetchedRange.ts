@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import * as l10n from '@vscode/l10n';
 import { makeTemporaryFolder, type TemporaryPath } from '../files/temporaryPath';
 import { HumanError } from '../humanError';
-import { diskSpool } from '../spool/spool';
+import { diskDirectory, folderName, SpoolDirectory } from '../spool/spoolDirectory';
 import type { OnTrouble } from './retries';
 
 export interface RangeRequest {
@@ -25,7 +25,7 @@ export interface RangeRequest {
  * disk.
  */
 export class FetchedRange {
-  /** What could not be read. Valid once `events` has finished. */
+  /** What could not be read. It is set before any later event is yielded, so it holds for a reader that stops early. */
   unread: readonly Unread[] = [];
 
   constructor(private readonly asked: RangeRequest) {}
@@ -34,19 +34,18 @@ export class FetchedRange {
     const { streams, range, onProgress } = this.asked;
     if (streams.length === 0) return;
     const folder = scratchFolder();
-    const spool = diskSpool(folder.path, () => Infinity);
+    const directory = new SpoolDirectory(diskDirectory(folder.path));
     try {
       const into = [];
-      for (const stream of streams) into.push({ stream, spool: await spool.open([stream.name]) });
+      for (const stream of streams)
+        into.push({ stream, spool: await directory.peek(folderName([stream.name])) });
       const fetching = new RangeFetch({
         ...this.asked,
         streams: into,
-        spool,
         clock: systemClock,
         random: () => Math.random(),
       });
-      yield* orderedFetch(fetching, into, range, onProgress);
-      this.unread = fetching.unread;
+      yield* orderedFetch(fetching, into, range, onProgress, (unread) => (this.unread = unread));
     } finally {
       folder.remove();
     }

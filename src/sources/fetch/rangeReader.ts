@@ -1,8 +1,6 @@
 import type { Clock } from '../clock';
-import { HumanError } from '../humanError';
-import { firstItem } from '../listPage';
-import type { KnownStream, StoredEvent, StreamName } from '../logGroup';
-import type { LogSource } from '../logSource';
+import type { StoredEvent, StreamName } from '../logGroup';
+import { type LogSource, withListing } from '../logSource';
 import type { Spool } from '../spool/spool';
 import type { CoveredRange } from './gap';
 import { type GroupRead, GroupReader, type GroupRequest } from './groupReader';
@@ -46,7 +44,7 @@ export class RangeReader {
 
   /** Caches a page that was read elsewhere. Throws spool errors. */
   async keep(page: KeptPage): Promise<void> {
-    const stream = await listed(page);
+    const stream = await withListing(page.source, page.stream);
     // The stream was replaced after the page had been read.
     if (page.readAt < (stream.creationTime ?? 0)) return;
     await (await this.groupOf(page)).keep(stream, page, page.readAt);
@@ -54,25 +52,12 @@ export class RangeReader {
 
   /** Throws only spool errors. Fetch errors are reported in `unread`. */
   async read(options: RangeReadOptions): Promise<RangeRead> {
-    const stream = await listed(options, options.signal);
+    const stream = await withListing(options.source, options.stream, options.signal);
     const read = await (await this.groupOf(options)).read({ ...options, streams: [stream] });
     return { ...read, events: read.events.get(stream.name) ?? [] };
   }
 
   private groupOf({ source, stream, key }: OneStream): Promise<GroupReader> {
     return this.group({ source, cluster: stream.cluster, alias: () => key });
-  }
-}
-
-/** Adds what the list says about a stream. Reading must work without it, and offline. */
-async function listed({ source, stream }: OneStream, signal?: AbortSignal): Promise<KnownStream> {
-  if (source.service === undefined) return stream;
-  try {
-    // An exact match sorts first.
-    const first = await firstItem(source.streams(stream.cluster, signal, stream.name));
-    return first?.name === stream.name ? first : stream;
-  } catch (error) {
-    if (error instanceof HumanError || signal?.aborted === true) return stream;
-    throw error;
   }
 }

@@ -1,8 +1,10 @@
 import type { Clock } from '../clock';
 import { HumanError } from '../humanError';
 
-/** Consecutive retries before giving up. */
-const maxRetries = 8;
+/** Consecutive retries before giving up. Even their shortest pauses add up to a minute. */
+const maxRetries = 9;
+/** Expired tokens in one reading. Each makes it repeat pages, so successes between them prove nothing. */
+const maxRestarts = 100;
 /** Consecutive failures before the user is notified. */
 const notifyAfter = 3;
 /** In ms. */
@@ -19,6 +21,7 @@ export type OnTrouble = (trouble: HumanError) => void;
 export class Retries {
   private failures = 0;
   private signIns = 0;
+  private restarts = 0;
 
   /** @param random in [0, 1) */
   constructor(
@@ -56,6 +59,7 @@ export class Retries {
     if (nature === undefined) throw error;
     // Retry once: the next call reloads credentials, which may have been renewed.
     if (nature === 'signIn' && ++this.signIns > 1) throw error;
+    if (nature === 'placeLost' && ++this.restarts > maxRestarts) throw error;
     if (this.failures === notifyAfter) this.onTrouble?.(error);
     if (nature === 'passing') await this.pause(signal);
     return nature === 'placeLost' ? 'fromTime' : 'fromPlace';

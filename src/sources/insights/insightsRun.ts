@@ -2,6 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { Clock } from '../clock';
 import { type OnTrouble, Retries } from '../fetch/retries';
 import { HumanError } from '../humanError';
+import { PageGuard } from '../pageGuard';
 import { maxFutureMs } from '../timeRange';
 import {
   type InsightsSource,
@@ -119,6 +120,7 @@ class RunningQuery {
   private async *once(): AsyncGenerator<InsightsProgress, void> {
     const { clock, signal } = this.context;
     const id = await this.withRetries(() => this.source.start(this.query, signal));
+    const guard = new PageGuard('GetQueryResults');
     let hasEnded = false;
     try {
       for (let pause = firstPause; !hasEnded; pause = Math.min(maxPause, pause * pauseGrowth)) {
@@ -128,6 +130,7 @@ class RunningQuery {
         this.found = page;
         yield this.progress();
         while (hasEnded && page.next !== undefined) {
+          guard.check(page.rows);
           page = yield* this.page(id, page.next);
           this.found = { ...this.found, rows: [...this.found.rows, ...page.rows] };
           yield this.progress();

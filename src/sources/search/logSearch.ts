@@ -5,6 +5,7 @@ import { compareEvents } from '../eventOrder';
 import { type OnTrouble, Retries } from '../fetch/retries';
 import { HumanError } from '../humanError';
 import { type FoundEvent, type FoundPage, type LogSource, newestFirstSince } from '../logSource';
+import { PageGuard } from '../pageGuard';
 import { allItems } from '../listPage';
 import type { Cluster } from '../logGroup';
 import { endOfTime, evenParts, joined, maxFutureMs, overlap, type TimeRange } from '../timeRange';
@@ -14,6 +15,8 @@ import { endOfTime, evenParts, joined, maxFutureMs, overlap, type TimeRange } fr
  * source enforces the rate.
  */
 const readers = 8;
+/** Empty pages are normal while the service scans a slice, but there must be an end to them. */
+const maxEmptyPages = 500;
 /** Results are held in memory: about 40 MB at this limit. */
 export const maxFound = 100_000;
 
@@ -156,11 +159,13 @@ class SearchRun {
     const retries = new Retries(clock, random, onTrouble);
     let from: string | undefined;
     let pages = 0;
+    const guard = new PageGuard('FilterLogEvents', maxEmptyPages);
     for (;;) {
       try {
         for await (const { items, next } of this.pages(slice, from)) {
           retries.succeeded();
           this.add(items);
+          if (next !== undefined) guard.check(items.map(({ id }) => id));
           from = next;
           pages++;
           // Split slices start over, so split only if the idle readers can redo these pages in one

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { matching, queryPattern, type SearchQuery } from '../../log/cloudwatchSearch/searchQuery';
 import { compareEvents } from '../eventOrder';
 import type { StreamEvent } from '../fetch/eventMerge';
-import { HumanError } from '../humanError';
+import { asHumanError, HumanError } from '../humanError';
 import type { LiveUpdate } from '../logSource';
 import { LiveSession } from './liveSession';
 import type { StreamReading, TailedEvent } from './tailedStream';
@@ -29,6 +29,8 @@ export interface TailState {
   readonly reason: string | undefined;
   /** The error being retried. */
   readonly trouble: HumanError | undefined;
+  /** The error that ends the tail, once the events that were read before it have been yielded. */
+  readonly failure?: HumanError;
   /** Whether the service recently sampled events (over 500 per second). Pages fill in the rest. */
   readonly isSampled: boolean;
   /** Says which streams are not asked for events, if any. */
@@ -49,6 +51,8 @@ const defaultInterval = 2000;
 const confirmEvery = 20_000;
 /** In ms. */
 const maxPause = 30_000;
+/** How long temporary errors are retried after the end time. */
+const lastRetriesMs = 60_000;
 /** A client log is recognised by its first batch, so that must not be just a line or two. */
 const minBacklogBatch = 1000;
 /** Failed session starts, while reads succeed, before switching to polling permanently. */
@@ -73,6 +77,8 @@ class Tail {
   /** Events that wait for older ones of other streams. Undefined once the backlog is out. */
   private backlog: TailedEvent[] | undefined;
   private failures = 0;
+  /** Unix ms. Set by the first failure after the end time. */
+  private giveUpAt: number | undefined;
   private sessionFailures = 0;
   /** Whether the session has sampled since the streams were last read. */
   private wasSampled = false;
@@ -102,13 +108,25 @@ class Tail {
         await this.pause();
       } catch (error) {
         if (isAborted(signal)) return;
-        if (!this.canPass(error)) {
-          yield* this.released(Infinity);
-          throw error;
-        }
-        await this.backOff(error);
+        if (!this.canPass(error)) yield* this.fail(error);
+        else if (this.isOutOfTime(error)) yield* this.fail(unfinishedError(error));
+        else await this.backOff(error);
       }
     }
+  }
+
+  private *fail(error: unknown): Generator<readonly TailedEvent[], never> {
+    if (this.backlog !== undefined) this.change({ failure: asHumanError(error) });
+    yield* this.released(Infinity);
+    throw error;
+  }
+
+  /** After the end time, nobody is expected to sign in, and an outage gets only a last chance. */
+  private isOutOfTime({ nature }: HumanError): boolean {
+    if (!this.streams.hasEnded()) return false;
+    const now = this.options.clock.now();
+    this.giveUpAt ??= now + lastRetriesMs;
+    return nature === 'signIn' || now >= this.giveUpAt;
   }
 
   private get whyNotLive(): string | undefined {
@@ -325,6 +343,11 @@ class Tail {
     this.state = { ...this.state, ...change };
     this.options.onState?.(this.state);
   }
+}
+
+function unfinishedError(cause: HumanError): HumanError {
+  const fact = l10n.t('The log could not be read up to the end time, so events may be missing.');
+  return new HumanError(`${fact} ${cause.message}`, cause.remedy, { cause });
 }
 
 function compareStreamEvents(one: StreamEvent, other: StreamEvent): number {

@@ -21,7 +21,7 @@ export class RequestRates {
   private readonly rates = new Map<string, AdaptiveRate>();
   private readonly spacings = new Map<string, Spacing>();
 
-  constructor(private readonly clock: Clock) {}
+  constructor(readonly clock: Clock) {}
 
   /** Keyed by profile until the account is known. */
   for({ region, profile, endpoint }: Omit<AwsConnection, 'name'>): ApiRates {

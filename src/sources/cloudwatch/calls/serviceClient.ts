@@ -2,6 +2,7 @@ import { setMaxListeners } from 'node:events';
 import type { AwsConnection } from '../../connections/connection';
 import type { Retries } from '../../fetch/retries';
 import { allItems, type ListPage } from '../../listPage';
+import { PageGuard } from '../../pageGuard';
 import { awsErrorOf, isThrottling, type AwsCall } from '../errors/awsErrorKind';
 import { asksForSignIn, humanAwsError, isAbort } from '../errors/awsErrors';
 import { profileInUse, type ProfileInUse } from '../profiles';
@@ -88,6 +89,7 @@ export class ServiceClient<Api> {
     retries?: Retries,
   ): AsyncGenerator<ListPage<Item>, void, undefined> {
     const name = this.service === 'logs' ? 'nextToken' : 'NextToken';
+    const guard = new PageGuard(what.operation);
     let token: string | undefined;
     do {
       const place = token === undefined ? {} : { [name]: token };
@@ -95,6 +97,7 @@ export class ServiceClient<Api> {
         this.call(what, { ...request, ...place }, signal);
       const answer = await (retries?.run(ask, signal) ?? ask());
       token = nextPageToken((answer as Partial<Record<typeof name, string>>)[name], token);
+      if (token !== undefined) guard.check({ ...Object(answer), [name]: '', $metadata: '' });
       const items = itemsOf(answer);
       if (items.length > 0 || token === undefined) yield { items, hasMore: token !== undefined };
     } while (token !== undefined);

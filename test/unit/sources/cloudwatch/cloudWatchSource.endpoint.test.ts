@@ -406,10 +406,8 @@ describe('CloudWatch source at an endpoint', () => {
     const source = await start();
     await fillWithSample(endpoint, new SampleSource());
     const stream = await firstStream(source);
-    await assert.rejects(
-      all(source.read(stream, { direction: 'older', from: 'b/nothing' })),
-      /24 hours/,
-    );
+    endpoint.faults.add({ kind: 'expiredPlace' });
+    await assert.rejects(all(source.read(stream, { direction: 'older' })), /24 hours/);
   });
 
   it('stops at once when aborted, even while waiting for a response', async () => {

@@ -8,6 +8,7 @@ import type { ReadOptions } from '../../../../src/sources/logSource';
 import type { Cluster } from '../../../../src/sources/logGroup';
 import { all } from '../pages';
 import { listedItems } from '../../../fixtures/listedItems';
+import { eagerRates } from '../../../fixtures/eagerRates';
 
 const connection: AwsConnection = { name: 'production', region: 'eu-central-1' };
 const logGroup = '/aws/cloudhsm/cluster-likphkxygsn';
@@ -66,6 +67,7 @@ class FakeApi implements LogsApi {
 function source(api: FakeApi, of = connection): CloudWatchSource {
   return new CloudWatchSource(of, {
     open: api.open,
+    rates: eagerRates(),
     findProfile: () =>
       Promise.resolve({ name: 'default', named: false, found: undefined, signIn: undefined }),
   });
@@ -193,11 +195,11 @@ describe('CloudWatch source', () => {
       ]);
       const pages = await all(source(api).read(stream, { direction: 'older' }));
       assert.deepEqual(
-        pages.map((page) => [page.events.map(({ message }) => message), page.next]),
+        pages.map((page) => [page.events.map(({ message }) => message), page.next !== undefined]),
         [
-          [['event 3', 'event 4'], 'b1'],
-          [['event 1', 'event 2'], 'b2'],
-          [[], undefined],
+          [['event 3', 'event 4'], true],
+          [['event 1', 'event 2'], true],
+          [[], false],
         ],
       );
       assert.deepEqual(pages[0]!.events[0], { timestamp: 3, message: 'event 3' });
@@ -237,8 +239,8 @@ describe('CloudWatch source', () => {
       ]);
       const pages = await all(source(api).read(stream, { direction: 'newer' }));
       assert.deepEqual(
-        pages.map(({ next }) => next),
-        ['f1', undefined],
+        pages.map(({ next }) => next !== undefined),
+        [true, false],
       );
       assert.deepEqual(api.asked[1]!.request, {
         logGroupName: logGroup,
@@ -258,22 +260,35 @@ describe('CloudWatch source', () => {
       ]);
       const pages = await all(source(api).read(stream, { direction: 'older' }));
       assert.deepEqual(
-        pages.map((page) => [page.events.length, page.next]),
+        pages.map((page) => [page.events.length, page.next !== undefined]),
         [
-          [1, 'b3'],
-          [0, undefined],
+          [1, true],
+          [0, false],
         ],
       );
     });
 
     it('keeps the events of a page that is already the last one', async () => {
-      const api = new FakeApi([{ events: events(3), nextForwardToken: 'f' }]);
-      const options: ReadOptions = { direction: 'newer', from: 'f' };
+      const api = new FakeApi([
+        { events: [], nextForwardToken: 'f' },
+        { events: events(3), nextForwardToken: 'f' },
+      ]);
+      const options: ReadOptions = { direction: 'newer' };
       const pages = await all(source(api).read(stream, options));
       assert.deepEqual(
         pages.map((page) => [page.events.length, page.next]),
         [[3, undefined]],
       );
+    });
+
+    it('fails if the service repeats a page under new tokens @slow', async () => {
+      const page = [{ timestamp: Date.now(), message: 'again' }];
+      const answers = Array.from({ length: 1100 }, (_, at) => ({
+        events: page,
+        nextForwardToken: `f${at}`,
+      }));
+      const reading = all(source(new FakeApi(answers)).read(stream, { direction: 'newer' }));
+      await assert.rejects(reading, /GetLogEvents returned 1,00\d pages in a row with nothing new/);
     });
 
     it('ends if the service returns no token', async () => {

@@ -360,10 +360,10 @@ describe('fetching a time range', () => {
 
       const fetch = await toEnd(fetchOf(source, { lanes: 1 }));
 
-      assert.equal(source.asked, 9);
+      assert.equal(source.asked, 10);
       assert.deepEqual(
         clock.sleeps.map((pause) => Math.round(pause)),
-        [375, 750, 1500, 3000, 6000, 12_000, 22_500, 22_500],
+        [375, 750, 1500, 3000, 6000, 12_000, 22_500, 22_500, 22_500],
       );
       assert.deepEqual(
         fetch.unread.map(({ range, reason }) => [range, reason?.message]),

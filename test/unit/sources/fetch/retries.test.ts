@@ -32,8 +32,26 @@ describe('a reader whose requests fail', () => {
     assert.deepEqual(told, ['Busy.', 'Busy.']);
   });
 
-  it('gives up on a temporary error after eight retries, and on any other at once', async () => {
-    await fail(8);
+  it('pauses for a minute in all, however short the random pauses are', async () => {
+    const own = new EagerClock(0);
+    await assert.rejects(
+      new Retries(own, () => 0).run(() => Promise.reject(busy)),
+      busy,
+    );
+    assert.ok(own.now() >= 60_000);
+  });
+
+  it('gives up on tokens that keep expiring, despite the pages between them', async () => {
+    const expired = new HumanError('Expired.', undefined, { nature: 'placeLost' });
+    for (let restarts = 0; restarts < 100; restarts++) {
+      await fail(1, expired);
+      retries.succeeded();
+    }
+    await assert.rejects(fail(1, expired), expired);
+  });
+
+  it('gives up on a temporary error after nine retries, and on any other at once', async () => {
+    await fail(9);
     await assert.rejects(fail(1), busy);
     retries.succeeded();
     const denied = new HumanError('Denied.');

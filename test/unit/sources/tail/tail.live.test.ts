@@ -60,6 +60,17 @@ describe('a live tail', () => {
     return { sent: [[name, event(time, text)]] };
   };
 
+  for (const nature of ['signIn', 'passing'] as const) {
+    it(`fails soon after its end time, if an error of the kind ${nature} lasts`, async () => {
+      source.add('hsm-a', event(now - 1000, 'before'));
+      source.beforePage = () => {
+        if (clock.now() > now + 5000) throw new HumanError('No.', undefined, { nature });
+      };
+      const reading = tailed(180_000, now - 60_000, now + 10_000);
+      await assert.rejects(reading, /could not be read up to the end time.* No\.$/);
+    });
+  }
+
   it('yields existing events, then live ones, from all streams including new ones', async () => {
     source.add('hsm-a', event(now - 1000, 'before'));
     source.sessions = [
