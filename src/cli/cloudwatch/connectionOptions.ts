@@ -149,6 +149,7 @@ export async function sourceOf(
   words: CommandArgs,
   io: Pick<Io, 'ask' | 'complain' | 'rates'>,
   signal?: AbortSignal,
+  { retriesLists = true } = {},
 ): Promise<LogSource> {
   const connection = await connectionOf(words);
   const arns = arnsAmong(words.words);
@@ -180,6 +181,7 @@ export async function sourceOf(
         'Reading {0} in account {1}. For another account’s log group of that name, use its ARN: {2}';
       tellOnce(io, l10n.t(sentence, name, account, printable(others.join(' '), Infinity)));
     },
+    onListTrouble: retriesLists ? retryReporter(io) : undefined,
     ...(io.rates && { rates: io.rates }),
     ...options,
   });
