@@ -27,7 +27,8 @@ export const untilOption: Option = {
 
 /** Validates the times of a command that counts them all from now. */
 export function validateTimeRange(words: CommandArgs): string | undefined {
-  return periodOf(words, Date.now()).mistake;
+  const { mistake, conflict } = periodOf(words, Date.now());
+  return mistake ?? conflict;
 }
 
 /**

@@ -42,9 +42,10 @@ export function ask(
 ): Promise<Answer> {
   return logs.read(async (snapshot) => {
     const { set } = snapshot;
-    const parsed = logs.periodOf({ where }, set).search;
+    const { search: parsed, conflict } = logs.periodOf({ where }, set);
     const search = parsed && atOnce(set.withLabels(parsed));
     const faults = search?.faults.map(({ sentence }) => sentence) ?? [];
+    if (conflict !== undefined) faults.push(conflict);
     if (faults.length > 0)
       throw new HumanError([l10n.t('The search is not understood.'), ...faults].join('\n'));
     const { lists, notes = [] } = await find({ ...snapshot, search });

@@ -22,7 +22,7 @@ import { readLog } from '../../answers/input/readLog';
 import { TextSpill } from '../../sources/files/textSpill';
 import { periodOptions, periodIn } from '../where/periodOptions';
 import { atOnce } from '../../log/slices';
-import { possiblePeriods } from '../where/period';
+import { findTypedConflict, possiblePeriods } from '../where/period';
 
 export const clusterOperands = 'FILE…|GROUP';
 
@@ -106,7 +106,12 @@ function cacheHint(io: Io, least: number): (events: number) => void {
 export function validateReading(words: CommandArgs, areMoments = false): string | undefined {
   const [recent, old] = possiblePeriods(words, areMoments);
   // A period that suits some logs is judged once they are read.
-  return validateLocal(words) ?? (old.mistake && recent.mistake) ?? validateFiles(words);
+  return (
+    validateLocal(words) ??
+    (old.mistake && recent.mistake) ??
+    (old.conflict && findTypedConflict(words, Date.now())) ??
+    validateFiles(words)
+  );
 }
 
 /** The options of every command that prints the record of a cluster. */

@@ -27,6 +27,8 @@ export interface Period {
   readonly compare: number | undefined;
   /** Why the rest must not be used. */
   readonly mistake: string | undefined;
+  /** Why `--where` or `--at` leaves the period empty, which another log or time of day may change. */
+  readonly conflict: string | undefined;
 }
 
 interface Reference {
@@ -73,19 +75,40 @@ export function periodOf(
   const named = read('period', (text) => parsePeriod(text, now * 1000));
   const moment = (text: string) => parseMoment(text, now, log);
   const [at, compare] = [read('at', moment), read('compare', moment)];
-  const search = read('where', (text) => parseSearch(text, clockOf(isLive ? undefined : log)));
+  const parsed = read('where', (text) => parseSearch(text, clockOf(isLive ? undefined : log)));
+  const reversed = parsed?.faults.find(({ isReversed }) => isReversed);
+  const search = parsed && reversed ? withEmptyPeriod(parsed) : parsed;
 
   const limits = named
     ? { from: named.from, to: named.to + 1 }
     : { from: from ?? -Infinity, to: to ?? Infinity };
   const given = (named ?? from ?? to) === undefined ? undefined : limits;
-  const { time, faults } = within(search ?? noSearch, given);
-  mistake ??= faults.find(({ isReversed }) => isReversed)?.sentence;
+  const { time } = within(search ?? noSearch, given);
   if (limits.from >= limits.to) mistake ??= l10n.t('--since has to be before --until');
-  if (limits.from > (at ?? Infinity)) mistake ??= l10n.t('--since has to be before --at');
+  let conflict = reversed?.sentence;
+  if (limits.from > (at ?? Infinity)) {
+    conflict ??= l10n.t('--since has to be before --at');
+    // Within the log, its age is not to blame.
+    if (log !== undefined && limits.from <= log.last) mistake ??= conflict;
+  }
   if (time.from >= time.to)
-    mistake ??= l10n.t('the times in --where lie outside the period of the other options');
-  return { time, given, search, at, compare, mistake };
+    conflict ??= l10n.t('the times in --where lie outside the period of the other options');
+  return { time, given, search, at, compare, mistake, conflict };
+}
+
+/** The parser leaves out an end that is before the start, so later events would match. */
+function withEmptyPeriod(search: Search): Search {
+  const faults = search.faults.filter(({ isReversed }) => !isReversed);
+  return { ...search, faults, time: { from: search.time.from, to: search.time.from } };
+}
+
+/**
+ * Returns the conflict of a period that is reversed as typed: with all times counted from now (Unix ms), and an
+ * end such as `06:00` taken as the next after the start.
+ */
+export function findTypedConflict(words: CommandArgs, now: number): string | undefined {
+  const { time, conflict } = periodOf(words, now);
+  return conflict && periodOf(words, now, { start: time.from }).conflict;
 }
 
 /** Whether a log reaches into the day before `now` (Unix ms). */

@@ -1,7 +1,7 @@
 import { sinceOption, untilOption, printPeriod } from '../cloudwatch/timeOption';
 import { type CommandArgs, type Option, UnusableOption } from '../command';
 import type { Io } from '../io';
-import { dependsOnLog, isRecent, type Period, periodOf } from './period';
+import { dependsOnLog, findTypedConflict, isRecent, type Period, periodOf } from './period';
 import { isGroup } from '../operands';
 import type { LogTimes } from '../../log/time/timeInput';
 import { withLogEnd } from '../../log/search/nothingFound';
@@ -14,7 +14,7 @@ export const periodOptions: Readonly<Record<string, Option>> = {
 
 /**
  * The period for the operands, whose events have these times.
- * @throws UnusableOption if it is reversed
+ * @throws UnusableOption if it is reversed as typed
  */
 export function periodIn(
   words: CommandArgs,
@@ -28,7 +28,7 @@ export function periodIn(
     word === '-' ? log && isRecent(log, now) : isGroup(word, words, io),
   );
   const period = periodOf(words, now, { log, areMoments, isLive });
-  const { mistake, time } = period;
+  const { time, mistake = isLive ? findTypedConflict(words, now) : undefined } = period;
   if (mistake === undefined) return period;
   throw new UnusableOption(withLogEnd(mistake.replace(/\.?$/, '.'), time, log?.last ?? NaN));
 }

@@ -95,13 +95,19 @@ describe('--since and --until', () => {
     }
   });
 
-  it('fail if the log shows that the period is reversed', async () => {
-    for (const command of readers.filter((one) => !one.startsWith('life')))
-      for (const options of ['--where=since:2026-03-12 until:1d', '--since=2h --where=until:1h']) {
-        const { code, output, complaints } = await ask(`${command} ${options}`);
-        assert.deepEqual([code, output], [2, ''], command);
-        assert.match(complaints, /must be later than since:|lie outside the period/);
-      }
+  it('match nothing if only the age of the log reverses the period', async () => {
+    for (const options of [
+      '--since=1d --where=until:06:00',
+      '--since=1s --where=until:06:00',
+      '--since=2h --where=until:1h',
+      '--where=since:2026-03-12 until:1d',
+    ]) {
+      const { code, output } = await ask(`decode ${options}`);
+      assert.deepEqual([code, output], [0, ''], options);
+      assert.equal((await ask(`count --by=hsm ${options}`)).code, 0, options);
+      assert.equal((await ask(`audit --fail-on=critical ${options}`)).code, 1, options);
+    }
+    assert.equal((await ask('state --since=1d --at=03:05')).code, 0);
   });
 
   it('are repeated with their microseconds', async () => {
@@ -188,6 +194,8 @@ describe('--since and --until', () => {
     };
     for (const command of ['decode', 'summary', 'check', 'count --by=hsm', 'state', 'life --key=1'])
       assert.match(mistakeIn(`${command} --since soon`), /--since "soon" is not a time/);
+    assert.match(mistakeIn('decode --since 1h --where until:2h'), /lie outside the period/);
+    assert.match(mistakeIn('audit --until 2026-03-01 --where since:2026-03-02'), /lie outside/);
     assert.match(mistakeIn('state --since 1d --at 2d'), /--since has to be before --at/);
     assert.match(mistakeIn('audit --period 2026-01 --where since:2026-03'), /outside the period/);
     assert.match(mistakeIn('state --at 1d --until 2d'), /use either --at or --until/);
