@@ -1,11 +1,13 @@
 import { once } from 'node:events';
+import * as l10n from '@vscode/l10n';
 import type { Interrupts } from './interrupts';
-import type { Io } from './io';
+import { type Io, tell } from './io';
 import { suggestionStart } from './suggestion';
 import { wrapped } from './terminalText';
 import { nodeDisk } from '../answers/input/disk';
+import { shownName } from '../answers/note';
 
-/** A shorter command shows no progress. */
+/** A shorter command shows no progress, and a shorter wait for a pipe is not mentioned. */
 const quietMs = 2000;
 
 export function processIo(
@@ -23,8 +25,36 @@ export function processIo(
     hasStatus = line !== '';
     stderr.write(`\r\u001b[K${line.slice(0, columnsOf(stderr) - 1)}`);
   };
-  return {
-    ...nodeDisk({ standardInput: () => streams.stdin }),
+  /** Says what is being waited for, unless the returned function is called soon. */
+  const watchPipe = (file: string): (() => void) => {
+    if (!stderr.isTTY || (file === '-' ? streams.stdin.isTTY : !disk.identify?.(file)?.isPipe))
+      return () => undefined;
+    const sentence = 'Waiting for data from {0}. To read a file instead, press Ctrl-C and name it.';
+    const timer = setTimeout(() => tell(io, l10n.t(sentence, shownName(file))), quietMs);
+    return () => clearTimeout(timer);
+  };
+  const disk = nodeDisk({ standardInput: () => streams.stdin });
+  const io: Io = {
+    ...disk,
+    open(file, options) {
+      const endWait = watchPipe(file);
+      const onBytes = (bytes: Uint8Array): void => {
+        endWait();
+        options?.onBytes?.(bytes);
+      };
+      return disk.open(file, { ...options, onBytes }).finally(endWait);
+    },
+    async *read(file) {
+      const endWait = watchPipe(file);
+      try {
+        for await (const bytes of disk.read(file)) {
+          endWait();
+          yield bytes;
+        }
+      } finally {
+        endWait();
+      }
+    },
     platform: process.platform,
     isTerminal: stdout.isTTY,
     ...(stdout.isTTY && { width: columnsOf(stdout), hasColours: hasColours(stdout) }),
@@ -39,7 +69,9 @@ export function processIo(
     async hasPipedInput() {
       const { stdin } = streams;
       if (stdin.isTTY) return false;
+      const endWait = watchPipe('-');
       await Promise.race([once(stdin, 'readable'), once(stdin, 'end')]).catch(() => undefined);
+      endWait();
       return stdin.readableLength > 0;
     },
     complain(text) {
@@ -59,6 +91,7 @@ export function processIo(
         : undefined,
     onInterrupt: (interrupted) => interrupts.take(interrupted),
   };
+  return io;
 }
 
 /** An empty NO_COLOR counts as unset (no-color.org), but not for Node.js 20. */
