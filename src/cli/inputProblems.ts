@@ -16,6 +16,11 @@ export class InputProblems extends InputNotes {
     });
   }
 
+  override end(saysBetween: boolean, hasOthers = false): void {
+    super.end(saysBetween, hasOthers);
+    if (this.events === 0 && this.exitCode !== exitCodes.done) this.io.markNothingRead?.();
+  }
+
   /** Prints a remark on a file, which has no effect on the exit code. */
   say(file: string, sentence: string): void {
     print({ file, sentence }, this.io);

@@ -24,6 +24,10 @@ export interface Io extends Disk {
   write(text: string | Uint8Array): Promise<void>;
   /** Notes that the output lacks something that could not be read, so that no file is made of it. */
   readonly markIncomplete?: () => void;
+  /** Notes that the input gave no events, so that the output replaces no file. */
+  readonly markNothingRead?: () => void;
+  /** Lets the command run to its end, and its exit code, even if the pipe closes. */
+  readonly requireExitCode?: () => void;
   /** Whether standard input is a pipe or a file with anything in it. Waits for its first byte. */
   readonly hasPipedInput?: () => Promise<boolean>;
   complain(text: string): void;

@@ -64,8 +64,9 @@ async function run(words: readonly string[]): Promise<number> {
     import(/* webpackMode: "eager" */ './program.js'),
     import(/* webpackMode: "eager" */ './processIo.js'),
   ]);
+  const io = { ...processIo(process, interrupts), requireExitCode: () => void (isGate = true) };
   // setImmediate lets a signal that arrived during loading be delivered first.
-  return runProgram(words, processIo(process, interrupts), (isItGate) => {
+  return runProgram(words, io, (isItGate) => {
     isGate = isItGate;
     setImmediate(() => interrupts.begun());
   });

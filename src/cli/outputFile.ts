@@ -1,12 +1,13 @@
-import { accessSync, appendFileSync, constants } from 'node:fs';
+import { accessSync, constants, statSync } from 'node:fs';
+import { devNull } from 'node:os';
 import { dirname } from 'node:path';
 import * as l10n from '@vscode/l10n';
-import { skipCheckpoint, skipReport } from '../answers/input/folderFiles';
-import { SkippedFile } from '../answers/input/inputErrors';
+import { copyRange } from '../sources/files/overwriteFile';
 import { replaceFile, writeError } from '../sources/files/replaceFile';
 import { ScratchFile } from '../sources/files/scratchFile';
 import { HumanError } from '../sources/humanError';
-import { type Command, type CommandArgs, exitCodes, stringValues } from './command';
+import { type Command, type CommandArgs, exitCodes } from './command';
+import { findEarlierOutput } from './earlierOutput';
 import { type Io, tell } from './io';
 
 /**
@@ -20,16 +21,22 @@ export async function writingTo(
   io: Io,
   run: (io: Io) => Promise<number>,
 ): Promise<number> {
+  const plain = { ...io, isTerminal: false, width: undefined, hasColours: false };
+  if (file === devNull || (io.platform === 'win32' && /^(?:nul|\/dev\/null)$/i.test(file)))
+    return run({ ...plain, write: () => Promise.resolve() });
   const output = new ScratchFile();
-  const state: { isComplete: boolean; failure?: Error } = { isComplete: true };
+  const state: { isComplete: boolean; hasReadNothing?: true; failure?: Error } = {
+    isComplete: true,
+  };
   try {
-    await checkTarget(file, inputsOf(command, words), io);
+    assertWritable(file, io);
+    const earlier = await findEarlierOutput(file, command, words, io);
     const code = await run({
-      ...io,
-      isTerminal: false,
-      width: undefined,
-      hasColours: false,
+      ...plain,
+      filesOf: async (...operands) =>
+        (await io.filesOf(...operands)).filter((one) => !earlier.includes(one)),
       markIncomplete: () => (state.isComplete = false),
+      markNothingRead: () => (state.hasReadNothing = true),
       write(text) {
         try {
           if (!state.failure) output.append(typeof text === 'string' ? Buffer.from(text) : text);
@@ -42,11 +49,16 @@ export async function writingTo(
     });
     if (state.failure) throw state.failure;
     const isNoMatch = code === exitCodes.found && words.values['exit-code'] === true;
-    if (state.isComplete && (output.size > 0 || code === exitCodes.done || isNoMatch)) {
-      await replaceFile(file, (temporary) => copy(output, temporary));
+    if (state.hasReadNothing && (io.identify?.(file)?.size ?? 0) > 0) {
+      tell(io, l10n.t('{0} was not replaced, because no events were read.', file));
+    } else if (state.isComplete && (output.size > 0 || code === exitCodes.done || isNoMatch)) {
+      await replaceFile(file, (temporary) => {
+        if (output.size > 0) copyRange(output.bytes, temporary, 0, output.size);
+      });
       return code;
+    } else {
+      tell(io, l10n.t('{0} was not written, because it would be incomplete.', file));
     }
-    tell(io, l10n.t('{0} was not written, because it would be incomplete.', file));
     return code === exitCodes.done ? exitCodes.failed : code;
   } catch (error) {
     if (!(error instanceof HumanError)) throw error;
@@ -57,54 +69,14 @@ export async function writingTo(
   }
 }
 
-function inputsOf({ operands = '', options }: Command, args: CommandArgs): readonly string[] {
-  const named = Object.entries(options).flatMap(([name, { value }]) =>
-    value === 'FILE' ? stringValues(args, name) : [],
-  );
-  return operands.startsWith('FILE…') ? [...args.words, ...named] : named;
-}
-
-/** @throws HumanError if the file cannot or must not be replaced, before any time is spent */
-async function checkTarget(file: string, inputs: readonly string[], io: Io): Promise<void> {
-  const target = io.identify?.(file);
-  if (target === undefined ? /[/\\]$/.test(file) : target.id === undefined)
-    throw new HumanError(l10n.t('it is a folder or a device. Give --output the name of a file.'));
+/** @throws HumanError if the file cannot be written, before any time is spent */
+function assertWritable(file: string, io: Io): void {
+  const target = io.identify?.(file) && statSync(file);
+  if (target === undefined ? /[/\\]$/.test(file) : target.isDirectory() || target.isBlockDevice())
+    throw new HumanError(l10n.t('it is a folder or a disk. Give --output the name of a file.'));
   try {
     accessSync(target === undefined ? dirname(file) : file, constants.W_OK);
   } catch (error) {
     throw writeError(error);
-  }
-  if (target === undefined) return;
-  const isTarget = (path: string): boolean => io.identify?.(path)?.id === target.id;
-  if ([...inputs, '/dev/stdin'].some(isTarget))
-    throw new HumanError(l10n.t('this command reads it. Choose another file for --output.'));
-  if (await isOurDocument(file, io)) return;
-  for (const input of inputs) {
-    const files = await io.filesOf(input, inputs);
-    if (!files.some((one) => isTarget(io.identify?.(one)?.archive ?? one))) continue;
-    const sentence = 'this command reads it as part of {0}. Choose another file for --output.';
-    throw new HumanError(l10n.t(sentence, input));
-  }
-}
-
-/** A folder's reports and checkpoints are not read, so the next run may replace them. */
-async function isOurDocument(file: string, io: Io): Promise<boolean> {
-  try {
-    const opened = await io.open(file);
-    await opened.close();
-    skipReport(opened.head);
-    skipCheckpoint(opened.head);
-    return false;
-  } catch (error) {
-    return error instanceof SkippedFile;
-  }
-}
-
-function copy(output: ScratchFile, file: string): void {
-  const buffer = Buffer.allocUnsafe(Math.min(output.size, 1 << 24));
-  for (let at = 0; at < output.size; at += buffer.length) {
-    const part = buffer.subarray(0, output.size - at);
-    output.bytes.fill(part, at);
-    appendFileSync(file, part, { flush: true });
   }
 }

@@ -1,4 +1,4 @@
-import { basename } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
 import { pipeline } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import * as l10n from '@vscode/l10n';
@@ -8,6 +8,7 @@ import { defaultLimits } from '../../sources/files/gunzip';
 import { namesInPath } from '../../sources/files/pathNames';
 import type { Disk, FileIdentity } from './disk';
 import { checksumOf } from './fileVersion';
+import type { FileRole } from './folderFiles';
 
 export interface FoundFile {
   readonly file: string;
@@ -22,6 +23,12 @@ interface Candidate {
   read(): AsyncIterable<Uint8Array>;
 }
 
+/** Two files of one name, of which the original has all the bytes of the copy. */
+interface Match {
+  readonly copy: string;
+  readonly original: string;
+}
+
 /** Enough to reach a time or an id. Less, such as an error or an empty page, can be the same every day. */
 const headBytes = 512;
 
@@ -33,9 +40,39 @@ const headBytes = 512;
 export async function archiveCopies(
   found: readonly FoundFile[],
   disk: Pick<Disk, 'read'>,
+  probe: (file: string) => Promise<FileRole>,
 ): Promise<ReadonlyMap<string, string>> {
   const copies = new Map<string, string>();
   if (found.every(({ identity }) => identity?.archive === undefined)) return copies;
+  const matches = await matchFiles(found, disk);
+  const roles = new Map<string, Promise<FileRole>>();
+  const roleOf = (file: string) => getOrAdd(roles, file, () => probe(file));
+  // Failed downloads are all alike. They are copies only if names or a log show one folder to be a copy of the other.
+  for (const group of groupedBy(matches, (match) => rootsOf(match).join('\0')).values()) {
+    const [one, other] = rootsOf(group[0]);
+    let isCopied = one !== stemOf(one) && (stemOf(one) === stemOf(other) || dirname(one) === other);
+    for (const { copy } of group)
+      isCopied ||= ['audit-log', 'client-log'].includes(await roleOf(copy));
+    for (const { copy, original } of group)
+      if (!copies.has(copy) && (isCopied || (await roleOf(copy)) === 'listing'))
+        copies.set(copy, original);
+  }
+  return copies;
+}
+
+/** The folders or archives below which the two files have the same path. */
+function rootsOf({ copy, original }: Match): readonly [string, string] {
+  let [one, other] = [resolve(copy, '..'), resolve(original, '..')];
+  while (basename(one) !== '' && basename(one) === basename(other))
+    [one, other] = [dirname(one), dirname(other)];
+  return [one, other];
+}
+
+async function matchFiles(
+  found: readonly FoundFile[],
+  disk: Pick<Disk, 'read'>,
+): Promise<readonly Match[]> {
+  const matches: Match[] = [];
   const files = found.flatMap(({ file, identity }) => {
     const { id, archive = '', size = 0 } = identity ?? {};
     return id === undefined ? [] : { file, archive, size, read: () => disk.read(file) };
@@ -50,17 +87,21 @@ export async function archiveCopies(
     const byHead = new Map<string, Candidate[]>();
     for (const one of alike) {
       const kept = getOrAdd(byHead, await digest(one, headBytes), () => []);
+      const before = matches.length;
       let whole: string | undefined;
       for (const other of kept) {
-        if (other.archive === one.archive || copies.has(one.file)) continue;
+        if (other.archive === one.archive) continue;
         if (one.size < headBytes && !isOfSameArchive(one, other)) continue;
-        whole ??= await digest(one);
-        if (whole === (await digest(other, one.size))) copies.set(one.file, other.file);
+        if (one.size > headBytes) {
+          whole ??= await digest(one);
+          if (whole !== (await digest(other, one.size))) continue;
+        }
+        matches.push({ copy: one.file, original: other.file });
       }
-      if (!copies.has(one.file)) kept.push(one);
+      if (matches.length === before) kept.push(one);
     }
   }
-  return copies;
+  return matches;
 }
 
 export function copiesMessage(count: number): string {
@@ -82,8 +123,12 @@ function nameOf({ file }: Candidate): string {
 
 /** Whether the other file may have been unpacked from this one's archive, or that was saved twice. */
 function isOfSameArchive(one: Candidate, other: Candidate): boolean {
-  const stem = ({ archive }: Candidate) => archive.replace(/(?: ?\(\d\))?(?:\.[a-z]+)+$/i, '');
-  return one.archive.startsWith(other.archive) || stem(one) === stem(other);
+  return one.archive.startsWith(other.archive) || stemOf(one.archive) === stemOf(other.archive);
+}
+
+/** Without the extension, and the number that a browser gives a second download. */
+function stemOf(archive: string): string {
+  return archive.replace(/(?: ?\(\d\))?(?:\.[a-z]+)+$/i, '');
 }
 
 function isPacked({ file }: Candidate): boolean {

@@ -9,8 +9,11 @@ import type { Disk } from './disk';
 import type { Batch } from './eventBatch';
 import { hasClientText } from './eventlessFiles';
 import { contentOf } from './fileContent';
-import { DamagedFile, SkippedFile } from './inputErrors';
+import { DamagedFile, SkippedClientLog, SkippedFile } from './inputErrors';
 import { hsmOf } from './logPlaces';
+
+/** An `unknown` file gives no events, but may hold some. An `other` file holds none. */
+export type FileRole = 'audit-log' | 'client-log' | 'listing' | 'unknown' | 'other';
 
 /** How `audit` begins its reports, which quote events, and its SARIF. */
 const reportStarts = [
@@ -98,7 +101,7 @@ export async function* unlessEventless(
   if (isLog && !isFirst) yield* read();
   if (isLog) return;
   if (isClient)
-    throw new SkippedFile(
+    throw new SkippedClientLog(
       l10n.t('it is a client log. “cloudhsm-logs summary” lists its failures.'),
     );
   const { kinds = [], notes = [] } = damage instanceof DamagedFile ? damage : {};

@@ -12,6 +12,9 @@ export class DamagedFile extends Error {
   }
 }
 
+/** An archive could not be unpacked, or only in part. */
+export class DamagedArchive extends DamagedFile {}
+
 /** Parts of a log group could not be fetched; the rest was. */
 export class UnfetchedParts extends DamagedFile {}
 
@@ -39,3 +42,5 @@ export class SkippedFile extends Error {
     super(reason);
   }
 }
+
+export class SkippedClientLog extends SkippedFile {}

@@ -9,7 +9,7 @@ import type { Checksum } from '../namedLog';
 import type { Note } from '../note';
 import { archiveCopies, copiesMessage, type FoundFile } from './archiveCopies';
 import { ClientFiles } from './clientFiles';
-import { DamagedFile, ListingPipe } from './inputErrors';
+import { DamagedFile, ListingPipe, SkippedClientLog, SkippedFile } from './inputErrors';
 import { pipedListing } from './pipedListing';
 import { isPlainList, type Listing } from '../../log/listings/listing';
 import type { OpenedLog } from '../../sources/files/openLog';
@@ -20,7 +20,7 @@ import { irregularEvents } from '../../log/event/irregularity';
 import { type Batch, EventBatch } from './eventBatch';
 import type { LogPart } from '../../log/table/logPart';
 import { FileVersion } from './fileVersion';
-import { skipCheckpoint, skipReport, unlessEventless } from './folderFiles';
+import { type FileRole, skipCheckpoint, skipReport, unlessEventless } from './folderFiles';
 import { headLength } from '../../log/containers/containers';
 
 /** Records of a container are indexed this many at a time, unless they arrive through a pipe. */
@@ -137,7 +137,7 @@ export async function namedLogs(
       found.push({ file, identity });
     }
   }
-  const copies = await archiveCopies(found, disk);
+  const copies = await archiveCopies(found, disk, (file) => probeFile(file, disk));
   for (const [copy, file] of copies) notes.copies.set(copy, file);
   if (copies.size > 0) notes.add('repeated', undefined, copiesMessage(copies.size));
   for (const { file, identity } of found) {
@@ -157,13 +157,37 @@ export async function namedLogs(
   });
 }
 
+/** Reads as much of a regular file as shows what it is. */
+export async function probeFile(file: string, disk: Disk): Promise<FileRole> {
+  const listing = disk.readListing?.(file);
+  if (listing !== undefined && !listing.isOtherOutput) return 'listing';
+  const options = {
+    identity: disk.identify?.(file),
+    clients: new ClientFiles(disk),
+    isInFolder: true,
+  };
+  try {
+    for await (const batch of logFile(file, disk, options).batches())
+      if (batch.length > 0) return batch.client === undefined ? 'audit-log' : 'client-log';
+  } catch (error) {
+    if (error instanceof SkippedClientLog) return 'client-log';
+    if (
+      error instanceof SkippedFile &&
+      error.content !== 'events' &&
+      error.records.ofOtherGroups === 0
+    )
+      return 'other';
+  }
+  return 'unknown';
+}
+
 interface FileOptions {
-  readonly otherwise: string | undefined;
+  readonly otherwise?: string | undefined;
   readonly identity: FileIdentity | undefined;
   readonly clients: ClientFiles | undefined;
   readonly isInFolder: boolean;
   /** Takes a listing that arrives through a pipe, and says whether it is to be read as a log too. */
-  readonly onPiped: ((listing: Listing) => boolean) | undefined;
+  readonly onPiped?: ((listing: Listing) => boolean) | undefined;
 }
 
 function logFile(

@@ -65,7 +65,7 @@ export class SkippedFiles {
       if (isFile ? read.size > 0 : read.has(folder)) continue;
       const sentence = isFile
         ? l10n.t(
-            'there are no audit events in it. To use a checkpoint, pass it to “verify --against”.',
+            'there are no audit events in it. To use a checkpoint, verify the logs against it.',
           )
         : l10n.t('there are no audit events in this folder.');
       yield { code: 'eventless', file: folder, sentence };

@@ -14,6 +14,9 @@ export class ChangedFile extends HumanError {
   }
 }
 
+/** Replaces the descriptor of a temporary file that was freed, whose number another file may get. */
+export const freedDescriptor = -1;
+
 /** Reads a file's bytes on demand. Threads may share the descriptor. */
 export class FileBytes implements LogBytes {
   /** @param start the place in the file at which offsets begin */
@@ -31,6 +34,8 @@ export class FileBytes implements LogBytes {
 
   /** @returns the number of bytes read, which is short only at the end of the file */
   protected read(target: Uint8Array, offset: number): number {
+    if (this.descriptor === freedDescriptor)
+      throw new ChangedFile(l10n.t('The logs were closed or reloaded. Try again.'), '');
     return readAt(this.descriptor, target, this.start + offset);
   }
 
@@ -119,6 +124,7 @@ export class ReopenedBytes extends FileBytes {
   }
 
   protected override read(target: Uint8Array, offset: number): number {
+    if (this.member !== undefined) this.descriptor = this.member.file.descriptor;
     if (this.isOpen) return super.read(target, offset);
     // `fill` reports where a truncated file ends.
     this.reopen(0);

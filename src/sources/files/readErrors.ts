@@ -59,7 +59,7 @@ export function limitMessage(error: unknown): string | undefined {
   }
   if (message === 'Invalid string length') {
     return l10n.t(
-      'the result is longer than the 512 MB that Node.js allows for one text. Narrow it, for example with --where.',
+      'the result is longer than the 512 MB that Node.js allows for one text. Narrow it with a search or a shorter period.',
     );
   }
   return undefined;

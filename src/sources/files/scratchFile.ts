@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as l10n from '@vscode/l10n';
 import { HumanError } from '../humanError';
-import { FileBytes } from './fileBytes';
+import { FileBytes, freedDescriptor } from './fileBytes';
 
-/** Frees a file when no text refers to it any more. Tabs and exports share texts, so none of them can. */
+/** Frees a file that nobody closes, once no text refers to it any more. */
 const unused = new FinalizationRegistry<number>(closeSync);
 
 /**
@@ -34,12 +34,14 @@ export class ScratchFile {
     this.size = size;
   }
 
-  /** Frees the file at once. */
+  /** Frees the file at once. Reading its texts then throws `ChangedFile`. */
   close(): void {
     if (this.file === undefined) return;
     unused.unregister(this.file);
     closeSync(this.file.descriptor);
+    this.file.descriptor = freedDescriptor;
     this.file = undefined;
+    this.size = 0;
   }
 }
 
@@ -56,10 +58,14 @@ function writing<Result>(write: () => Result): Result {
   try {
     return write();
   } catch (cause) {
-    const message = l10n.t(
-      'the temporary folder {0} is full or not writable. Free some space, or set TMPDIR (TEMP on Windows) to another folder.',
-      tmpdir(),
-    );
-    throw new HumanError(message, undefined, { cause });
+    throw temporaryFolderError(cause);
   }
+}
+
+export function temporaryFolderError(cause: unknown): HumanError {
+  const message = l10n.t(
+    'the temporary folder {0} is full or not writable. Free some space, or set TMPDIR (TEMP on Windows) to another folder.',
+    tmpdir(),
+  );
+  return new HumanError(message, undefined, { cause });
 }

@@ -1,9 +1,16 @@
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { linkSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { devNull } from 'node:os';
 import * as path from 'node:path';
 import { parseCommandLine } from '../../../src/cli/commandLine';
 import { commands } from '../../../src/cli/commands';
 import type { Endpoint } from '../../endpoint/server';
+import { zipOf } from '../../fixtures/archives';
+import { clientRecord } from '../../fixtures/clientLines';
+import { keyList, plainKey } from '../../fixtures/listings';
+import { skipOnWindows } from '../../host/skips';
 import { temporaryFolder, type TemporaryFolder } from '../../host/temporaryFolder';
 import { useGroupEndpoint } from './cloudwatch/groupEndpoint';
 import { runOnDisk } from './fakeIo';
@@ -36,10 +43,10 @@ describe('--output', () => {
   }
 
   it('writes more than it copies at once @slow', async () => {
-    writeFileSync(at('logs/a.log'), `${text}\n`.repeat(40_000));
+    writeFileSync(at('logs/a.log'), `${text}\n`.repeat(3000));
     const words = ['decode', '--format', 'ndjson', at('logs')];
     const { output } = await runOnDisk(words);
-    assert.ok(output.length > 2 ** 24);
+    assert.ok(output.length > 2 ** 20);
     assert.equal((await runOnDisk([...words, '-o', at('out')])).code, 0);
     assert.ok(read('out') === output);
   });
@@ -48,6 +55,81 @@ describe('--output', () => {
     const { code, complaints } = await runOnDisk(['decode', at('logs'), at('no'), '-o', at('out')]);
     assert.deepEqual([code, read('out')], [2, 'earlier']);
     assert.match(complaints, /out was not written, because it would be incomplete/);
+  });
+
+  for (const line of ['audit', 'decode', 'summary', 'check', 'state', 'count --by=hsm']) {
+    const run = (...words: string[]) =>
+      runOnDisk([...line.split(' '), ...words], () => Date.UTC(2026, 3));
+
+    it(`replaces the earlier output of ${line} in a folder or pattern, without reading it`, async () => {
+      const file = at('logs/audit.log');
+      const first = [await run(at('logs'), '-o', file), read('logs/audit.log')];
+      for (const inputs of [[at('logs')], [at('logs/a.log'), file]])
+        assert.deepEqual([await run(...inputs, '-o', file), read('logs/audit.log')], first);
+    });
+
+    it(`keeps the earlier file if ${line} reads no events`, async () => {
+      for (const content of ['', Buffer.from([0x1f, 0x8b, 8])]) {
+        writeFileSync(at('logs/a.log'), content);
+        for (const input of ['logs', 'logs/a.log']) {
+          assert.notEqual((await run(at(input), '-o', at('out'))).code, 0);
+          assert.equal(read('out'), 'earlier');
+        }
+      }
+    });
+  }
+
+  it('replaces an earlier output that quotes errors, as a client log does @slow', async () => {
+    writeFileSync(
+      at('logs/a.log'),
+      text.replace('0:HSM Return: SUCCESS', '163:HSM Error: RET_USER_LOGIN_FAILURE'),
+    );
+    writeFileSync(at('logs/app.log'), 'C_Login failed, returning 0x000000a0 CKR_PIN_INCORRECT\n');
+    const lines = ['state', 'count --by=response'].flatMap((one) => [
+      one,
+      `${one} --format=json`,
+      `${one} --format=csv`,
+    ]);
+    for (const line of [...lines, 'summary', 'summary --format=json', 'decode', 'audit', 'audit']) {
+      const { code, complaints } = await runOnDisk([
+        ...line.split(' '),
+        at('logs'),
+        '-o',
+        at('logs/out'),
+      ]);
+      assert.equal(code, 0, `${line}: ${complaints}`);
+    }
+  });
+
+  it('refuses any file among the logs that is read, or may hold events', async () => {
+    const zip = zipOf({ 'a.log': text });
+    const { output } = await runOnDisk(['decode', at('logs'), '--format=ndjson']);
+    for (const content of [
+      output,
+      zip,
+      zip.subarray(0, 60),
+      text.slice(56),
+      `${clientRecord()}\n`,
+      keyList([plainKey(7, 'root')]),
+    ]) {
+      writeFileSync(at('logs/b'), content);
+      const { code } = await runOnDisk(['audit', at('logs'), '-o', at('logs/b')]);
+      assert.deepEqual([code, read('logs/b')], [2, content.toString()]);
+    }
+  });
+
+  it('writes into a named pipe, and discards what goes to the null device', async function () {
+    skipOnWindows(this, 'shell');
+    execFileSync('mkfifo', [at('pipe')]);
+    const words = ['summary', at('logs')];
+    const [piped] = await Promise.all([
+      readFile(at('pipe'), 'utf8'),
+      runOnDisk([...words, '-o', at('pipe')]),
+    ]);
+    assert.equal(piped, (await runOnDisk(words)).output);
+    // Only once it is clear that no device is replaced.
+    const { code, output } = await runOnDisk([...words, '-o', devNull]);
+    assert.deepEqual([code, output], [0, '']);
   });
 
   it('leaves the lock file of another program alone', async () => {

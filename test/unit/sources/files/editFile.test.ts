@@ -4,6 +4,7 @@ import disk from 'node:fs/promises';
 import * as path from 'node:path';
 import { mock } from 'node:test';
 import { editFile } from '../../../../src/sources/files/editFile';
+import { FileBytes } from '../../../../src/sources/files/fileBytes';
 import { skipOnWindows } from '../../../host/skips';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
 
@@ -69,6 +70,28 @@ describe('editing a file', () => {
     const rename = mock.method(disk, 'rename', () => Promise.reject(busy), { times: 1 });
     await editFile(file, () => 'new');
     assert.deepEqual([rename.mock.callCount(), ...state()], [1, 'new', 'a.json']);
+  });
+
+  const systemError = (code: string) => Object.assign(new Error(code), { code, syscall: 'any' });
+
+  it('writes in place if it cannot be renamed, or its folder is read-only', async () => {
+    mock.method(disk, 'rename', () => Promise.reject(systemError('EXDEV')));
+    await editFile(file, () => 'mounted');
+    assert.deepEqual(state(), ['mounted', 'a.json']);
+    mock.method(fs, 'writeFileSync', () => assert.fail(systemError('EROFS')), { times: 1 });
+    await editFile(file, () => 'new');
+    assert.deepEqual(state(), ['new', 'a.json']);
+  });
+
+  it('stays whole if the disk fills up during that, and names a complete copy', async () => {
+    mock.method(disk, 'rename', () => Promise.reject(systemError('EXDEV')));
+    const copying = mock.method(FileBytes.prototype, 'fill');
+    copying.mock.mockImplementationOnce(() => assert.fail(systemError('ENOSPC')), 1);
+    const text = 'long'.repeat(1 << 19);
+    const message = await editFile(file, () => text).then(() => '', String);
+    const [, copy = ''] = /ENOSPC.* from (.*-copy-\w+)$/.exec(message) ?? assert.fail(message);
+    assert.ok(fs.readFileSync(copy, 'utf8') === text);
+    assert.deepEqual(state(), ['old', 'a.json', path.basename(copy)]);
   });
 
   it('keeps a hard link, whether the text grows or shrinks', async () => {

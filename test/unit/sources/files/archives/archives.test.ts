@@ -203,6 +203,27 @@ describe('An archive', () => {
       });
     }
 
+    for (const [what, failed] of Object.entries({
+      'an empty file': '',
+      'a long error': `Traceback (most recent call last):\n${'  File "fetch.py"\n'.repeat(40)}`,
+    })) {
+      it(`takes ${what} for a copy only of the file that was unpacked from it`, async () => {
+        const day = { 'events.json': failed, 'keys.json': all['keys.json'] };
+        for (const [place, isCopy] of [
+          ['day1', false],
+          ['day2', true],
+        ] as const) {
+          const onDisk = {
+            [`${place}/events.json`]: failed,
+            [`${place}/keys.json`]: day['keys.json'],
+          };
+          const folder = folderOf({ ...logs, ...onDisk, 'day2.zip': zipOf(day) });
+          const { complaints } = await runOnDisk(['audit', folder]);
+          assert.equal(/day2\.zip.events\.json: .*failed download/.test(complaints), !isCopy);
+        }
+      });
+    }
+
     it('is a failed download if it has no files', async () => {
       const notes = await notesOn([{ 'events.json': filterPage(early) }, {}]);
       assert.match(notes, /day1\.zip: .*failed download/);
@@ -221,6 +242,7 @@ describe('An archive', () => {
       await archiveCopies(
         files.map((file) => ({ file, identity: disk.identify?.(file) })),
         disk,
+        () => assert.fail('Nothing is alike.'),
       );
       assert.equal(read.mock.callCount(), files.length);
     });
