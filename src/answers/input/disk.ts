@@ -10,7 +10,7 @@ import { openRawFile, type RawFile } from '../../sources/files/indexedFile';
 import { readListingFile } from '../../sources/files/listingFile';
 import { logFiles } from '../../sources/files/logFiles';
 import { type OpenedLog, openLog, type OpenLogOptions } from '../../sources/files/openLog';
-import { DamagedFile } from './inputErrors';
+import { DamagedArchive } from './inputErrors';
 
 export interface FileIdentity {
   /** Equal for all paths and links to one file; undefined if it is not a regular file. */
@@ -67,6 +67,8 @@ interface DiskOptions {
 export interface NodeDisk extends Disk {
   /** @throws why an archive cannot be read, if the file is one */
   stored(file: string): StoredFile;
+  /** Frees what was unpacked from archives. Their logs cannot be read afterwards. */
+  close(): void;
 }
 
 export function nodeDisk({ standardInput, ...abortable }: DiskOptions = {}): NodeDisk {
@@ -75,7 +77,7 @@ export function nodeDisk({ standardInput, ...abortable }: DiskOptions = {}): Nod
   function stored(file: string): StoredFile {
     const { member, names, faults = [], failure } = archives.at(file) ?? {};
     if (failure !== undefined) throw failure;
-    if (faults.length > 0) throw new DamagedFile(faults, ['packed']);
+    if (faults.length > 0) throw new DamagedArchive(faults, ['packed']);
     if (names !== undefined) throw Object.assign(new Error('no files'), { code: 'EISDIR' });
     return member ?? file;
   }
@@ -92,6 +94,7 @@ export function nodeDisk({ standardInput, ...abortable }: DiskOptions = {}): Nod
   }
   return {
     stored,
+    close: () => archives.close(),
     read: (file) => (file === '-' && standardInput ? standardInput() : read(file)),
     async filesOf(word, beside) {
       const files: string[] = [];

@@ -94,6 +94,6 @@ export class ClusterWithClients implements ReadableLogs {
   private get soFar(): ReadLogs {
     const clients = [this.ofFiles, this.ofCluster].flatMap((read) => read.clients ?? []);
     const logs = this.ofCluster.logs.map((log) => withListings(log, this.ofFiles.listings ?? []));
-    return { ...this.ofCluster, logs, clients, hsms: this.hsms };
+    return { ...this.ofCluster, logs, clients, hsms: this.hsms, hold: this.ofFiles.hold };
   }
 }

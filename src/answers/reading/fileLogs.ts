@@ -13,6 +13,8 @@ export class FileLogs implements ReadableLogs {
   private isStale = true;
   private edition = 0;
   private shown: readonly ShownNote[] = [];
+  /** Releases the temporary files of the latest reading. */
+  private release: (() => void) | undefined;
 
   /** @param isBesideCluster whether the audit logs come from CloudWatch */
   constructor(
@@ -35,24 +37,34 @@ export class FileLogs implements ReadableLogs {
     return [...this.shown.slice(0, maxNotes), more];
   }
 
+  /** @param signal also ends the life of the logs that were read */
   async read(_search: Search, onRead: ReadListener, signal: AbortSignal): Promise<void> {
     this.isStale = false;
     const edition = this.edition++;
     // On a reload the old rows stay until all new ones are read.
-    const reading = new FileReading(
+    const reading: FileReading = new FileReading(
       signal,
-      (read) => edition === 0 && onRead({ ...read, edition }),
+      (read) => edition === 0 && onRead({ ...read, edition, hold: reading.hold }),
       this.isBesideCluster,
     );
+    const release = reading.hold();
     try {
       await reading.read(this.inputs());
+      const { logs, clients, listings, readTo, hold } = reading;
+      this.shown = reading.shownNotes;
+      onRead({ logs, clients, listings, edition, readTo, hold });
     } catch (error) {
       // The rows of the previous edition would read their text from a file that is gone.
       if (edition > 0 && !signal.aborted) onRead({ logs: [], edition, readTo: '' });
       throw error;
+    } finally {
+      // Not earlier, because threads may read the files until the reading has stopped.
+      this.release?.();
+      this.release = release;
+      if (signal.aborted) release();
+      else signal.addEventListener('abort', this.onAbort);
     }
-    const { logs, clients, listings, readTo } = reading;
-    this.shown = reading.shownNotes;
-    onRead({ logs, clients, listings, edition, readTo });
   }
+
+  private readonly onAbort = (): void => this.release?.();
 }

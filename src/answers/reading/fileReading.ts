@@ -49,6 +49,7 @@ export class FileReading {
   private readonly spill = new TextSpill();
   private folder = '';
   private isAlone = false;
+  private readonly holders = new Set<object>();
 
   constructor(
     private readonly signal: AbortSignal,
@@ -58,6 +59,17 @@ export class FileReading {
     this.disk = nodeDisk({ signal });
     this.notes = new InputNotes(this.disk);
   }
+
+  /** See `ReadLogs.hold`. */
+  readonly hold = (): (() => void) => {
+    const release = (): void => {
+      if (!this.holders.delete(release) || this.holders.size > 0) return;
+      this.disk.close();
+      this.spill.close();
+    };
+    this.holders.add(release);
+    return release;
+  };
 
   /** The lists of keys and users among the files. Each of the `logs` has them too. */
   get listings(): readonly NamedListing[] {

@@ -25,6 +25,11 @@ export interface ReadLogs extends ClientInput {
   readonly unread?: readonly SearchedTime[];
   /** While only other streams are still being read: the search whose own streams are done. */
   readonly doneSearch?: string | undefined;
+  /**
+   * Keeps the temporary files with the text of these logs, which otherwise go on a reload or when the tab closes.
+   * @returns a function that releases them
+   */
+  readonly hold?: (() => () => void) | undefined;
 }
 
 /** Called whenever more has been read. */

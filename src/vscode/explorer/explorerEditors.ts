@@ -107,11 +107,14 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
     const covered = reading.cover(search, closed.signal);
     if (isTail) reading.follow(audience);
     const subscription = reading.onDidChange(changed);
+    let release: (() => void) | undefined;
     return {
       logs: async () => {
         await covered;
         const { error, soFar } = reading;
         if (error !== undefined && soFar.logs.length === 0) throw error;
+        release?.();
+        release = closed.signal.aborted ? undefined : soFar.hold?.();
         const logs = soFar.logs.map((log) => sourceLog(log, search));
         const notes = error === undefined ? [] : [printable(error.message, 1024)];
         if (soFar.clients?.length)
@@ -122,6 +125,7 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
       },
       dispose: () => {
         closed.abort();
+        release?.();
         reading.leave(audience);
         vscode.Disposable.from(subscription, document).dispose();
       },

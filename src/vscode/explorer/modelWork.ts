@@ -47,6 +47,7 @@ export const firstLines = 60;
 export class ModelWork {
   /** The logs that the model currently shows. */
   taken: ReadLogs | undefined;
+  private releaseTaken: (() => void) | undefined;
   private wantedSearch: string | undefined;
   /** A search that threw, such as on a rotated file. It is retried after the next update. */
   private failedSearch: string | undefined;
@@ -103,6 +104,7 @@ export class ModelWork {
 
   dispose(): void {
     this.wantedSearch = undefined;
+    this.releaseTaken?.();
     this.lifetime.abort();
     this.searching.abort();
   }
@@ -227,7 +229,9 @@ export class ModelWork {
     }
     // What counts as missing depends on what was read.
     if (this.hasOtherUnread(read)) due.explain = true;
-    this.taken = read;
+    const release = this.lifetime.signal.aborted ? undefined : read.hold?.();
+    this.releaseTaken?.();
+    [this.taken, this.releaseTaken] = [read, release];
     this.wantedSearch ??= this.failedSearch;
     model.setState(state);
   }

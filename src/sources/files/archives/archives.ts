@@ -53,6 +53,11 @@ export class Archives {
     return undefined;
   }
 
+  close(): void {
+    this.opened.clear();
+    this.scratch.close();
+  }
+
   private async unpack(file: string): Promise<void> {
     const archive = archiveAround(file) ?? file;
     const stats = statSync(archive, { bigint: true });

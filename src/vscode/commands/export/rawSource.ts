@@ -49,7 +49,7 @@ export async function rawSources(
         rawSource(context, log.source, signal, log.isExplored === true ? log : undefined, disk),
       ),
     ),
-  );
+  ).finally(() => disk.close());
 }
 
 /** A log's bytes as stored or fetched, with their origin and how much of it they cover. */

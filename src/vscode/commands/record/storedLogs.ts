@@ -60,6 +60,7 @@ export async function compareStored<Reference extends SavedCheckpoint | Copy, Re
     } finally {
       ofCopy.end(false);
       notes.end(false);
+      disk.close();
       signal.throwIfAborted();
     }
   };

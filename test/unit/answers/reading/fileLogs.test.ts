@@ -5,7 +5,9 @@ import * as path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { exploredLog } from '../../../../src/answers/explorerModel/exploredLog';
 import { FileLogs } from '../../../../src/answers/reading/fileLogs';
-import type { ReadLogs } from '../../../../src/answers/reading/readableLogs';
+import { ReadAction, type ReadLogs } from '../../../../src/answers/reading/readableLogs';
+import { ChangedFile } from '../../../../src/sources/files/fileBytes';
+import { zipOf } from '../../../fixtures/archives';
 import { clientRecord } from '../../../fixtures/clientLines';
 import { events, raw } from '../../../fixtures/containers/readLog';
 import { recordForms } from '../../../fixtures/containers/recordForms';
@@ -45,6 +47,26 @@ describe('files in the explorer', () => {
       [events.length, 2],
     );
     assert.deepEqual(notes, []);
+  });
+
+  it('free an unpacked archive on a reload and on closing, unless it is held @slow', async () => {
+    const archive = write('logs.zip', zipOf({ 'audit.log': Buffer.alloc(6e6, raw) }));
+    const [files, tab] = [new FileLogs(() => [archive]), new AbortController()];
+    const editions: ReadLogs[] = [];
+    const reload = (): Promise<void> => {
+      files.want(ReadAction.reload);
+      return files.read(searched(''), (now) => (editions[now.edition] = now), tab.signal);
+    };
+    const readText = (edition: number, row: number) =>
+      editions[edition]!.logs[0]!.log.eventText(row);
+    await reload();
+    await reload();
+    assert.throws(() => readText(0, 5000), ChangedFile);
+    const release = editions[1]!.hold!();
+    tab.abort();
+    assert.match(readText(1, 5000), /Opcode/);
+    release();
+    assert.throws(() => readText(1, 9000), ChangedFile);
   });
 
   it('are read once if their folder is given too', async () => {
