@@ -2,6 +2,8 @@ import { createHash } from 'node:crypto';
 import { basename, dirname, join } from 'node:path';
 import * as l10n from '@vscode/l10n';
 import type { Fault } from '../../cluster/findings/activity/faults';
+import type { ArchiveFault } from '../../cluster/findings/detect/formerFaults';
+import { distinct } from '../../cluster/findings/series';
 import { skippedRecordsMessages } from '../../log/containers/notes/readingNotes';
 import {
   irregularEvents,
@@ -26,11 +28,18 @@ import type { LogFile } from './logFile';
 import type { Disk } from './disk';
 import { faultOf, type Note, type NoteCode } from '../note';
 import { OutOfMemory } from './memory';
+import { archiveAround } from '../../sources/files/archives/archives';
 import { ChangedFile } from '../../sources/files/fileBytes';
 import { readErrorMessage } from '../../sources/files/readErrors';
 import { SkippedFiles } from './skippedFiles';
 import { formatInteger } from '../../log/text/quantities';
-import { DamagedFile, ListingPipe, SkippedFile, UnfetchedParts } from './inputErrors';
+import {
+  DamagedArchive,
+  DamagedFile,
+  ListingPipe,
+  SkippedFile,
+  UnfetchedParts,
+} from './inputErrors';
 import { strayFaults } from './eventTraces';
 import { type Span, spansOf } from './readSpans';
 
@@ -87,7 +96,7 @@ export class InputNotes {
   /** In the order in which they came up. */
   readonly all: Note[] = [];
   /** What could hide a command from an audit. */
-  readonly faults: Fault[] = [];
+  readonly faults: ArchiveFault[] = [];
   /** For each file that is not read because of an archive, the one that has its bytes. */
   readonly copies = new Map<string, string>();
   /** The SHA-256 of each file that was not read, or only in part. */
@@ -104,6 +113,8 @@ export class InputNotes {
   private readonly files = new Map<string, FileState>();
   /** Maps a file to the folder operand in which it was found. */
   private readonly folders = new Map<string, string>();
+  /** Those that were found in a folder, and not given themselves. */
+  private readonly damagedArchives = new Set<string>();
   readonly skipped = new SkippedFiles();
   /** The `stemOf` each client log that was read. */
   private readonly clientStems = new Set<string>();
@@ -129,7 +140,7 @@ export class InputNotes {
     } catch (error) {
       this.failed(file.name, error);
     }
-    for (const note of file.notes?.() ?? []) this.addNote(note);
+    this.addNotesOf(file);
     if (file.version === undefined || (state.events > 0 && state.unread.length === 0)) return;
     const hash = createHash('sha256');
     try {
@@ -138,6 +149,15 @@ export class InputNotes {
       // Reading it as a log has reported that.
     }
     this.digests.set(file.name, hash.digest('hex'));
+  }
+
+  /** Adds what a log group has to say besides its events, unless that is already noted. */
+  addNotesOf(log: LogFile): void {
+    for (const note of log.notes?.() ?? []) {
+      const isSame = ({ code, file, sentence }: Note): boolean =>
+        code === note.code && file === note.file && sentence === note.sentence;
+      if (!this.all.some(isSame)) this.addNote(note);
+    }
   }
 
   read(file: string, { whole: batch }: Batch): void {
@@ -268,6 +288,9 @@ export class InputNotes {
       this.skipped.add(this.folders.get(file) ?? file, file, skipped);
       return;
     }
+    const archive = error instanceof DamagedArchive ? (archiveAround(file) ?? file) : undefined;
+    if (archive !== undefined && !join(this.folders.get(file) ?? file).startsWith(join(archive)))
+      this.damagedArchives.add(archive);
     const state = this.state(file);
     const reasons = error instanceof DamagedFile ? error.notes : [readUpTo(state, error, file)];
     const isOfData = error instanceof DamagedFile && !(error instanceof UnfetchedParts);
@@ -389,9 +412,32 @@ export class InputNotes {
     for (const [copy, file] of this.copies) if (used.has(file)) used.add(copy);
     const read = new Set(Array.from(used, (file) => this.folders.get(file)));
     for (const note of this.skipped.notes(read, [...this.files.values()])) this.addNote(note);
-    for (const [at, fault] of this.faults.entries())
-      if (fault.time === undefined)
-        this.faults[at] = { ...fault, sha256: this.digests.get(fault.file) };
+    this.identifyFaults();
+  }
+
+  /** The damaged archive in a folder that a file is, or is in. */
+  findDamagedArchive(file: string | undefined): string | undefined {
+    if (file === undefined || this.damagedArchives.size === 0) return undefined;
+    const archive = archiveAround(file) ?? file;
+    return this.damagedArchives.has(archive) ? archive : undefined;
+  }
+
+  /** Adds to the faults of whole files what reviews and baselines know them by. */
+  private identifyFaults(): void {
+    const { damagedArchives, faults } = this;
+    const files = damagedArchives.size > 0 ? [...this.folders.keys()] : [];
+    const soundArchives = distinct(files.map(archiveAround)).filter(
+      (one) => !damagedArchives.has(one),
+    );
+    for (const [at, fault] of faults.entries()) {
+      if (fault.time !== undefined) continue;
+      const archive = this.findDamagedArchive(fault.file);
+      faults[at] = {
+        ...fault,
+        sha256: fault.sha256 ?? this.digests.get(fault.file),
+        ...(archive && { archive, soundArchives }),
+      };
+    }
   }
 
   /** An object of an archive may hold only records that are skipped. */

@@ -21,6 +21,8 @@ export interface FiledLogs {
   /** The number of events that belong to no day. */
   readonly untimed: number;
   readonly hasUnread: boolean;
+  /** Whether all that is unread is in damaged archives that lie in a folder of logs. */
+  readonly lacksOnlyArchives: boolean;
 }
 
 /** Files the events of logs as they are read. */
@@ -64,8 +66,17 @@ export class Filing {
       );
     }
     // Nobody can mend a log group, so its unknown entries are left out like any other text.
-    const hasUnread = notes.all.some((note) => isUnread(note) && note.code !== 'other-form');
-    return { boots: this.filed.boots, cluster, untimed, hasUnread };
+    const unread = notes.all.filter((note) => isUnread(note) && note.code !== 'other-form');
+    const lacksOnlyArchives = unread.every(
+      ({ code, file }) => code === 'damaged' && notes.findDamagedArchive(file) !== undefined,
+    );
+    return {
+      boots: this.filed.boots,
+      cluster,
+      untimed,
+      hasUnread: unread.length > 0,
+      lacksOnlyArchives,
+    };
   }
 }
 

@@ -124,8 +124,9 @@ export async function verificationOfFiled(
     ranges.some(({ reason }) => reason && reason !== 'before-since' && reason !== 'after-until');
   let result: Verification['result'] = isOpen ? 'incomplete' : 'unchanged';
   if (events.changed + events.missing > 0) result = 'changed';
-  // Damage may look like a change.
-  if (logs.hasUnread || copy?.hasUnread === true) result = 'incomplete';
+  // Damage may look like a change. A damaged archive does not matter if every event was found without it.
+  const isProven = result === 'unchanged' && logs.lacksOnlyArchives;
+  if ((logs.hasUnread && !isProven) || copy?.hasUnread === true) result = 'incomplete';
   const cluster = logs.cluster ?? reference.cluster;
   return { result, cluster, saved, since, until, expiry, shortened, events, ranges };
 }

@@ -1,6 +1,6 @@
 /** Compares a verdict with a baseline. */
 import * as l10n from '@vscode/l10n';
-import { isOpen } from '../../cluster/findings/detect/finding';
+import { type Finding, isOpen } from '../../cluster/findings/detect/finding';
 import { coversOf, newsSince } from '../../cluster/findings/incidents/coverage';
 import {
   expiredReportOf,
@@ -12,7 +12,7 @@ import {
 import { formatNames } from '../../cluster/findings/phrases';
 import { distinct } from '../../cluster/findings/series';
 import { withoutReported, type Verdict } from '../../cluster/findings/verdict';
-import type { DescribedFinding } from '../../cluster/findings/words/describedFinding';
+import { DescribedFinding } from '../../cluster/findings/words/describedFinding';
 import { formerIncidentNotes } from '../../cluster/findings/words/formerIncidents';
 import { formatNews } from '../../cluster/findings/words/incidentFrame';
 import { formerNames } from '../../log/event/hsmId';
@@ -106,6 +106,10 @@ export function alertsOf(
   );
   const byRule = groupedBy([...(results?.values() ?? [])], ({ rule }) => rule);
   const wasJudged = judgedTest(verdict, results && baseline?.judged, baseline?.endUsecs ?? NaN);
+  const wasReported = (former: Finding): boolean => {
+    const { covers } = results?.get(fingerprinter()(new DescribedFinding(former).identity)) ?? {};
+    return (covers?.missing ?? 0) >= former.rows.length;
+  };
   return open.map((finding, at): Alert => {
     const { otherIdentities, rule, level, last, isState, incident, plain } = finding;
     const fingerprint = fingerprints[at] ?? '';
@@ -114,6 +118,8 @@ export function alertsOf(
     const reported = { rule: rule.id, level, last, through, incident, covers };
     const alert = { finding, fingerprint, reported, news: [] };
     if (baseline === undefined) return { ...alert, novelty: undefined };
+    if (plain.formerFindings?.some((all) => all.every(wasReported)))
+      return { ...alert, novelty: 'unchanged' };
     // Another rule may have reported the same commands.
     const prints = [fingerprint, ...otherIdentities.map((one) => fingerprinter()(one))];
     const ends = isState || rule.method === undefined ? [] : endsOf(reported);

@@ -12,19 +12,50 @@ import type { ColumnOf } from '../rules/tableSchemas';
 import { byTime, dayOf, distinct } from '../series';
 import { describeFaults } from './faultWords';
 import type { Finding } from './finding';
+import { listFormerFaults, toFormerFault } from './formerFaults';
 
 type FaultRow = FactRow<ColumnOf<'faults'>> & { readonly fault: Fault };
+
+type FindException = (finding: Finding, row: FactRow) => Exception | undefined;
 
 /** @param exceptionOf applied here, because a finding counts only the days of its own rows */
 export function faultFindings(
   context: AuditContext,
-  exceptionOf: (finding: Finding, row: FactRow) => Exception | undefined,
+  exceptionOf: FindException,
 ): readonly Finding[] {
+  const { faults } = context.facts;
+  const formerAudits = listFormerFaults(faults).map((some) =>
+    groupFaults(some, context, exceptionOf),
+  );
+  return groupFaults(faults, context, exceptionOf).map((finding) => {
+    if (!finding.content) return finding;
+    const keys = new Set(finding.rows.map(({ fault }) => groupKeyOf(toFormerFault(fault))));
+    const formerFindings = formerAudits.map((audit) =>
+      audit
+        .filter(
+          ({ exception, rows }) =>
+            !exception && rows.some(({ fault }) => keys.has(groupKeyOf(fault))),
+        )
+        .map((one) => ({ ...one, content: '' })),
+    );
+    return { ...finding, formerFindings: formerFindings.filter(({ length }) => length > 0) };
+  });
+}
+
+function groupKeyOf(fault: Fault): string {
+  return `${fault.kind} ${hsmOf(fault) ?? ''}`;
+}
+
+function groupFaults(
+  faults: readonly Fault[],
+  context: AuditContext,
+  exceptionOf: FindException,
+): readonly Finding<FaultRow>[] {
   const { facts } = context;
   const rule = context.rule('not-audited');
   if (rule === undefined) return [];
-  const rows = facts.faults.flatMap((one) => ((one.time ?? 0) < facts.to ? rowOf(one, facts) : []));
-  const groups = groupedBy(rows.sort(byTime), ({ fault }) => `${fault.kind} ${hsmOf(fault) ?? ''}`);
+  const rows = faults.flatMap((one) => ((one.time ?? 0) < facts.to ? rowOf(one, facts) : []));
+  const groups = groupedBy(rows.sort(byTime), ({ fault }) => groupKeyOf(fault));
   return [...groups].flatMap(([key, all]) => {
     const { kind, hsm = '' } = all[0].fault;
     const files = distinct(all.map(({ fault }) => (hsmOf(fault) ? undefined : fileOf(fault))));
@@ -38,7 +69,11 @@ export function faultFindings(
       describe: (some) => describeFaults(some.map(({ fault }) => fault)),
       why: () => l10n.t('It could hide a command, since no rule can see it.'),
     };
-    const parts = groupedBy(all, (row) => exceptionOf(finding, row));
+    const parts = groupedBy(
+      all,
+      (row) =>
+        exceptionOf(finding, row) ?? exceptionOf(finding, rowOf(toFormerFault(row.fault), facts)),
+    );
     return Array.from(parts, ([exception, own]) => {
       const content = own
         .map(({ fault }) => fault.sha256 ?? '')

@@ -10,7 +10,13 @@ import { idsEndingIn, possibleIdsOf } from './formerIds';
 import { idOf } from './incidentIds';
 import { byStart, linkFindings } from './links';
 import { recurrencesOf, type Part } from './recurrences';
-import { extentOf, reviewStateOf, type Extent, type ReviewState } from './reviews';
+import {
+  extentOf,
+  findFormerReviews,
+  reviewStateOf,
+  type Extent,
+  type ReviewState,
+} from './reviews';
 
 /** What is known about an incident apart from its findings. It stays the same if only some of those are shown. */
 export interface IncidentRecord extends ReviewState {
@@ -119,7 +125,12 @@ function* recordsOf(
     const extent = once(() => extentOf(members, context));
     // The next review of a file must not take an id that covers only its name.
     const id = members[0]?.content && !state.review ? own : (formerIds[0] ?? own);
-    const record = { id, possibleIds, formerIds, extent, ...state };
+    const older = state.review
+      ? []
+      : members.flatMap((one) => findFormerReviews(one, reviews, context));
+    formerIds.push(...older.map(({ incident }) => incident));
+    const closed = older[0] && { review: older[0], lapsedReview: undefined, news: [] };
+    const record = { id, possibleIds, formerIds, extent, ...(closed ?? state) };
     return seen.map((part) => [part, record] as const);
   });
   return new Map(records);

@@ -8,7 +8,7 @@ import { byLevel, isSerious, timeOfId, type Covers, type Review } from '../rules
 import { distinct, endOf, startOf } from '../series';
 import { coversOf, eventTimesOf, isOfRefusals, newsSince } from './coverage';
 import { possibleIdsOf } from './formerIds';
-import { latestOf } from './incidentIds';
+import { idAfter, latestOf } from './incidentIds';
 
 export interface ReviewState {
   /** The review that closes the incident, if any. */
@@ -81,6 +81,19 @@ export function reviewStateOf(
   return review === undefined
     ? { review, lapsedReview: own.at(-1), news: news ?? [] }
     : { review, lapsedReview: undefined, news: [] };
+}
+
+/** The reviews of version 0.4.0 that together close a finding about unread files; empty if there are none. */
+export function findFormerReviews(
+  { formerFindings = [] }: Finding,
+  reviews: readonly Review[],
+  context: AuditContext,
+): readonly Review[] {
+  const findReview = (former: Finding): Review | undefined => {
+    const own = reviews.filter(({ incident }) => incident === idAfter(former, context));
+    return reviewStateOf([former], [own], context).review;
+  };
+  return distinct(formerFindings.find((all) => all.every(findReview))?.map(findReview) ?? []);
 }
 
 /** The most further findings that are named. */

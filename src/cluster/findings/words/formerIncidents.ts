@@ -2,6 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import type { AuditContext } from '../activity/auditContext';
 import type { NotTested } from '../detect/needs';
+import { idAfter } from '../incidents/incidentIds';
 import { formatSome } from '../phrases';
 import { timeOfId, type RuleId } from '../rules/rule';
 import { distinct } from '../series';
@@ -35,6 +36,8 @@ export function formerIncidentNotes(
   );
   if (isPart || absent.length === 0) return [];
   const names = new Set(incidents.flatMap((incident) => incident.record.possibleIds()));
+  for (const { plain } of incidents.flatMap(({ findings }) => findings))
+    for (const former of plain.formerFindings?.flat() ?? []) names.add(idAfter(former, context));
   const gone = absent.filter((id) => !names.has(id));
   if (gone.length === 0) return [];
   return [l10n.t('Reported earlier, and no longer an incident: {0}.', formatSome(gone, String))];

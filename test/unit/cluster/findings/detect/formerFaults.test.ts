@@ -1,0 +1,71 @@
+import assert from 'node:assert/strict';
+import * as fs from 'node:fs';
+import * as path from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { temporaryFolder, type TemporaryFolder } from '../../../../host/temporaryFolder';
+import { runOnDisk } from '../../../cli/fakeIo';
+
+// The releases audited `logs` alone, and mixed with `more`: a sound zip, a cut gzip file and an xz file.
+describe('a damaged archive among the logs', () => {
+  let folder: TemporaryFolder;
+  const at = (name: string): string => path.join(folder.path, name);
+  beforeEach(async () => {
+    folder = await temporaryFolder('damaged');
+    fs.cpSync('test/fixtures/released/damagedArchive', folder.path, { recursive: true });
+  });
+  afterEach(() => folder.remove());
+
+  const audit = (...words: string[]) =>
+    runOnDisk(['audit', at('logs'), '--fail-on=high', ...words]);
+
+  /** The exit codes with a stored review and with a stored baseline. */
+  async function auditWith(stored: string): Promise<readonly number[]> {
+    const more = stored.startsWith('mixed') ? [at('more')] : [];
+    fs.writeFileSync(at('baseline'), gunzipSync(fs.readFileSync(at(`${stored}.sarif.gz`))));
+    const reviewed = await audit(...more, '--rules', at(`${stored}.json`));
+    return [reviewed.code, (await audit(...more, '--baseline', at('baseline'))).code];
+  }
+
+  for (const stored of ['alone-0.4.0', 'mixed-0.4.0', 'alone-0.5.0', 'mixed-0.5.0']) {
+    it(`is closed by the review and baseline ${stored}, unlike a second one of its name`, async () => {
+      assert.deepEqual(await auditWith(stored), [0, 0]);
+      fs.cpSync(at('logs/download.zip'), at('logs/next/download.zip'));
+      assert.deepEqual(await auditWith(stored), [2, 2]);
+    });
+  }
+
+  it('stays closed when a sound archive is added, but hides no other damaged file', async () => {
+    fs.cpSync(at('more/sound.zip'), at('logs/sound.zip'));
+    assert.deepEqual(await auditWith('alone-0.4.0'), [0, 0]);
+    fs.cpSync(at('more/cut.gz'), at('logs/cut.gz'));
+    assert.deepEqual(await auditWith('alone-0.4.0'), [2, 2]);
+  });
+
+  it('is covered by an exception for the kind that it had in either release', async () => {
+    for (const kind of ['unknown-file', 'damaged-file']) {
+      const exception = {
+        rule: 'not-audited',
+        where: { kind, file: 'download.zip' },
+        reason: 'Known',
+        until: '2099-12-31',
+      };
+      fs.writeFileSync(at('rules.json'), JSON.stringify({ exceptions: [exception] }));
+      assert.equal((await audit('--rules', at('rules.json'))).code, 0, kind);
+    }
+  });
+
+  it('fails verify only if it was named, or events are not found elsewhere', async () => {
+    const verify = (...logs: string[]) =>
+      runOnDisk(['verify', ...logs.map(at), '--against', at('checkpoint-0.4.0.json')]);
+    const { code, complaints } = await verify('logs');
+    assert.equal(code, 0);
+    assert.match(complaints, /download\.zip: the archive is damaged/);
+    const files = fs
+      .readdirSync(at('logs'))
+      .sort()
+      .map((name) => `logs/${name}`);
+    assert.equal((await verify(...files)).code, 2);
+    fs.rmSync(at(files.at(-1)!));
+    assert.equal((await verify('logs')).code, 2);
+  });
+});
