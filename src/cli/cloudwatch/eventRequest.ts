@@ -38,9 +38,9 @@ export async function resolveEventRequest(
   io: Io,
   now: number,
   signal: AbortSignal,
-  since?: number,
+  { since, retriesLists = true }: { readonly since?: number; readonly retriesLists?: boolean } = {},
 ): Promise<EventRequest> {
-  const source = await sourceOf(words, io, signal);
+  const source = await sourceOf(words, io, signal, { retriesLists });
   const cluster = clusterOf(words.words[0] ?? '');
   const range = timeRangeOf(words, now, since);
   const printer = new EventPrinter(io, words);

@@ -79,6 +79,7 @@ async function run(words: CommandArgs, io: Io, signal: AbortSignal): Promise<Com
   });
   await progress.during(async () => {
     for await (const events of withRecognisedStart(fetched.events())) {
+      if (fetched.unread.length > 0) io.requireExitCode?.();
       await printer.print(
         query.where === undefined
           ? events

@@ -3,7 +3,7 @@ import type { StreamEvent } from '../../sources/fetch/eventMerge';
 import { FetchedRange, type RangeRequest } from '../../sources/fetch/fetchedRange';
 import type { Unread } from '../../sources/fetch/rangeFetch';
 import { fewStreams } from '../../sources/fetch/fetchPlan';
-import type { StreamName } from '../../sources/logGroup';
+import type { KnownStream } from '../../sources/logGroup';
 import { firstPage } from '../../sources/logSource';
 import { endOfTime, type TimeRange } from '../../sources/timeRange';
 
@@ -11,14 +11,21 @@ import { endOfTime, type TimeRange } from '../../sources/timeRange';
 export const marginMs = 86_400_000;
 /** The margin before a period. Only a clock that is ahead prints a time after the timestamp. */
 const driftMs = 15 * 60_000;
+/** Among more streams, the short-lived ones take fewer requests if they are fetched together. */
+const manyStreams = 20;
 
 /** Fetches the events whose printed times are in a range, and some around them. */
 export class FetchedPeriod {
-  readonly unread: Unread[] = [];
+  private readonly fetches: FetchedRange[] = [];
   /** The latest entry of each stream so far. */
   private readonly latest = new Map<string, StreamEvent>();
 
   constructor(private readonly asked: RangeRequest) {}
+
+  /** What is missing before the last event that was yielded, or at the end, at all. */
+  get unread(): readonly Unread[] {
+    return this.fetches.flatMap(({ unread }) => unread);
+  }
 
   async *events(): AsyncIterable<readonly StreamEvent[]> {
     const { streams, range } = this.asked;
@@ -30,16 +37,41 @@ export class FetchedPeriod {
     const to = Math.min(endOfTime, range.to + marginMs);
     yield* this.fetch(streams, { from, to });
     // Events that were delayed or imported can have any later timestamp.
-    const behind = streams.filter(({ name }) => !this.isPast(name));
-    yield* this.fetch(behind, { from: to, to: endOfTime });
+    const later = { from: to, to: endOfTime };
+    const unfinished = streams.filter(({ name }) => !this.isPast(this.latest.get(name)));
+    const next = await this.peek(unfinished, later);
+    const past = next.filter((entry) => this.isPast(entry));
+    const behind = unfinished.filter((one) => !past.some(({ stream }) => stream === one));
+    yield* this.fetch(behind, later);
+    if (past.length > 0) yield this.remember(past);
     // An idle cluster must not pass for an empty log group. The list hints where to find an event.
     const hint = Math.min(from, newest[0]?.lastEventTime ?? 0);
     if (this.seemsEmpty) yield* this.fetch(streams, { from: hint, to: from });
     if (this.seemsEmpty) yield* this.fetch(streams, { from: 0, to: hint });
   }
 
+  /** Reads the first event in a range, for the streams that may be costly to fetch there. */
+  private async peek(streams: readonly KnownStream[], range: TimeRange): Promise<StreamEvent[]> {
+    if (range.from >= range.to) return [];
+    const { source, signal } = this.asked;
+    const active = streams.filter(({ lastEventTime = Infinity }) => lastEventTime >= range.from);
+    const costly = active.length > manyStreams ? active.filter(isLongLived) : active;
+    const options = { direction: 'newer', range, pageEvents: 1 } as const;
+    const entries = costly.map(async (stream) => {
+      // The fetch reports a failure that lasts.
+      const [event] = await firstPage(source, stream, signal, options).catch(() => []);
+      return event === undefined ? [] : [{ stream, event }];
+    });
+    return (await Promise.all(entries)).flat();
+  }
+
+  private remember(entries: readonly StreamEvent[]): readonly StreamEvent[] {
+    for (const entry of entries) this.latest.set(entry.stream.name, entry);
+    return entries;
+  }
+
   /** How far the printed time of a stream's newest event is ahead of its timestamp, in ms. */
-  private async leadOf(stream: StreamName): Promise<number> {
+  private async leadOf(stream: KnownStream): Promise<number> {
     const { source, signal } = this.asked;
     // The fetch reports a failure that lasts.
     const page = await firstPage(source, stream, signal, { pageEvents: 1 }).catch(() => undefined);
@@ -54,23 +86,23 @@ export class FetchedPeriod {
     return this.unread.length === 0 && fetchedBatch([...this.latest.values()]).length === 0;
   }
 
-  /** Whether a stream has reached the end of the range, by its printed times. */
-  private isPast(stream: string): boolean {
-    const entry = this.latest.get(stream);
+  /** Whether an entry's printed time is after the range. */
+  private isPast(entry: StreamEvent | undefined): boolean {
     const batch = fetchedBatch(entry === undefined ? [] : [entry]);
     return batch.length > 0 && batch.time(0) >= this.asked.range.to * 1000;
   }
 
   private async *fetch(
-    streams: readonly StreamName[],
+    streams: readonly KnownStream[],
     range: TimeRange,
   ): AsyncIterable<readonly StreamEvent[]> {
     if (range.from >= range.to) return;
     const fetched = new FetchedRange({ ...this.asked, streams, range });
-    for await (const entries of fetched.events()) {
-      for (const entry of entries) this.latest.set(entry.stream.name, entry);
-      yield entries;
-    }
-    this.unread.push(...fetched.unread);
+    this.fetches.push(fetched);
+    for await (const entries of fetched.events()) yield this.remember(entries);
   }
+}
+
+function isLongLived({ creationTime = 0, lastEventTime = Infinity }: KnownStream): boolean {
+  return lastEventTime - creationTime > marginMs;
 }

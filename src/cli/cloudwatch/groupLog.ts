@@ -27,6 +27,8 @@ import { FetchedClients } from './fetchedClients';
 import { FetchedPeriod } from './fetchedPeriod';
 import { FetchedRange } from '../../sources/fetch/fetchedRange';
 
+type GroupFetch = FetchedRange | FetchedPeriod | CachedStreams;
+
 interface GroupOptions {
   /** Whether to read client logs; otherwise their lines are stray text. */
   readonly hasClients?: boolean;
@@ -48,7 +50,7 @@ export function groupLog(
   options: GroupOptions,
 ): ExpiringLog {
   let source: LogSource | undefined;
-  let cache: CachedStreams | undefined;
+  let fetched: GroupFetch | undefined;
   const asksTrail = words.values['no-cloudtrail'] !== true;
   const begun = io.now?.() ?? systemClock.now();
   return {
@@ -58,8 +60,8 @@ export function groupLog(
     get readAt() {
       return begun + (source?.clockAhead ?? 0);
     },
-    lapses: () => cache?.lapses ?? [],
-    notes: () => (cache === undefined ? [] : cacheNotes(cache)),
+    lapses: () => (fetched instanceof CachedStreams ? fetched.lapses : []),
+    notes: () => (fetched === undefined ? [] : omissionNotes(name, fetched)),
     async hsms() {
       const health = await source?.health?.();
       return (await health?.facts(clusterOf(name)))?.hsms;
@@ -79,13 +81,13 @@ export function groupLog(
         const mistake = validateGroups(own);
         if (mistake !== undefined) throw new HumanError(`${mistake}.`);
         source = await sourceOf(own, io, signal);
-        const fetched = await wholeGroup(source, own, io, signal, options);
+        fetched = await wholeGroup(source, own, io, signal, options);
         // Named streams are not listed, so the log group may not exist.
         mayBePath &&= namedStreams(own) !== undefined;
-        if (fetched instanceof CachedStreams) cache = fetched;
         const clients = options.hasClients ? new FetchedClients() : undefined;
         for await (const events of fetched.events()) {
           mayBePath = false;
+          if (omissionNotes(name, fetched).length > 0) io.requireExitCode?.();
           options.onFetched?.(events.length);
           for (const run of clients?.split(events) ?? [events])
             yield run instanceof ClientBatch ? run : fetchedBatch(run);
@@ -109,8 +111,11 @@ export function groupLog(
   };
 }
 
-function cacheNotes({ deleted, damage }: CachedStreams): readonly Note[] {
+/** Says what is missing among the events that have been yielded so far. */
+function omissionNotes(file: string, fetched: GroupFetch): readonly Note[] {
+  const { deleted = [], damage = [] } = fetched instanceof CachedStreams ? fetched : {};
   return [
+    ...unreadMessages(fetched.unread).map((sentence): Note => ({ code: 'unread', file, sentence })),
     ...deleted.map(({ stream: hsm, sentence, hasExpired }): Note => {
       return { code: hasExpired ? 'skipped' : 'deleted-stream', file: undefined, hsm, sentence };
     }),
@@ -125,7 +130,7 @@ async function wholeGroup(
   io: Io,
   signal: AbortSignal,
   { since = allTime.from, period }: GroupOptions,
-): Promise<FetchedRange | FetchedPeriod | CachedStreams> {
+): Promise<GroupFetch> {
   const cluster = clusterOf(words.words[0] ?? '');
   const folder = stringValue(words, 'cache');
   const refetch = stringValue(words, 'refetch');

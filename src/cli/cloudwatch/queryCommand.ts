@@ -134,6 +134,7 @@ async function run(words: CommandArgs, io: Io, signal: AbortSignal): Promise<Com
     return { isWhole: true, hasMatch: true };
   }
   const table = await tableOf(insights, asked, signal, retryReporter(io));
+  if (table.unread.length > 0) io.requireExitCode?.();
   await io.write(tableText(table, stringValue(words, 'format'), words.values.local === true, io));
   tell(io, ...clockNotes(words, insights, back), ...notes(table, asked));
   return { isWhole: table.unread.length === 0, hasMatch: table.rows.length > 0 };

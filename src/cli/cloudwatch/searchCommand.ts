@@ -76,7 +76,9 @@ export async function printFound(
   back: number,
 ): Promise<CommandResult> {
   const now = systemClock.now();
-  const asked = await resolveEventRequest(words, io, now, signal, Math.max(0, now - back));
+  const asked = await resolveEventRequest(words, io, now, signal, {
+    since: Math.max(0, now - back),
+  });
   const { source, cluster, streams, printer } = asked;
   tell(io, ...searchWarnings(words));
   const range = searchableRange(asked.range);
@@ -95,6 +97,7 @@ export async function printFound(
       },
     ),
   );
+  if (result.unread.length > 0) io.requireExitCode?.();
   await printer.print(
     result.events.map(({ stream, ...event }): StreamEvent => ({
       stream: { cluster, name: stream },

@@ -49,7 +49,10 @@ export const tail: Command = {
     untilInterrupted(words, io, async (stopping) => {
       tell(io, ...searchWarnings(words));
       const start = systemClock.now();
-      const asked = await resolveEventRequest(words, io, start, stopping.signal);
+      // A tail keeps reading its known streams while the list fails.
+      const asked = await resolveEventRequest(words, io, start, stopping.signal, {
+        retriesLists: false,
+      });
       const { cluster, streams, printer, source } = asked;
       const rangeAt = (now: number) => timeRangeOf(words, now, now - defaultBack, true);
       printRange(words, io, rangeAt(start));
@@ -68,6 +71,7 @@ export const tail: Command = {
         onState(state) {
           reportChange(io, told, state);
           told = state;
+          if (state.failure !== undefined) io.requireExitCode?.();
         },
       });
       for await (const batch of events) {
@@ -77,6 +81,7 @@ export const tail: Command = {
         if (!hasReported) printer.reportLeftOut();
         if (printer.isFull) break;
       }
+      if (told?.failure !== undefined) throw told.failure;
       return { isWhole: true, hasMatch: printer.count > 0 };
     }),
 };

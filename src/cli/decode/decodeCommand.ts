@@ -73,6 +73,7 @@ export const decode: Command = {
     } catch (error) {
       complaints.changed(error);
     }
+    for (const file of given) complaints.addNotesOf(file);
     where?.end();
     complaints.reportIrregularities(format.shows);
     const isShown = where === undefined && files.length === 1 && format.between !== undefined;

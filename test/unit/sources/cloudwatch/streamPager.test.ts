@@ -1,0 +1,127 @@
+import assert from 'node:assert/strict';
+import fc from 'fast-check';
+import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchSource';
+import { clusterAt, type StoredEvent } from '../../../../src/sources/logGroup';
+import { firstPage, type ReadOptions } from '../../../../src/sources/logSource';
+import type { Endpoint } from '../../../endpoint/server';
+import { numberedEvent, numberedEvents } from '../../../fixtures/clusterTab';
+import { eagerRates } from '../../../fixtures/eagerRates';
+import { caseCount } from '../../../host/caseCount';
+import { useGroupEndpoint } from '../../cli/cloudwatch/groupEndpoint';
+
+const group = '/aws/cloudhsm/cluster-2kzrxm4nwde';
+const stream = { cluster: clusterAt(group), name: 'hsm-old' };
+const dayMs = 86_400_000;
+const now = Date.now();
+
+describe('paging through a stream @slow', () => {
+  let endpoint: Endpoint;
+  const connect = (): CloudWatchSource =>
+    new CloudWatchSource(
+      { name: 'test', region: 'us-east-1', endpoint: endpoint.url },
+      { rates: eagerRates() },
+    );
+  const denySearch = () =>
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'FilterLogEvents' });
+
+  /** Resumes by token after every page, as a raw tab does. */
+  async function readAll(direction: ReadOptions['direction']): Promise<StoredEvent[]> {
+    const source = connect();
+    const pages: (readonly StoredEvent[])[] = [];
+    let from: string | undefined;
+    do {
+      for await (const { events, next } of source.read(stream, { direction, from })) {
+        pages.push(events);
+        from = next;
+        break;
+      }
+    } while (from !== undefined);
+    return (direction === 'newer' ? pages : pages.toReversed()).flat();
+  }
+
+  describe('whose pages cover a day each', () => {
+    const { run } = useGroupEndpoint(group, (started) => (endpoint = started), {
+      pageLimits: { spanMs: dayMs, events: 3 },
+    });
+
+    for (const years of [1, 5]) {
+      it(`finds the end of an HSM in a few requests after ${years} years`, async () => {
+        const events = numberedEvents(300, now - years * 365 * dayMs, 1000);
+        endpoint.store.seed(group, stream.name, events);
+        assert.deepEqual(await firstPage(connect(), stream), events.slice(-3));
+        assert.equal(endpoint.requests.length, 6);
+      });
+    }
+
+    it('decodes the last hour beside such an HSM in a few requests', async () => {
+      endpoint.store.seed(group, stream.name, numberedEvents(6, now - 365 * dayMs, 1000));
+      endpoint.store.seed(group, 'hsm-new', numberedEvents(2, Date.now(), 1000));
+      const { code, output } = await run(['decode', '--since', '1h', '--format', 'ndjson']);
+      assert.deepEqual([code, output.trim().split('\n').length], [0, 2]);
+      assert.ok(endpoint.requests.length <= 15, String(endpoint.requests.length));
+    });
+
+    it('finds an event that is later than the list says', async () => {
+      const late = numberedEvent(now - 10 * dayMs, 6);
+      endpoint.store.seed(group, stream.name, numberedEvents(6, now - 365 * dayMs, 1000));
+      endpoint.store.seed(group, stream.name, [{ ...late, ingestionTime: Date.now() }]);
+      assert.deepEqual(await firstPage(connect(), stream), [late]);
+    });
+
+    it('reads every event once, whatever lies between them', () => {
+      const scenario = fc.record({
+        pauses: fc.array(fc.constantFrom(0, 0, 0, 1, dayMs, 6 * dayMs), {
+          maxLength: 14,
+          size: 'max',
+        }),
+        direction: fc.constantFrom('newer', 'older'),
+        emptyPages: fc.record({ after: fc.nat(8), next: fc.nat(8) }),
+        searchFault: fc.constantFrom(undefined, undefined, 'accessDenied', 'emptyPage'),
+      });
+      const isWhole = fc.asyncProperty(
+        scenario,
+        async ({ pauses, direction, emptyPages, searchFault }) => {
+          let time = now - 5 * dayMs - pauses.reduce((sum, pause) => sum + pause, 0);
+          const events = pauses.map((pause, at) => numberedEvent((time += pause), at));
+          endpoint.store.seed(group, stream.name, events);
+          endpoint.faults.add({ kind: 'emptyPage' }, { operation: 'GetLogEvents', ...emptyPages });
+          if (searchFault)
+            endpoint.faults.add({ kind: searchFault }, { operation: 'FilterLogEvents' });
+          const read = await readAll(direction);
+          endpoint.faults.clear();
+          endpoint.store.deleteStream(group, stream.name);
+          assert.deepEqual(read, events);
+        },
+      );
+      return fc.assert(isWhole, { numRuns: caseCount(60) });
+    });
+  });
+
+  for (const endless of [['forward'], ['forward', 'backward']] as const) {
+    describe(`that has expired, and gives new tokens ${endless.join(' and ')} for ever`, () => {
+      const { run } = useGroupEndpoint(group, (started) => (endpoint = started), {
+        pageLimits: { endless },
+      });
+      beforeEach(() => {
+        endpoint.store.seed(group, 'hsm-new', numberedEvents(2, now, 1000));
+        endpoint.store.seed(group, stream.name, numberedEvents(6, now - 9 * dayMs, 1000));
+        endpoint.store.group(group).streams.get(stream.name)!.events.expire(now);
+      });
+
+      it('ends once a search has found nothing', async () => {
+        assert.deepEqual([await readAll('newer'), await readAll('older')], [[], []]);
+        const { code, complaints } = await run(['fetch']);
+        assert.deepEqual([code, complaints], [0, '']);
+      });
+
+      it('ends without a search too, and says what it could not confirm', async () => {
+        denySearch();
+        const { code, output, complaints } = await run(['fetch']);
+        assert.equal(output.match(/Time: /g)?.length, 2);
+        assert.equal(code, endless.length - 1);
+        if (code > 0)
+          assert.match(complaints, /hsm-old was not fully read.*Allow logs:FilterLogEvents/);
+      });
+    });
+  }
+});
