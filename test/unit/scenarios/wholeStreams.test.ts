@@ -7,9 +7,7 @@ import * as path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import fc from 'fast-check';
 import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSource';
-import { CachedStreams } from '../../../src/sources/archive/cachedStreams';
 import { HumanError } from '../../../src/sources/humanError';
-import { allStreams } from '../../../src/sources/logSource';
 import { type Endpoint, startEndpoint } from '../../endpoint/server';
 import { appendStep, ChangingGroup, serviceStep, streamNames } from '../../fixtures/changingGroup';
 import { ClusterTab, type TabOptions } from '../../fixtures/clusterTab';
@@ -22,6 +20,7 @@ import { until } from '../../host/until';
 import { runCommand } from '../cli/fakeIo';
 import { type AwsFiles, makeAwsFiles } from '../sources/cloudwatch/awsFiles';
 import { type ScratchSpool, scratchSpool, stream } from '../sources/fetch/scratchSpool';
+import { CacheRuns, cacheStep } from './cacheRuns';
 
 const { cluster } = stream;
 const region = 'us-east-1';
@@ -34,7 +33,8 @@ const userStep = fc.oneof(
     /** The user switches tabs after so many requests, and comes back. */
     leavesAfter: fc.option(fc.nat(8), { freq: 2 }),
   }),
-  fc.record({ user: fc.constantFrom('reload', '--cache') }),
+  fc.record({ user: fc.constant('reload') }),
+  { arbitrary: cacheStep, weight: 4 },
   fc.record({ user: fc.constant('fetch'), back: fc.constantFrom(hour, 72 * hour, 9000 * hour) }),
   fc.record({ user: fc.constant('live'), isPushed: fc.boolean(), meanwhile: appendStep }),
 );
@@ -43,6 +43,8 @@ type UserStep = typeof userStep extends fc.Arbitrary<infer Step> ? Step : never;
 const story = fc.record({
   streams: fc.constantFrom(1, 3, streamNames.length),
   pageEvents: fc.constantFrom(3, 1000),
+  pageSpanMs: fc.constantFrom(undefined, 72 * hour),
+  hasEndlessTokens: fc.boolean(),
   listLagMs: fc.constantFrom(0, hour, Infinity),
   isSearchDenied: fc.boolean(),
   rounds: fc.array(fc.tuple(fc.array(serviceStep, { maxLength: 5 }), userStep), {
@@ -61,6 +63,7 @@ class StoryClock extends EagerClock {
 class User {
   onRequest: () => void = () => undefined;
   private tab: ClusterTab;
+  private readonly cache: CacheRuns;
 
   constructor(
     private readonly endpoint: Endpoint,
@@ -69,6 +72,7 @@ class User {
     private readonly options: TabOptions,
   ) {
     this.tab = new ClusterTab(options);
+    this.cache = new CacheRuns(endpoint, group, path.join(scratch.folder, 'own'), options);
   }
 
   /** An error is a statement too. The user tries again, and that must not lose anything. */
@@ -86,7 +90,7 @@ class User {
       case 'fetch':
         return this.fetch(this.options.clock.now() - step.back);
       case '--cache':
-        return this.cached();
+        return this.cache.play(step);
       case 'open':
         await this.open(step.search, step.leavesAfter ?? Infinity);
         break;
@@ -150,23 +154,6 @@ class User {
     if (code === 0) assert.deepEqual(eventsIn(output).sort(), expected.sort());
     else assert.match(complaints, /throttl|limit|too many/i);
   }
-
-  private async cached(): Promise<void> {
-    const listed = await allStreams(this.options.source, cluster);
-    const cache = new CachedStreams({
-      ...this.options,
-      folder: path.join(this.scratch.folder, 'own'),
-      key: [region, this.endpoint.url],
-      streams: listed,
-      listed,
-      random: () => 0.5,
-      tell: () => undefined,
-    });
-    const read: string[] = [];
-    for await (const events of cache.events())
-      read.push(...events.map(({ stream: { name }, event }) => `${name} ${event.message}`));
-    assert.deepEqual([this.unexpired(read), cache.unread], [this.group.holds(), []]);
-  }
 }
 
 function eventsIn(text: string): string[] {
@@ -190,7 +177,11 @@ describe('a log group that changes', () => {
         sleep: (ms, signal) => delay(2).then(() => clock.sleep(ms, signal)),
       },
       listLagMs: service.listLagMs,
-      pageLimits: { events: service.pageEvents },
+      pageLimits: {
+        events: service.pageEvents,
+        spanMs: service.pageSpanMs,
+        endless: service.hasEndlessTokens ? ['forward'] : [],
+      },
       onRequest: () => user.onRequest(),
     });
     if (service.isSearchDenied)

@@ -40,6 +40,20 @@ describe('the spool', () => {
   const names = async (stream: StreamSpool): Promise<string[]> =>
     readdir(stream.folder).catch(() => []);
 
+  it('fetches a segment again if it fails its checksum', async () => {
+    const stream = await spool.open(['a']);
+    await write(stream, 0, 10);
+    const text = (await names(stream)).find((name) => name.endsWith('.text'));
+    await writeFile(path.join(stream.folder, text!), 'x', { flag: 'r+' });
+    assert.deepEqual((await scratch.other().open(['a'])).wanted(allTime), [allTime]);
+  });
+
+  it('refuses a page that would leave a hole in its segment', async () => {
+    const writer = (await spool.open(['a'])).writer(now);
+    await writer.add(events(0, 10), { from: 0, to: 10 });
+    await assert.rejects(writer.add(events(20, 10), { from: 20, to: 30 }), /not adjacent/);
+  });
+
   it('keeps texts unchanged, whichever direction the pages are written in', async () => {
     const stream = await spool.open(['a']);
     const writer = stream.writer(now);

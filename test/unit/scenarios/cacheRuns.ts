@@ -1,0 +1,105 @@
+/** Runs with `--cache` that meet faults, and what must hold after each. */
+import assert from 'node:assert/strict';
+import * as path from 'node:path';
+import fc from 'fast-check';
+import { CachedStreams } from '../../../src/sources/archive/cachedStreams';
+import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSource';
+import { HumanError } from '../../../src/sources/humanError';
+import { allStreams } from '../../../src/sources/logSource';
+import { diskDirectory, SpoolDirectory } from '../../../src/sources/spool/spoolDirectory';
+import { cacheFolder, nodeSpoolFiles } from '../../../src/sources/spool/spoolFiles';
+import { allTime } from '../../../src/sources/timeRange';
+import type { Endpoint } from '../../endpoint/server';
+import type { ChangingGroup } from '../../fixtures/changingGroup';
+import type { TabOptions } from '../../fixtures/clusterTab';
+import { eagerRates } from '../../fixtures/eagerRates';
+import { faultyDisk } from '../sources/archive/faultyDisk';
+
+export const cacheStep = fc.record({
+  user: fc.constant('--cache'),
+  disk: fc.option(fc.constantFrom('full', 'briefly full', 'denied', 'killed'), { freq: 2 }),
+  event: fc.option(fc.constantFrom('keys expire', 'lists throttled', 'second run'), { freq: 2 }),
+  /** The requests or file operations before the fault. */
+  after: fc.nat(12),
+  exitsEarly: fc.boolean(),
+});
+type CacheStep = typeof cacheStep extends fc.Arbitrary<infer Step> ? Step : never;
+
+export class CacheRuns {
+  /** Each as its stream and message. */
+  private everCached: readonly string[] = [];
+
+  constructor(
+    private readonly endpoint: Endpoint,
+    private readonly group: ChangingGroup,
+    private readonly folder: string,
+    private readonly options: Pick<TabOptions, 'cluster' | 'clock'>,
+  ) {}
+
+  async play(step: CacheStep): Promise<void> {
+    const endFault = this.startFault(step);
+    await Promise.all([
+      this.run(step),
+      step.event === 'second run' && this.run({ ...step, disk: null }),
+    ]);
+    endFault?.();
+    const cached = await this.readDisk();
+    assert.deepEqual(
+      this.everCached.filter((event) => !cached.includes(event)),
+      [],
+    );
+    this.everCached = cached;
+  }
+
+  private startFault({ event, after }: CacheStep): (() => void) | undefined {
+    const { faults } = this.endpoint;
+    if (event === 'keys expire') return faults.add({ kind: 'expiredToken' }, { after });
+    if (event !== 'lists throttled') return undefined;
+    return faults.add({ kind: 'throttling' }, { operation: 'DescribeLogStreams', next: after });
+  }
+
+  private async run(step: CacheStep): Promise<void> {
+    const mayFail = step.disk !== null || step.event === 'keys expire';
+    const printed: string[] = [];
+    try {
+      const cache = await this.open(step);
+      // These stories fit in one batch, so an early exit skips only what follows the last event.
+      for await (const events of cache.events()) {
+        printed.push(...events.map(({ stream, event }) => `${stream.name} ${event.message}`));
+        if (step.exitsEarly) break;
+      }
+      if (mayFail && cache.unread.length > 0) return;
+      assert.deepEqual([cache.unread, cache.damage], [[], []]);
+    } catch (error) {
+      if (mayFail && error instanceof HumanError) return;
+      throw error;
+    }
+    const archived = this.group.expired.filter((event) => this.everCached.includes(event));
+    assert.deepEqual(printed.sort(), [...this.group.holds(), ...archived].sort());
+  }
+
+  private async open({ disk, after }: CacheStep): Promise<CachedStreams> {
+    const { cluster, clock } = this.options;
+    const connection = { name: 'test', region: 'us-east-1', endpoint: this.endpoint.url };
+    const ignore = (): void => undefined;
+    const source = new CloudWatchSource(connection, { rates: eagerRates(), onListTrouble: ignore });
+    const listed = await allStreams(source, cluster);
+    return new CachedStreams({
+      ...{ source, cluster, clock, listed, streams: listed, folder: this.folder, tell: ignore },
+      files: disk === null ? nodeSpoolFiles : faultyDisk(disk, after),
+      key: [connection.region, connection.endpoint],
+      random: () => 0.5,
+    });
+  }
+
+  /** The events of every folder, including those of deleted streams. */
+  private async readDisk(): Promise<string[]> {
+    const directory = new SpoolDirectory(diskDirectory(path.join(this.folder, cacheFolder)));
+    const cached: string[] = [];
+    for (const [name, label] of await directory.labels()) {
+      const events = await (await directory.peek(name)).collect(allTime);
+      cached.push(...events.map(({ message }) => `${label?.name} ${message}`));
+    }
+    return cached;
+  }
+}
