@@ -288,11 +288,13 @@ export class VSCodeWindow {
         .waitFor({ timeout: retryMs })
         .then(() => true, ignoreTimeout);
       // A code lens or an inlay hint may have moved another text under the mouse.
-      if (isShown && isDeepStrictEqual(box, await boxOfText(await this.line(text, line), text)))
-        break;
+      if (!isShown || !isDeepStrictEqual(box, await boxOfText(await this.line(text, line), text)))
+        continue;
+      // The hover may have closed again.
+      const parts = await hover.allInnerTexts();
+      if (parts.some(Boolean)) return parts.map((part) => plainText(part).trim()).join('\n');
     }
-    await hover.first().waitFor({ timeout: retryMs });
-    return (await hover.allInnerTexts()).map((part) => plainText(part).trim()).join('\n');
+    throw new Error(`No hover appears on "${text}".`);
   }
 
   /** Moves the mouse to the middle of a text in a rendered line of the editor, and returns its box. */

@@ -104,7 +104,7 @@ function describeNumber(
   const title = hoverTitle(l10n.t(fieldFacts[field.id].title), field.value, field.number);
   switch (field.id) {
     case 'sequence':
-      return { title, paragraphs: context ? [sequencePhrase(context)] : [] };
+      return { title, paragraphs: [sequencePhrase(field.number, context)] };
     case 'rebootCounter':
       return { title, paragraphs: context ? [rebootPhrase(context)] : [] };
     case 'sessionHandle':

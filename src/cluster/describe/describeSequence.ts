@@ -8,9 +8,10 @@ import { sequenceGap } from '../subjects/relations';
 import { linkRow, type EventContext } from './eventContext';
 
 /** What the log lacks before an event, by its sequence number. */
-export function sequencePhrase(context: EventContext): Phrase {
+export function sequencePhrase(sequence: bigint, context: EventContext | undefined): Phrase {
+  if (sequence === 0n) return prose('The first event since the HSM started.');
+  if (context === undefined) return [];
   const { log, row } = context;
-  if (log.table.sequence(row) === 0n) return prose('The first event since the HSM started.');
   const gap = sequenceGap(log, row);
   if (gap === undefined) return [];
   const events = gap.missing === 1n ? l10n.t('1 event') : l10n.t('{0} events', `${gap.missing}`);

@@ -49,7 +49,10 @@ export function handleHistory(handle: bigint, context: EventContext): Phrase {
       return linkRow(context, at === 0 ? capitalised(action) : action, row);
     });
   const rest = others.length - links.length;
-  const more = prose(rest === 1 ? '1 more event' : '{0} more events', formatInteger(rest));
+  const more = prose(
+    rest === 1 ? '1 more event in this log' : '{0} more events in this log',
+    formatInteger(rest),
+  );
   return joinPhrases([
     others.length + 1 < all.length ? prose('The log also has another key with this handle.') : [],
     joinPhrases([...links, rest === 0 ? [] : more], ' · '),

@@ -63,5 +63,5 @@ export function pageName(url: string): string | undefined {
     return l10n.t('{0} on GitHub', issue === undefined ? repository : `${repository}#${issue}`);
   if (file.startsWith('API_')) return l10n.t('{0} in the API Reference', file.replace('API_', ''));
   const [, command] = /^(?:cloudhsm_cli|key_mgmt_util)-(.+)/.exec(file) ?? [];
-  return command && l10n.t('{0} in the AWS CloudHSM User Guide', command.replace('-', ' '));
+  return command && l10n.t('{0} in the User Guide', command.replace('-', ' '));
 }

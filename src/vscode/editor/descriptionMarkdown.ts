@@ -16,66 +16,45 @@ export function escapeMarkdown(text: string): string {
     .replace(/ {2,}/g, (blanks) => '&nbsp;'.repeat(blanks.length));
 }
 
-/**
- * Renders a hover. The result is untrusted, so command links do not run.
- * @param document contains the events that the description links to
- */
+/** Only moves the cursor. No other command can run from a hover. */
+const goToCommand = 'editor.action.goToLocations';
+
+/** @param document contains the events that the description links to */
 export function descriptionMarkdown(
   { title, paragraphs, reference, page }: HoverDescription,
   document?: vscode.Uri,
-): vscode.MarkdownString[] {
-  const writer = new HoverWriter(document);
-  for (const phrase of [title, ...paragraphs]) writer.addParagraph(phrase);
-  const hasReference = reference.some(({ length }) => length > 0);
-  if (hasReference || page !== undefined) writer.addMarkdown('\n\n---');
-  for (const phrase of reference) writer.addParagraph(phrase);
-  if (page !== undefined) {
-    // The address is trusted: it is from the reference tables.
-    const link = `[${escapeMarkdown(page.title)}](${page.url} "${escapeMarkdown(page.tooltip)}")`;
-    writer.addMarkdown(`${hasReference ? ' ' : '\n\n'}${link}`);
-  }
-  return writer.sections;
+): vscode.MarkdownString {
+  const render = (phrases: readonly Phrase[]): string =>
+    phrases
+      .filter(({ length }) => length > 0)
+      .map((phrase) => phrase.map((part) => linkedMarkdown(part, document)).join(''))
+      .join('\n\n');
+  // The address is trusted: it is from the reference tables.
+  const link =
+    page && `[${escapeMarkdown(page.title)}](${page.url} "${escapeMarkdown(page.tooltip)}")`;
+  const sections = [render([title, ...paragraphs]), `${render(reference)} ${link ?? ''}`.trim()];
+  const markdown = new vscode.MarkdownString(sections.filter(Boolean).join('\n\n---\n\n'));
+  if (document?.scheme !== 'file' && paragraphs.flat().some(({ line }) => line !== undefined))
+    markdown.isTrusted = { enabledCommands: [goToCommand] };
+  return markdown;
 }
 
-class HoverWriter {
-  private section = new vscode.MarkdownString('');
-  readonly sections = [this.section];
+function linkedMarkdown(part: PhrasePart, document: vscode.Uri | undefined): string {
+  if (part.line === undefined || document === undefined) return partMarkdown(part);
+  return `[${partMarkdown(part)}](${lineAddress(document, part.line + 1)})`;
+}
 
-  constructor(private readonly document: vscode.Uri | undefined) {}
-
-  addMarkdown(markdown: string): void {
-    this.section.value += markdown;
-  }
-
-  addParagraph(phrase: Phrase): void {
-    if (phrase.length > 0 && this.section.value !== '') this.addMarkdown('\n\n');
-    for (const part of phrase) {
-      const target =
-        part.line === undefined
-          ? undefined
-          : this.document?.with({ fragment: `L${part.line + 1}` });
-      if (target === undefined) this.addMarkdown(partMarkdown(part));
-      else this.addLink(partMarkdown(part), target);
-    }
-  }
-
-  /**
-   * VS Code drops a link to a document that is no file, unless it is relative to `baseUri`. That
-   * also gives the line, so each further link needs a section of its own.
-   */
-  private addLink(text: string, target: vscode.Uri): void {
-    if (target.scheme === 'file') {
-      this.addMarkdown(`[${text}](${target.toString()})`);
-      return;
-    }
-    if (this.section.baseUri !== undefined) {
-      this.section.value = this.section.value.replace(/ · $/, '');
-      this.section = new vscode.MarkdownString('');
-      this.sections.push(this.section);
-    }
-    this.section.baseUri = target;
-    this.addMarkdown(`[${text}](${relativeLink(target)})`);
-  }
+/** VS Code drops a link to a document that is no file, such as pasted text, so that takes a command. */
+function lineAddress(uri: vscode.Uri, lineNumber: number): string {
+  if (uri.scheme === 'file') return uri.with({ fragment: `L${lineNumber}` }).toString();
+  const range = {
+    startLineNumber: lineNumber,
+    startColumn: 1,
+    endLineNumber: lineNumber,
+    endColumn: 1,
+  };
+  const query = JSON.stringify([uri, { lineNumber, column: 1 }, [{ uri, range }], 'goto']);
+  return vscode.Uri.from({ scheme: 'command', path: goToCommand, query }).toString();
 }
 
 function partMarkdown({ text, look }: PhrasePart): string {
@@ -92,9 +71,4 @@ function partMarkdown({ text, look }: PhrasePart): string {
   const longestRun = Math.max(0, ...(code.match(/`+/g) ?? []).map(({ length }) => length));
   const fence = '`'.repeat(longestRun + 1);
   return longestRun === 0 ? `${fence}${code}${fence}` : `${fence} ${code} ${fence}`;
-}
-
-function relativeLink({ path }: vscode.Uri): string {
-  const name = path.slice(path.lastIndexOf('/') + 1);
-  return `./${encodeURIComponent(name).replace(/[()'*!]/g, (one) => `%${one.charCodeAt(0).toString(16)}`)}`;
 }

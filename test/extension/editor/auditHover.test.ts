@@ -83,7 +83,7 @@ const inClassic: Readonly<Partial<Record<FieldId, Expectation>>> = {
     /^User login · CN_LOGIN/,
     /payments_app logged in/,
     /in Client SDK 3, by loginHSM/,
-    /login in the AWS CloudHSM User Guide$/,
+    /login in the User Guide$/,
   ],
   sessionHandle: ['Session Handle : 0x7014006', /^Session handle/, /payments_app logged in/],
   response: [

@@ -76,7 +76,7 @@ describe('a log of the client', () => {
     ];
     const document = await openedLog('consequence.log', [log, ...lines].join('\n'));
     const { words } = await hoverOn(document, 'was not found');
-    assert.match(words, /PIN incorrect.*The cause is on line \d.*user:password/s);
+    assert.match(words, /The cause is on line \d.*PIN incorrect.*user:password/s);
     assert.doesNotMatch(words, /key list/);
   });
 

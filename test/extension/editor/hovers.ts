@@ -46,7 +46,7 @@ const escapeOrCode = /\\([!-/:-@[-`{-~])|(`+)(?!`)(.*?[^`])\2(?!`)/g;
 
 /** A link that a hover makes: to a page of the reference tables, or to a line of its document. */
 const ownLink =
-  /(?<!\\)\[((?:\\.|[^\]\\])*)\]\((?:https:\/\/[\w./#?=&-]+ "(?:\\.|[^"\\])*"\)$|(?:\.\/[\w.%-]+|file:[\w./%~-]+#L\d+)\))/gm;
+  /(?<!\\)\[((?:\\.|[^[\]\\\n])*)\]\((?:https:\/\/[\w./#?=&-]+ "(?:\\.|[^"\\])*"\)$|(?:command:editor\.action\.goToLocations\?[\w.%~-]+|file:[\w./%~-]+#L\d+)\))/gm;
 
 function words(markdown: string): string {
   return markdown

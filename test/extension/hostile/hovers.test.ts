@@ -33,6 +33,24 @@ describe('hostile text in a log', () => {
     assert.ok(hover.words.includes(`by ${name} (inferred)`), hover.words);
   });
 
+  it('can run no command in pasted text, where links to events need one', async () => {
+    const [name = ''] = hostileNames;
+    const content = auditLog(
+      loginOf(name),
+      auditText({ sequence: 1, opcode: { name: 'CN_WRAP_KEY', code: 0x1a } }),
+    );
+    const document = await vscode.workspace.openTextDocument({
+      content,
+      language: 'cloudhsm-audit',
+    });
+    await vscode.window.showTextDocument(document);
+    const { parts, markdown } = await hoverOn(document, 'CN_WRAP_KEY');
+    assert.deepEqual(parts[0]?.isTrusted, { enabledCommands: ['editor.action.goToLocations'] });
+    assert.equal(liveMarkup(markdown), '', markdown);
+    isPlain(await hoverOn(document, 'User Name'));
+    await vscode.commands.executeCommand('workbench.action.revertAndCloseActiveEditor');
+  });
+
   it('has its bidirectional control characters made visible', async () => {
     const document = await opened('hostile/rlo.hsmaudit', auditLog(loginOf('a\u202egnp.exe')));
     const hover = await hoverOn(document, 'gnp.exe');

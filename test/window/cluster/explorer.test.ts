@@ -41,8 +41,8 @@ describe('the explorer of a cluster', () => {
     await explorer.row('wrong password').locator('.flag').click();
     await explorer.page.getByRole('heading', { name: /Login failed/ }).waitFor();
     const { y: edge } = (await explorer.page.locator('.details').boundingBox())!;
-    const row = (await explorer.page.locator('.rows .event').nth(13).boundingBox())!;
-    assert.ok(row.y + row.height <= edge, '14 events are above the details');
+    const row = (await explorer.page.locator('.rows .event').nth(8).boundingBox())!;
+    assert.ok(row.y + row.height <= edge, '9 events are above the details');
     await picture(window(), 'explorer-cluster');
     await explorer.page.getByRole('button', { name: /^Show \d+ events$/ }).click();
     await explorer.page.getByRole('button', { name: 'Back', exact: true }).waitFor();

@@ -74,7 +74,7 @@ describe('an audit log in the editor', () => {
     const hover = await window().hover('CN_LOGIN');
     assert.match(hover, /User login · CN_LOGIN \(0xd\)/);
     assert.match(hover, /\w+ logged in to this HSM\./);
-    const link = window().page.locator('.monaco-hover a', { hasText: 'login in the AWS' });
+    const link = window().page.locator('.monaco-hover a', { hasText: 'login in the User Guide' });
     assert.match(
       (await link.getAttribute('data-href')) ?? '',
       /^https:\/\/docs\.aws\.amazon\.com\//,
@@ -89,7 +89,9 @@ describe('an audit log in the editor', () => {
     assert.match(hover, /^Wrong password/);
     assert.match(hover, /What to do: /);
     assert.doesNotMatch(hover, /Azure/);
-    const source = window().page.locator('.monaco-hover a', { hasText: 'loginHSM in the AWS' });
+    const source = window().page.locator('.monaco-hover a', {
+      hasText: 'loginHSM in the User Guide',
+    });
     assert.match((await source.getAttribute('data-href')) ?? '', /^https:\/\/docs\.aws\./);
     assert.match((await source.getAttribute('title')) ?? '', /Azure gives a second cause/);
     await picture(window(), 'hover-response');

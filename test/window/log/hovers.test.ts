@@ -18,27 +18,25 @@ const expected = {
   CN_MGMT_CMD: /^Management command · CN_MGMT_CMD \(0x0\)[^]*Other types: CN_CERT_AUTH_CMD/,
   RET_USER_LOGIN_FAILURE: /^Wrong password · RET_USER_LOGIN_FAILURE \(163\)[^]*What to do: /,
 };
-/** Its first line in the file, and those of a key's creation, its copy's handle and its arrival. */
-const lines = { refusal: 83, created: 193, handle: 212, copiedIn: 226 };
+/** The lines of events in the file, and of the handle in a key's copy. */
+const lines = { refusal: 83, created: 193, handle: 212, copiedIn: 226, exported: 248 };
 
 describe('the hovers of the events that AWS documents', () => {
   let endpoint: Endpoint;
   beforeEach(async () => {
     endpoint = await startEndpoint();
-    const entries = guideEvents('aligned')
+    const entries = guideEvents('tab')
       .map((message) => ({ message, timestamp: Number(/usecs:(\d{13})/.exec(message)?.[1]) }))
       .sort((one, other) => one.timestamp - other.timestamp);
     endpoint.store.seed(`/aws/cloudhsm/${cluster}`, stream, entries);
   });
   afterEach(() => endpoint.stop());
 
-  const window = useWindow(() => ({
-    files: { 'audit.log': guideLog() },
-    settings: {
-      'cloudhsm.showSample': false,
-      'cloudhsm.connections': [{ name: 'prod', region: 'us-east-1', endpoint: endpoint.url }],
-    },
-  }));
+  const settings = () => ({
+    'cloudhsm.showSample': false,
+    'cloudhsm.connections': [{ name: 'prod', region: 'us-east-1', endpoint: endpoint.url }],
+  });
+  const window = useWindow(() => ({ files: { 'audit.log': guideLog() }, settings: settings() }));
   const explorer = new ExplorerPage(window);
   const card = (): Locator => explorer.page.locator('.fieldHover:visible');
   const status = (text: string): Locator =>
@@ -82,9 +80,14 @@ describe('the hovers of the events that AWS documents', () => {
     const mark = theme === 'Dark Modern' ? ' @journey' : '';
     it(`are the same in a file, pasted and in a stream, in ${theme}${mark}`, async () => {
       const name = `hovers-${theme.toLowerCase().replaceAll(' ', '-')}`;
-      await changeSettings(window(), { 'workbench.colorTheme': themeSetting(theme) });
+      await changeSettings(window(), {
+        ...settings(),
+        'workbench.colorTheme': themeSetting(theme),
+      });
       await window().openFile('audit.log');
       await hoverInEditor(`${name}-file`);
+      assert.match(await hoverFrom(lines.exported, 'CN_WRAP_KEY'), /testuser \(inferred from/);
+      await picture(window(), `${name}-export`);
       await paste();
       await hoverInEditor(`${name}-pasted`);
       await window().runCommand('View: Revert and Close Editor');
@@ -148,7 +151,9 @@ describe('the hovers of the events that AWS documents', () => {
       );
       assert.deepEqual(hidden, [0, 0]);
     }
-    const values = Object.keys(expected).map((text) => parts.last().getByText(text).boundingBox());
+    const values = ['CN_LOGIN', 'CN_MGMT_CMD', 'testuser'].map((text) =>
+      parts.last().getByText(text).boundingBox(),
+    );
     assert.equal(new Set((await Promise.all(values)).map((box) => Math.round(box!.x))).size, 1);
     await window().page.setViewportSize({ width: 800, height: 800 });
     await parts.last().getByText('RET_USER').hover();

@@ -117,7 +117,7 @@ export function clientDetails({ clients, clock }: Explored, place: number): Deta
     paragraphs: [
       ...(meaning === undefined ? [] : [citedWords(meaning, citations)]),
       ...linkWords(clients, log, cause ?? line),
-      ...facts.map(([label, text]): Words => [{ text: `${label}. `, look: 'strong' }, { text }]),
+      ...facts.map(([label, text]): Words => [{ text: `${label}: `, look: 'strong' }, { text }]),
     ],
     facts: listed.flatMap(([label, text]) =>
       text ? { label, value: [{ text: printable(text, 1000) }] } : [],

@@ -226,7 +226,9 @@ function rawLines(kind: LogEvent['kind'], text: string): Details['raw'] {
   for (const [number, field] of event.fields.entries()) {
     const { labelSpan, valueSpan } = field;
     add(labelSpan.offset, 'plain');
-    add(labelSpan.offset + labelSpan.length, 'label', number);
+    const labelEnd = labelSpan.offset + labelSpan.length;
+    const tabs = text.slice(labelEnd, valueSpan.offset).search(/[^\t]|$/);
+    add(labelEnd + tabs, 'label', number);
     add(valueSpan.offset, 'plain', number);
     add(valueSpan.offset + valueSpan.length, lookOf(field, event), number);
   }

@@ -39,7 +39,7 @@ export class DecodedHover implements vscode.HoverProvider {
     const descriptions = this.describeCell(cell.column, cell.text, context);
     if (descriptions.length === 0) return undefined;
     return new vscode.Hover(
-      linkPagesOnce(descriptions).flatMap((one) => descriptionMarkdown(one, document.uri)),
+      linkPagesOnce(descriptions).map((one) => descriptionMarkdown(one, document.uri)),
       new vscode.Range(position.line, cell.start, position.line, cell.start + cell.text.length),
     );
   }

@@ -5,6 +5,9 @@ import type { PageWords } from '../messages';
 import { actionButton, renderParagraph } from '../wording';
 import { FieldHover, type FieldHoverHost } from './fieldHover';
 
+/** An HSM puts its colons in this column. A longer label moves only its own value. */
+const maxLabelLength = 24;
+
 /** The details and raw text of the selected event. */
 export class DetailsView {
   readonly root: HTMLElement;
@@ -69,6 +72,9 @@ export class DetailsView {
     // A live log redraws the details, which should not close an open hover.
     if (differs(this.shown, details, 'id', 'raw')) {
       this.text.replaceChildren(...raw.flatMap(renderRawLine));
+      const labels = raw.flat().filter(({ look }) => look === 'label');
+      const longest = labels.reduce((most, { text }) => Math.max(most, text.length), 0);
+      this.text.style.setProperty('--label-width', `${Math.min(longest, maxLabelLength)}ch`);
       this.hover.reset(details.id);
     }
     this.text.setAttribute('aria-label', rawTitle);
@@ -92,9 +98,8 @@ function renderRawLine(parts: readonly RawPart[]): readonly (Node | string)[] {
   for (const [at, { text, look, field }] of parts.entries()) {
     if (at === 0 || field !== parts[at - 1]?.field)
       groups.push(element('span', field === undefined ? {} : { 'data-field': String(field) }));
-    groups
-      .at(-1)
-      ?.append(look === 'plain' ? text : element('span', { class: `raw-${look}` }, text));
+    const classes = text.endsWith('\t') ? `raw-${look} tabbed` : `raw-${look}`;
+    groups.at(-1)?.append(look === 'plain' ? text : element('span', { class: classes }, text));
   }
   return [...groups, '\n'];
 }

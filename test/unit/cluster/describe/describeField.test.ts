@@ -122,7 +122,7 @@ describe('the description of', () => {
     const text = keyLog('CN_GENERATE_KEY', use, use, wrap, wrap, 'CN_TOMBSTONE_OBJECT');
     assert.match(
       hoverOf(text, 'privateKey', 1),
-      /Created on line 1\].*exported on line 16\].*deleted on line 26\].* · 2 more events\n/,
+      /Created on line 1\].*exported on line 16\].*deleted on line 26\].* · 2 more events in this log\n/,
     );
   });
 

@@ -1,0 +1,37 @@
+import assert from 'node:assert/strict';
+import { describeClientRow } from '../../../../src/log/client/describeClientRow';
+import { clientLogOf } from '../../../../src/log/client/indexing/clientIndex';
+import { atOnce } from '../../../../src/log/slices';
+import { hoverText } from '../../../fixtures/hoverText';
+
+const header = '2026-03-12T03:12:07.140Z ERROR [7] ThreadId(1)';
+const result = `${header} [cloudhsm_pkcs11::sign::C_Sign] C_Sign failed, returning 0x00000006`;
+
+function hoverOf(lines: readonly string[], row: number): string {
+  return hoverText(describeClientRow(atOnce(clientLogOf(lines.join('\n'))), row, (at) => at)!);
+}
+
+describe('the hover of a client line', () => {
+  it('gives the meaning and the code, the remedy, and one named link', () => {
+    assert.match(
+      hoverOf(['Cfm3LoginHSM returned: 0xa3'], 0),
+      /^\*\*Wrong password\*\* · `RET_USER_LOGIN_FAILURE` \(163, 0xa3\)\n.*Usual cause.*\n.*`user change-password`\.\n---\n.*\n\[loginHSM in/,
+    );
+  });
+
+  it('links from a return code to its cause, and not from the cause to itself', () => {
+    const cause = `${header} [cloudhsm_pkcs11::sign::C_Sign] Key 7 does not meet the availability requirements - The key must be available on at least 2 HSMs before being used.`;
+    assert.match(
+      hoverOf([cause, result], 1),
+      /· `Key 7 does.*\nThe cause is on \[line 1\]\(#1\)\./,
+    );
+    assert.doesNotMatch(hoverOf([cause, result], 0), /The cause is on/);
+  });
+
+  it('quotes an unknown message unchanged, and says what to do', () => {
+    assert.match(
+      hoverOf([`${header} [cloudhsm_provider] Odd “thing” {0}`], 0),
+      /^\*\*Unknown message\*\* · `Odd “thing” \{0\}`\n[^]*What to do/,
+    );
+  });
+});
