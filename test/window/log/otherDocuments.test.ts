@@ -142,6 +142,24 @@ describe('events in other people’s files', () => {
     }
   });
 
+  it('are offered from a .gz file, and another one is left alone', async () => {
+    await window().showSideBar('Explorer');
+    for (const file of ['other.gz', '000000.gz']) await (await window().treeRow(file)).dblclick();
+    await window().notification('000000.gz is a compressed CloudHSM audit log');
+    assert.equal((await window().notifications()).length, 1);
+    await picture(window(), 'embedded-gz');
+    await editorAction(window(), decoded);
+    await explorer.covered('2 events');
+  });
+
+  it('are a raw log although another extension claims the file', async () => {
+    for (const file of ['claimed.log', 'associated.log']) {
+      await window().openFile(file);
+      await language('CloudHSM Audit Log');
+      await window().closeAll();
+    }
+  });
+
   it('keep the language that the user chose, after a reload too', async () => {
     await window().openFile('chosen.log');
     await language('CloudHSM Audit Log');
