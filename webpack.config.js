@@ -81,7 +81,7 @@ const common = (mode) => ({
   performance: {
     hints: mode === 'production' && 'error',
     assetFilter: (name) => name === 'extension.js',
-    maxAssetSize: 30_000,
+    maxAssetSize: 29_000,
   },
   stats: 'errors-warnings',
 });

@@ -26,6 +26,9 @@ const maxLineLength = 20_000;
 /** Characters on each side of the screen, so that scrolling shows lines that already have colours. */
 const margin = 2048;
 
+/** A filter or a program that only names an opcode or an error has nothing to colour. */
+const hasCodes = /\(0x|op_code/;
+
 /** The pieces on the screen that have the clue of an event. */
 export function visiblePieces({ document, visibleRanges }: vscode.TextEditor): readonly Piece[] {
   const extents: Extent[] = [];
@@ -43,7 +46,7 @@ export function visiblePieces({ document, visibleRanges }: vscode.TextEditor): r
     }
     extents.push({ start, end });
   }
-  return extents.map((one) => cutPiece(document, one)).filter(({ text }) => eventClue.test(text));
+  return extents.map((one) => cutPiece(document, one)).filter(({ text }) => hasCodes.test(text) && eventClue.test(text));
 }
 
 function cutPiece(document: vscode.TextDocument, { start, end }: Extent): Piece {
