@@ -315,7 +315,13 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
       const factory = (await commandTable()).commands[name];
       if (factory === undefined) throw new Error(`There is no command "${name}".`);
       const command = getOrAdd(made, name, () => withErrorReporting(factory(workbench), report));
-      return await command(...(args as never[]));
+      // An export goes on even if its tab is closed or reloaded meanwhile.
+      const release = openExplorers?.active?.document.explored.reading.soFar.hold?.();
+      try {
+        return await command(...(args as never[]));
+      } finally {
+        release?.();
+      }
     },
     shutDown: () => Promise.race([queryRuns.stop(), systemClock.sleep(shutdownTimeoutMs)]),
     dispose: () => void vscode.Disposable.from(...subscriptions).dispose(),
