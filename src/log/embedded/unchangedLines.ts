@@ -30,9 +30,6 @@ export function restoreObject(rest: MappedText): MappedText {
   return joinLines(rest, lines);
 }
 
-/** Marks that a tool may put after each line: a frame, a comma, `<br>`, or the `^M$` of `cat -A`. */
-const suffix = /(?<=[\w)])(?:<br ?\/?>|\^M|[^\w)])*$/;
-
 /** An HSM puts a blank before the colon, and people do not. */
 const unknownLabel = /^\s*[A-Za-z][\w ()/.-]{0,47}\s+:/;
 
@@ -45,7 +42,7 @@ export function restoreLines(rest: MappedText, prefix: string): MappedText {
   const whole = joinWrappedLines(rest, prefix);
   const text = withSpaces(whole.text);
   const firstLine = text.slice(0, lineEnd(text, 0));
-  const mark = suffix.exec(firstLine)?.[0].trim().replace(/^"/, '') ?? '';
+  const mark = suffixOfLine(firstLine);
   const words = wordsOfPrefix(prefix);
   const placeOf = (line: string) => {
     const place = labelPlace(line);
@@ -75,6 +72,13 @@ export function restoreLines(rest: MappedText, prefix: string): MappedText {
     lines.push({ start: start + own.at, end: start + length });
   }
   return joinLines(whole, lines);
+}
+
+/** What a tool may have put after each line: a frame, a comma, `<br>`, or the `^M$` of `cat -A`. */
+function suffixOfLine(line: string): string {
+  if (/^(?:Target )?User Name/.test(line)) return ''; // a name may end in anything
+  const [marks = ''] = /(?<=[\w)])(?:<br ?\/?>|\^M|[^\w)])*$/.exec(line) ?? [];
+  return marks.trim().replace(/^"/, '');
 }
 
 /** Numbers, times and ids may differ from line to line. Words may not. */

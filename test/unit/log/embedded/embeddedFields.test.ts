@@ -199,6 +199,11 @@ describe('an event inside another document', () => {
     }
   });
 
+  it('keeps the last character of a name that stands alone', () => {
+    for (const write of lineRecords)
+      assert.deepEqual(valuesAt(write('User Name : admin!'), 'admin'), ['userName=admin!']);
+  });
+
   it('has colours for its command type, opcode and response', () => {
     for (const text of [
       ...Object.values(forms).map(([before, changed, after]) => before + changed(refusal) + after),
