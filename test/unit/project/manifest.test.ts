@@ -26,7 +26,10 @@ interface Manifest {
       readonly steps: readonly {
         readonly title: string;
         readonly description: string;
-        readonly media: { readonly image: string; readonly altText: string };
+        readonly media: {
+          readonly image: string | Readonly<Record<string, string>>;
+          readonly altText: string;
+        };
         readonly completionEvents: readonly string[];
       }[];
     }[];
@@ -160,7 +163,8 @@ describe('the walkthrough', () => {
       for (const key of [title, description, media.altText]) {
         assert.ok(words[key.slice(1, -1)], key);
       }
-      assert.ok(existsSync(media.image), media.image);
+      const images = typeof media.image === 'string' ? [media.image] : Object.values(media.image);
+      for (const image of images) assert.ok(existsSync(image), image);
     }
   });
 
