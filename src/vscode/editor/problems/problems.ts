@@ -57,7 +57,7 @@ export interface ProblemRules {
   levels(uri: vscode.Uri): unknown;
   isHidden(uri: vscode.Uri, code: string): boolean;
   /** Whether the user asked for all checks, although the text may be an excerpt. */
-  isCheckedAsWhole?(uri: vscode.Uri): boolean;
+  isCheckedAsWhole(uri: vscode.Uri): boolean;
   readonly onDidChange: vscode.Event<void>;
 }
 
@@ -241,7 +241,7 @@ export class Problems implements vscode.Disposable {
     log: AuditLog,
     findings: readonly CheckFinding[],
   ): Steps<boolean> {
-    if (this.rules.isCheckedAsWhole?.(uri) || this.excerpts.isOneStream(uri)) return false;
+    if (this.rules.isCheckedAsWhole(uri) || this.excerpts.isOneStream(uri)) return false;
     if (uri.scheme === 'untitled') return true;
     // An intact log need not wait for its replay.
     if (findings.length === 0) return false;
