@@ -251,7 +251,7 @@ describe('the health of a cluster in the window', () => {
     await window().editorShown('CloudTrail.hsmtrail');
     await window().line('REJECTED');
     const hover = await window().hover('REJECTED');
-    assert.match(hover, /Rejected: CloudHsmAccessDeniedException/);
+    assert.match(hover, /Rejected · CloudHsmAccessDeniedException/);
     await picture(window(), 'trail');
   });
 

@@ -140,6 +140,8 @@ describe('events in other people’s files', () => {
       assert.ok(offered.includes('CloudHSM: Open Logs Decoded…'), file);
       assert.equal(offered.includes(`CloudHSM: ${decoded}`), entry === decoded, file);
     }
+    await window().runCommand(`CloudHSM: ${decoded}`);
+    await explorer.covered('2 events');
   });
 
   it('are offered from a .gz file, and another one is left alone', async () => {
