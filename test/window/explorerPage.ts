@@ -41,6 +41,15 @@ export class ExplorerPage {
     await this.page.locator('.row.selected', { hasText: text }).waitFor();
   }
 
+  /** How many pixels of the details' text, and of the raw text, take scrolling to see. */
+  hiddenDetails(): Promise<readonly number[]> {
+    return this.page
+      .locator('.details .parts > div')
+      .evaluateAll((parts: { scrollHeight: number; clientHeight: number }[]) =>
+        parts.map((part) => part.scrollHeight - part.clientHeight),
+      );
+  }
+
   /** Opens the explorer by clicking a tree row. */
   async open(label: string): Promise<void> {
     await (await this.window().treeRow(label)).click({ position: { x: 70, y: 10 } });

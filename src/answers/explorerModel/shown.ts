@@ -245,7 +245,12 @@ export interface Details {
   readonly id: string;
   readonly title: string;
   readonly paragraphs: readonly Words[];
-  readonly facts: readonly { readonly label: string; readonly value: Words }[];
+  /** A wide fact runs below both the others and the raw text. */
+  readonly facts: readonly {
+    readonly label: string;
+    readonly value: Words;
+    readonly isWide?: boolean;
+  }[];
   /** `Raw text, 79 of 79` */
   readonly rawTitle: string;
   readonly raw: readonly (readonly RawPart[])[];

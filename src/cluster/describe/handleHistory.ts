@@ -27,6 +27,11 @@ const otherAction = 'named';
 const ranking = [...new Set(actions.values()), otherAction];
 const maxLinks = 3;
 
+interface HandleEvent {
+  readonly row: number;
+  readonly action: string;
+}
+
 function actionOf(table: EventTable, row: number): string {
   if (table.ended(row) !== OutcomeCode.success) return otherAction;
   const name = table.opcode(row) ?? '';
@@ -37,9 +42,10 @@ function actionOf(table: EventTable, row: number): string {
 /** Links to the most notable other events with a handle, and counts the rest. */
 export function handleHistory(handle: bigint, context: EventContext): Phrase {
   const { table, lookups } = context.log;
-  const all = Array.from(lookups.onKey(handle));
-  const others = rowsOfSameKey(table, all, context.row).filter((row) => row !== context.row);
-  const firstRows = new Map(others.toReversed().map((row) => [actionOf(table, row), row]));
+  const all = Array.from(lookups.onKey(handle), (row) => ({ row, action: actionOf(table, row) }));
+  const others = eventsOfSameKey(table, all, context.row).filter(({ row }) => row !== context.row);
+  const firstRows = new Map<string, number>();
+  for (const { row, action } of others) if (!firstRows.has(action)) firstRows.set(action, row);
   const links = ranking
     .flatMap((action) => firstRows.get(action) ?? [])
     .slice(0, maxLinks)
@@ -60,17 +66,24 @@ export function handleHistory(handle: bigint, context: EventContext): Phrase {
 }
 
 /** A handle may be reused: a creation begins another key if one was created or deleted before. */
-function rowsOfSameKey(table: EventTable, rows: readonly number[], own: number): readonly number[] {
-  const timesOf = (...wanted: readonly string[]): readonly number[] =>
-    rows
-      .filter((row) => wanted.includes(actionOf(table, row)))
-      .map((row) => table.time(row))
-      .sort((one, other) => one - other);
-  const creations = timesOf('created', 'imported');
-  const first = Math.min(creations[0] ?? Infinity, timesOf('deleted')[0] ?? Infinity);
-  const reuses = creations.filter((time) => time > first);
-  if (reuses.length === 0) return rows;
-  const from = reuses.findLast((time) => time <= table.time(own)) ?? -Infinity;
-  const to = reuses.find((time) => time > table.time(own)) ?? Infinity;
-  return rows.filter((row) => table.time(row) >= from && table.time(row) < to);
+function eventsOfSameKey(
+  table: EventTable,
+  events: readonly HandleEvent[],
+  own: number,
+): readonly HandleEvent[] {
+  const ownTime = table.time(own);
+  const creations: number[] = [];
+  let first = Infinity;
+  for (const { row, action } of events) {
+    const isCreation = action === 'created' || action === 'imported';
+    if (isCreation) creations.push(table.time(row));
+    if (isCreation || action === 'deleted') first = Math.min(first, table.time(row));
+  }
+  let [from, to] = [-Infinity, Infinity];
+  for (const time of creations.filter((one) => one > first)) {
+    if (time <= ownTime) from = Math.max(from, time);
+    else to = Math.min(to, time);
+  }
+  // An event without a time stays.
+  return events.filter(({ row }) => !(table.time(row) < from || table.time(row) >= to));
 }

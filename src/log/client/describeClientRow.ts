@@ -34,7 +34,7 @@ export function describeClientRow(
   const value = mainCode && explanation ? explanation.fact.name : failureWords(explained);
   const causeRow = findMessage(log, lead, (cause ?? line).message);
   const origin =
-    causeRow === row
+    causeRow === row || (lead === row && cause === undefined)
       ? []
       : causePhrase(cause ?? line, value, causeRow === undefined ? undefined : lineOf?.(causeRow));
   const codes = [...new Set([...explained.codes, ...line.codes])]

@@ -41,9 +41,13 @@ describe('the explorer of a cluster', () => {
     await explorer.row('wrong password').locator('.flag').click();
     await explorer.page.getByRole('heading', { name: /Login failed/ }).waitFor();
     const { y: edge } = (await explorer.page.locator('.details').boundingBox())!;
-    const row = (await explorer.page.locator('.rows .event').nth(8).boundingBox())!;
-    assert.ok(row.y + row.height <= edge, '9 events are above the details');
+    const row = (await explorer.page.locator('.rows .event').nth(7).boundingBox())!;
+    assert.ok(row.y + row.height <= edge, '8 events are above the details');
+    assert.deepEqual(await explorer.hiddenDetails(), [0, 0]);
     await picture(window(), 'explorer-cluster');
+    await explorer.row('probably locks').locator('.time').click();
+    await explorer.page.getByText('fifth wrong password').waitFor();
+    assert.deepEqual(await explorer.hiddenDetails(), [0, 0]);
     await explorer.page.getByRole('button', { name: /^Show \d+ events$/ }).click();
     await explorer.page.getByRole('button', { name: 'Back', exact: true }).waitFor();
     await explorer.row('wrong password').click();

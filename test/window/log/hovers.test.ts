@@ -145,11 +145,7 @@ describe('the hovers of the events that AWS documents', () => {
       await window().page.setViewportSize(size);
       await parts.first().hover();
       await picture(window(), `details-${size.width}`);
-      const hidden = await parts.evaluateAll(
-        (all: { scrollHeight: number; clientHeight: number }[]) =>
-          all.map((part) => part.scrollHeight - part.clientHeight),
-      );
-      assert.deepEqual(hidden, [0, 0]);
+      assert.deepEqual(await explorer.hiddenDetails(), [0, 0]);
     }
     const values = ['CN_LOGIN', 'CN_MGMT_CMD', 'testuser'].map((text) =>
       parts.last().getByText(text).boundingBox(),

@@ -70,7 +70,7 @@ export function eventDetails(
     paragraphs,
     facts: [
       ...incidentFacts(incidentMarks.at(place), kind.log, row),
-      ...factsOf(event, kind, clock.full(time), actor),
+      ...factsOf(kind, clock.full(time), actor),
     ],
     rawTitle: shown === printed ? title : l10n.t('{0}, passwords hidden', title),
     raw: rawLines(event.kind, shown),
@@ -90,9 +90,7 @@ function rawTitle(folds: EventFolds, index: number, clock: Clock): string {
 }
 
 function lockedSentence(): string {
-  return l10n.t(
-    'This is the fifth wrong password in a row, which probably locked the user on this HSM. The log does not record lockouts, and clusters created before February 2018 allow 20 attempts.',
-  );
+  return l10n.t('This fifth wrong password in a row probably locked the user on this HSM.');
 }
 
 /** What the operation does. Its notes and its source are in the hover of the raw text. */
@@ -168,30 +166,15 @@ function actorWords(
 }
 
 /** @param actor stands in for the name if that is inferred or unknown */
-function factsOf(
-  event: LogEvent,
-  kind: EventKind,
-  time: string,
-  actor: Words | undefined,
-): Details['facts'] {
+function factsOf(kind: EventKind, time: string, actor: Words | undefined): Details['facts'] {
   const who = actor ?? whoWords(kind);
   const role =
     actor === undefined && isSameUser(kind.who, kind.user) ? roleOf(kind.facts.userType) : null;
-  const session = event.kind === 'audit' ? fieldOf(event, 'sessionHandle')?.value : undefined;
-  const where = printable(kind.hsm);
-  const { opcode, responseCode } = kind.facts;
-  const place =
-    session === undefined ? where : l10n.t('{0}, session {1}', where, printable(session));
   const asRole = role === null ? [] : [{ text: `, ${termName(role)}` }];
-  const command: Words = [
-    { text: printable(opcode ?? '', 64), look: 'code' },
-    ...(responseCode === undefined ? [] : [{ text: l10n.t(', response {0}', responseCode) }]),
-  ];
   return [
     { label: l10n.t('When'), value: [{ text: time }] },
     who.length > 0 && { label: l10n.t('Who'), value: [...who, ...asRole] },
-    { label: l10n.t('Where'), value: [{ text: place }] },
-    opcode !== undefined && { label: l10n.t('Opcode'), value: command },
+    { label: l10n.t('Where'), value: [{ text: printable(kind.hsm) }] },
   ].filter((fact) => fact !== false);
 }
 
@@ -207,7 +190,7 @@ function incidentFacts(open: OpenIncident | undefined, log: number, row: number)
       ? l10n.t('Show its events')
       : l10n.t('Step {0} of {1}', step + 1, steps.length);
   const value = [{ text, search: open.search }, { text: ` · ${headline}` }];
-  return [{ label: l10n.t('Incident'), value }];
+  return [{ label: l10n.t('Incident'), value, isWide: true }];
 }
 
 /** An event's text as lines, highlighted like the grammar does. */

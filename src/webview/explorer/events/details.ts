@@ -15,6 +15,7 @@ export class DetailsView {
   private readonly meaning = element('div', { class: 'meaning' });
   /** Skips identical renders, which would lose the scroll position and text selection. */
   private shown: Details | undefined;
+  private readonly wideFacts = element('dl', { class: 'wide' });
   private readonly header = element('header');
   private readonly text = element('pre', { tabindex: '0' });
   /** Whether the text was asked for before it arrived. */
@@ -33,7 +34,7 @@ export class DetailsView {
     this.root = element(
       'section',
       { class: 'details', hidden: '' },
-      element('div', { class: 'parts' }, this.meaning, raw),
+      element('div', { class: 'parts' }, this.meaning, this.wideFacts, raw),
       closer,
     );
     this.root.setAttribute('aria-label', words.details);
@@ -53,21 +54,21 @@ export class DetailsView {
 
   private draw(details: Details): void {
     const { host } = this;
-    const hasFocus = [this.meaning, this.header].some((part) =>
+    const hasFocus = [this.meaning, this.wideFacts, this.header].some((part) =>
       part.contains(document.activeElement),
     );
     const { title, paragraphs, facts, rawTitle, raw, actions = [] } = details;
+    const renderFact = ({ label, value }: Details['facts'][number]): HTMLElement[] => [
+      element('dt', {}, label),
+      element('dd', {}, ...renderParagraph(value, host)),
+    ];
     this.meaning.replaceChildren(
       element('h2', {}, title),
       ...paragraphs.map((words) => element('p', {}, ...renderParagraph(words, host))),
-      element(
-        'dl',
-        {},
-        ...facts.flatMap(({ label, value }) => [
-          element('dt', {}, label),
-          element('dd', {}, ...renderParagraph(value, host)),
-        ]),
-      ),
+      element('dl', {}, ...facts.filter(({ isWide }) => isWide !== true).flatMap(renderFact)),
+    );
+    this.wideFacts.replaceChildren(
+      ...facts.filter(({ isWide }) => isWide === true).flatMap(renderFact),
     );
     // A live log redraws the details, which should not close an open hover.
     if (differs(this.shown, details, 'id', 'raw')) {
