@@ -3,7 +3,7 @@ import { ReadingTurns } from '../answers/reading/readingTurns';
 import { chosenColumns } from '../log/export/decodedColumns';
 import { Locale } from '../log/time/moments';
 import { Assistants } from './assistants';
-import { askForMfaCode } from './commands/credentialPrompts';
+import { askForMfaCode, showSignInWarning } from './commands/credentialPrompts';
 import type { Command, Context } from './commands/context';
 import { TeamRules, defaultRulesFile } from './commands/record/teamRules';
 import { withErrorReporting } from './commands/errorReporting';
@@ -94,9 +94,10 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
   const clock = (): number => Date.now();
   const sample = new ConfigValue('showSample', true);
   let renewals = 0;
+  const mfa = new MfaSessions(askForMfaCode, { warn: showSignInWarning });
   const clientOptions = {
     renewals: () => renewals,
-    mfa: new MfaSessions(askForMfaCode),
+    mfa,
     proxy: editorProxy,
     onSharedName: warnOfSharedName,
     rates: new RequestRates(systemClock),
@@ -106,6 +107,11 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     aws: (connection) => new CloudWatchSource(connection, clientOptions),
   });
   const sourceOf: FindSource = (name) => connections.source(name);
+  /** For views that read only when the user asks, and so may prompt for an MFA code again. */
+  const promptingSourceOf: FindSource = (name) => {
+    mfa.allowPrompts();
+    return sourceOf(name);
+  };
   const sizeLimit = new ConfigValue('storage.limit', 1000);
   const spool = lazy(async () => {
     const { openSpool } = await import(
@@ -122,7 +128,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     stream,
   ];
   const streams = new StreamDocuments(
-    sourceOf,
+    promptingSourceOf,
     {
       read: async (name, options) =>
         (await spool()).ranges.read({ ...options, key: keyOf(name, options.stream) }),
@@ -171,7 +177,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     report,
     logListings,
   );
-  const trail = trailDocuments(sourceOf, clock);
+  const trail = trailDocuments(promptingSourceOf, clock);
   const noLogs = noLogsDocuments(sourceOf, (name) => connections.byName(name), clock);
   const released = new LegacyDocuments(
     sourceOf,
@@ -206,7 +212,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     const { HealthViews } = await import(
       /* webpackChunkName: "clusterHealth" */ './health/healthViews.js'
     );
-    const views = new HealthViews(extensionUri, sourceOf, report);
+    const views = new HealthViews(extensionUri, promptingSourceOf, report);
     subscriptions.push(views);
     return views;
   });
@@ -223,6 +229,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
       sourceOf,
       readGroup: async (name, options) =>
         (await spool()).ranges.group({ ...options, alias: (stream) => keyOf(name, stream) }),
+      onUserAction: () => mfa.allowPrompts(),
       turns: new ReadingTurns(),
       documents: logs,
       streams,
@@ -314,11 +321,15 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     run: async (name, args) => {
       const factory = (await commandTable()).commands[name];
       if (factory === undefined) throw new Error(`There is no command "${name}".`);
-      const command = getOrAdd(made, name, () => withErrorReporting(factory(workbench), report));
+      const command = getOrAdd(made, name, () => factory(workbench));
+      const attempt = () => {
+        mfa.allowPrompts();
+        return command(...(args as never[]));
+      };
       // An export goes on even if its tab is closed or reloaded meanwhile.
       const release = openExplorers?.active?.document.explored.reading.soFar.hold?.();
       try {
-        return await command(...(args as never[]));
+        return await withErrorReporting(attempt, report)();
       } finally {
         release?.();
       }

@@ -4,14 +4,10 @@ import { printable, quoted } from '../../log/text/printable';
 import { clientSettings } from '../../sources/cloudwatch/calls/clientSettings';
 import { CloudWatchSource } from '../../sources/cloudwatch/cloudWatchSource';
 import type { ProcessInput } from '../../sources/cloudwatch/credentials/credentialProcess';
+import { SignInNeeded } from '../../sources/cloudwatch/credentials/environmentFallback';
 import { noSuchProfile } from '../../sources/cloudwatch/errors/credentialsAdvice';
 import { loadSignIn, mfaCode, MfaSessions } from '../../sources/cloudwatch/mfaSessions';
-import {
-  type AwsProfile,
-  defaultRegion,
-  profileInUse,
-  usesEnvironmentKeys,
-} from '../../sources/cloudwatch/profiles';
+import { defaultRegion, profileInUse } from '../../sources/cloudwatch/profiles';
 import {
   environmentProxy,
   hasProxy,
@@ -25,7 +21,7 @@ import type { Cluster, StreamName } from '../../sources/logGroup';
 import { type CommandArgs, type Option, stringValue, stringValues } from '../command';
 import { tell, type Io } from '../io';
 import { explainMissingChunk } from '../missingChunk';
-import { awsCliChoice } from './awsCliOrder';
+import { compareWithAwsCli, describeIgnoredKeys } from './awsCliOrder';
 import { arnsAmong } from './groupOperands';
 import { getOrAdd } from '../../log/maps';
 
@@ -153,14 +149,10 @@ export async function sourceOf(
 ): Promise<LogSource> {
   const connection = await connectionOf(words);
   const arns = arnsAmong(words.words);
-  const { name: profile, signIn, found } = await profileInUse(connection.profile);
-  const theirs =
-    awsCliChoice(connection, arns.length > 0 || words.values.region !== undefined) ??
-    (signIn === 'environment' ? undefined : skippedWebIdentity(connection, found));
-  if (theirs !== undefined && !(await usesEnvironmentKeys(connection.profile))) {
-    const used = [printable(profile), connection.region];
-    tellOnce(io, l10n.t('Using profile "{0}" in {1}. The AWS CLI would use {2}.', ...used, theirs));
-  }
+  const { signIn, found } = await profileInUse(connection.profile);
+  const isRegionGiven = arns.length > 0 || words.values.region !== undefined;
+  const difference = await compareWithAwsCli(connection, isRegionGiven);
+  if (difference !== undefined) tellOnce(io, difference);
   // Silences the SDK's warning about future Node.js support.
   process.env.AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED = 'true';
   const settings = environmentProxy();
@@ -187,15 +179,6 @@ export async function sourceOf(
   });
 }
 
-/** Without `--profile`, the AWS CLI prefers a web identity to a profile's own credentials. */
-function skippedWebIdentity({ profile }: AwsConnection, found: AwsProfile | undefined) {
-  const variable = 'AWS_WEB_IDENTITY_TOKEN_FILE';
-  const hasOwn = ['keys', 'sso', 'login', 'process'].includes(found?.signIn ?? '');
-  return process.env[variable] && !profile && hasOwn && !found?.signInProfile
-    ? variable
-    : undefined;
-}
-
 /** One sign-in serves all groups of a run. The signal is that of the latest group. */
 const signIns = new WeakMap<object, { sessions?: MfaSessions; signal?: AbortSignal | undefined }>();
 
@@ -204,6 +187,10 @@ function sessionsOf(io: Pick<Io, 'ask' | 'complain'>, signal: AbortSignal | unde
   signIns.set(io, run);
   return (run.sessions ??= new MfaSessions(
     (name, device) => askForMfaCode(io, name, device, signIns.get(io)?.signal),
+    {
+      warn: (message) => tell(io, message),
+      onKeysIgnored: (profile, region) => tellOnce(io, describeIgnoredKeys(profile, region)),
+    },
     processInput(io),
   ));
 }
@@ -225,7 +212,7 @@ async function askForMfaCode(
   signal: AbortSignal | undefined,
 ): Promise<string | undefined> {
   if (ask === undefined) {
-    throw new HumanError(
+    throw new SignInNeeded(
       l10n.t(
         'Profile "{0}" asks for an MFA code, and there is no terminal to ask for it. Run this in a terminal, or put a session into the environment first, as “aws configure export-credentials” does, and use neither --profile nor AWS_PROFILE.',
         printable(profile),

@@ -1,11 +1,16 @@
 import * as l10n from '@vscode/l10n';
-import type { AwsCredentialIdentityProvider } from '@smithy/types';
+import type { AwsCredentialIdentityProvider as Provider } from '@smithy/types';
 import { printable } from '../../log/text/printable';
 import type { AwsConnection } from '../connections/connection';
 import { HumanError } from '../humanError';
 import type { ProcessInput } from './credentials/credentialProcess';
+import {
+  EnvironmentFallback,
+  hasExportedSession,
+  type SignInListener,
+} from './credentials/environmentFallback';
 import type { Transport } from './credentials/profileCredentials';
-import { profileInUse, profileKey } from './profiles';
+import { profileInUse, type ProfileInUse, profileKey } from './profiles';
 
 /**
  * Prompts for an MFA code.
@@ -31,24 +36,43 @@ export async function loadSignIn() {
  */
 export class MfaSessions {
   /** By profile, each with what it was made from. */
-  private readonly sessions = new Map<
-    string,
-    { key: string; provider: AwsCredentialIdentityProvider }
-  >();
+  private readonly sessions = new Map<string, { key: string; provider: Provider }>();
   /** Number of ended sessions, by profile. */
   private readonly ended = new Map<string | undefined, number>();
+  /** The profiles whose prompt was dismissed. The SDK would ask again every few minutes. */
+  private readonly dismissed = new Set<string>();
+  private readonly warned = new Set<string>();
+  private readonly fallback: EnvironmentFallback;
 
   constructor(
     private readonly ask?: AskForMfaCode,
-    private readonly input?: ProcessInput,
-  ) {}
+    private readonly listener?: SignInListener,
+    private readonly input: ProcessInput = 'none',
+  ) {
+    this.fallback = new EnvironmentFallback({ ...listener, warn: this.warn });
+  }
 
   /** @param renewals when it changes, a credential process runs again, unless it leads to MFA */
   async credentials(connection: AwsConnection, transport: Transport, renewals = 0) {
-    const { name, found, signIn } = await profileInUse(connection.profile);
-    const { profileCredentials } = await loadSignIn();
-    const code = this.ask && ((device: string) => this.code(name, device));
-    const provider = await profileCredentials(connection, transport, this.input, code);
+    const inUse = await profileInUse(connection.profile);
+    const { profileCredentials, environmentKeys } = await loadSignIn();
+    const fresh = await profileCredentials(connection, transport, {
+      input: this.input,
+      mfaCodeProvider: this.ask && ((device) => this.code(inUse.name, device)),
+      warn: this.warn,
+    });
+    const provider = await this.share(fresh, inUse, renewals);
+    if (fresh === environmentKeys || !hasExportedSession(connection)) return provider;
+    return this.fallback.wrap(provider, environmentKeys, inUse.name, connection.region);
+  }
+
+  /** Call it when the user acts. Until then, a dismissed prompt does not return. */
+  allowPrompts(): void {
+    this.dismissed.clear();
+  }
+
+  /** Returns the profile's current session if it has one, and otherwise `provider`. */
+  private async share(provider: Provider, { name, found, signIn }: ProfileInUse, renewals: number) {
     // Keys in the environment may have replaced the default profile.
     if (signIn !== found?.signIn || (!found?.asksForMfa && signIn !== 'process')) return provider;
     const key = `${await profileKey(name)} ${found?.asksForMfa ?? renewals}`;
@@ -73,11 +97,18 @@ export class MfaSessions {
     if (generation !== this.generation(connection)) return;
     this.ended.set(profile, generation + 1);
     this.sessions.delete(name);
+    if (profile === undefined) this.fallback.dropKeys();
   }
 
+  private readonly warn = (message: string): void => {
+    if (!this.warned.has(message)) this.listener?.warn(printable(message, 1000));
+    this.warned.add(message);
+  };
+
   private async code(profile: string, device: string): Promise<string> {
-    const code = await this.ask?.(profile, device);
+    const code = this.dismissed.has(profile) ? undefined : await this.ask?.(profile, device);
     if (code !== undefined) return code;
+    this.dismissed.add(profile);
     throw new HumanError(
       l10n.t(
         'Profile "{0}" asks for an MFA code, and none was entered. Try again and enter the code of {1}.',

@@ -132,10 +132,21 @@ export function nonEmpty(variable: string | undefined): string | undefined {
 }
 
 /**
- * Follows `source_profile` through the roles to assume, to the profile that has credentials. There
- * is no such source if the chain is broken, ambiguous or circular.
+ * Returns the roles to assume and the profile that has credentials. If there is none, a role's own
+ * credential process stands in: helpers such as aws-vault assume the role themselves.
  */
 export function roleChain(name: string, files: Configuration) {
+  const { roles, source } = followSourceProfiles(name, files);
+  const helper = roles.find(
+    (role) => signInOf(role) === 'process' && role.values.source_profile !== role.name,
+  );
+  if (helper === undefined || (source && (source.fault ?? signInOf(source))))
+    return { roles, source };
+  return { roles: roles.slice(0, roles.indexOf(helper)), source: helper };
+}
+
+/** There is no source if the chain is broken, ambiguous or circular. */
+function followSourceProfiles(name: string, files: Configuration) {
   const roles: Profile[] = [];
   let source = files.profiles.get(name);
   while (source?.values.role_arn && !source.values.web_identity_token_file) {

@@ -17,3 +17,7 @@ export const askForMfaCode: AskForMfaCode = async (profile, device) => {
   });
   return text === undefined ? undefined : mfaCode(text);
 };
+
+export function showSignInWarning(message: string): void {
+  void vscode.window.showWarningMessage(withoutLinks(message));
+}

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import type { AwsCredentialIdentityProvider, MetadataBearer, MiddlewareStack } from '@smithy/types';
 import { MfaSessions } from '../mfaSessions';
 import type { ProxyChoice } from './proxyChoice';
-import type { ServiceConnection } from './serviceConnection';
+import { noEndpointVariants, type ServiceConnection } from './serviceConnection';
 import { quietLogger } from './quietLogger';
 import { nonEmpty, profileSettings } from '../profiles';
 
@@ -57,7 +57,7 @@ export async function clientSettings(
     logger: quietLogger,
     ...(profile !== undefined && { profile }),
     credentials: credentials ?? (await mfa.credentials(connection, transport, renewals?.())),
-    ...(endpoint !== undefined && { endpoint }),
+    ...(endpoint !== undefined && { endpoint, ...noEndpointVariants }),
     ignoreConfiguredEndpointUrls: true, // `serviceConnection` resolved them
   };
 }

@@ -15,6 +15,12 @@ export interface ServiceConnection extends AwsConnection {
   readonly endpointSetBy?: string;
 }
 
+/** By their names in settings. */
+export type SignInService = 'sts' | 'sso' | 'sso_oidc' | 'signin';
+
+/** A custom endpoint overrides these, as in the AWS CLI. The SDK refuses to combine them. */
+export const noEndpointVariants = { useFipsEndpoint: false, useDualstackEndpoint: false };
+
 /**
  * Resolves a service's endpoint as the AWS CLI does: connection, environment, then profile, with
  * service-specific settings before global ones. The SDK cannot do this for us, as it reads the
@@ -24,7 +30,7 @@ export interface ServiceConnection extends AwsConnection {
  */
 export async function serviceConnection(
   given: AwsConnection,
-  service: AwsServicePrefix | 'sts',
+  service: AwsServicePrefix | SignInService,
   environment: Environment = process.env,
 ): Promise<ServiceConnection> {
   const { endpoint, ...connection } = given;
@@ -35,7 +41,8 @@ export async function serviceConnection(
     settings.own.ignore_configured_endpoint_urls;
   if (ignored?.toLowerCase() === 'true') return connection;
 
-  const id = service === 'sts' ? service : serviceIds[service].replaceAll(' ', '_');
+  const ids: Environment = serviceIds;
+  const id = ids[service]?.replaceAll(' ', '_') ?? service;
   for (const name of [`AWS_ENDPOINT_URL_${id.toUpperCase()}`, 'AWS_ENDPOINT_URL']) {
     const url = nonEmpty(environment[name]);
     if (url !== undefined) return withEndpoint(connection, url, name);

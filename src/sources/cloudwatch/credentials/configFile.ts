@@ -4,6 +4,7 @@ import * as l10n from '@vscode/l10n';
 import { getOrAdd } from '../../../log/maps';
 import { printable } from '../../../log/text/printable';
 import { HumanError } from '../../humanError';
+import { hasOpenQuote, withoutComment } from './shellWords';
 
 export interface Section {
   /** The file and the line of its header. */
@@ -12,23 +13,47 @@ export interface Section {
   readonly values: Record<string, string>;
   /** Why it is unclear whose credentials it has. */
   fault?: HumanError;
+  /** The mistakes in it that were forgiven. */
+  readonly warnings: string[];
+}
+
+interface ConfigFile {
+  /** By header. */
+  readonly sections: Map<string, Section>;
+  /** The mistakes for which the AWS CLI refuses the whole file. */
+  readonly warnings: string[];
+  /** Set if there are credentials whose header is missing or damaged. */
+  orphanFault?: HumanError;
+}
+
+/** The lines from one header to the next. A section that is defined twice has two. */
+interface Block {
+  place: string;
+  /** The settings so far. */
+  readonly names: Set<string>;
+  /** If the header is missing or damaged, the sections to which the lines may belong. */
+  readonly doubtful: readonly Section[];
 }
 
 const identity = /^(aws_access_key_id|role_arn|source_profile|credential_process|sso_account_id)$/;
+/** A header, even if it lacks brackets or has a word in front of it. */
+const anyHeader = /^\[|^[^\s:=]*\s*\[[^=]*\]$|^\p{L}[^=[]*\]$|^profile \S+$/u;
+const headerWord = /^(profile |sso-session |services |default$)/;
 
 /**
- * Reads the sections of an AWS configuration file, by header. The SDK's parser misses forms that
- * the AWS CLI writes, and then adds their keys to the profile above. This follows Python's
- * `configparser` as botocore uses it, but like the SDK it forgives harmless mistakes.
- * @throws HumanError if a header is damaged
+ * Reads an AWS configuration file. The SDK's parser misses forms that the AWS CLI writes, and then
+ * adds their keys to the profile above. This follows Python's `configparser` as botocore uses it,
+ * but a mistake fails only the profile whose credentials it puts in doubt.
  */
-export async function readSections(file: string): Promise<ReadonlyMap<string, Section>> {
+export async function readConfigFile(file: string): Promise<ConfigFile> {
   // The AWS CLI, too, takes a file that it cannot open as empty.
   const bytes = await readFile(file).catch(() => Buffer.alloc(0));
   const encoding = isUtf8(bytes) ? 'utf8' : bytes.includes(0) ? 'utf16le' : 'latin1';
   const lines = bytes.toString(encoding).split(/\r\n?|\n/);
-  const sections = new Map<string, Section>();
-  let section: Section | undefined;
+  const read: ConfigFile = { sections: new Map(), warnings: [] };
+  const headerAdvice = l10n.t('A header is missing or damaged. Write it as in [default].');
+  let section: Section = { place: file, values: {}, warnings: [] };
+  let block: Block = { place: '', names: new Set(), doubtful: [section] };
   let last = { name: '', indent: Infinity };
   for (const [index, line] of lines.entries()) {
     const [text, indent] = [line.trim(), line.search(/\S/)];
@@ -37,45 +62,90 @@ export async function readSections(file: string): Promise<ReadonlyMap<string, Se
     const header = /^\[(.+?)\](?:\s*[#;].*|[^\]]*)$/.exec(text)?.[1];
     const [, key, value = ''] = /^([\w.-]+)\s*[=:](.*)/.exec(text) ?? [];
     const name = key?.toLowerCase() ?? '';
-    const parent = indent > last.indent ? section?.values[last.name] : undefined;
-    if (header !== undefined) {
-      section = getOrAdd(sections, header, () => ({ place, values: {} }));
+    const parent = indent > last.indent ? section.values[last.name] : undefined;
+    if (
+      parent !== undefined &&
+      last.name === 'credential_process' &&
+      continuesCommand(parent, text)
+    ) {
+      section.values[last.name] = `${parent}\n${text}`;
+    } else if (parent !== undefined && name === '' && !resemblesHeader(text)) {
+      continue; // the rest of a value that we do not use, such as a policy
+    } else if (name === '' && anyHeader.test(withoutComment(text))) {
+      const title = header ?? guessHeader(text);
+      // A damaged header may be only a note in the middle of a section.
+      const mayInterrupt = !headerWord.test(title) && !hasIdentity(section);
+      const interrupted = mayInterrupt ? [section] : [];
+      section = getOrAdd(read.sections, title, () => ({ place, values: {}, warnings: [] }));
+      block = { place, names: new Set(), doubtful: header ? [] : [...interrupted, section] };
       last = { name: '', indent: Infinity };
-    } else if (section && parent && last.name === 'credential_process' && !/^\w+\s*=/.test(text)) {
-      section.values[last.name] = `${parent} ${text}`;
-    } else if (section === undefined || name === '') {
-      if (!/^\[|^[^=]*\]\s*([#;]|$)/.test(text) && !identity.test(name)) continue;
-      throw mistakeAt(place, l10n.t('A header is missing or damaged. Write it as in [default].'));
+      if (header === undefined) read.warnings.push(`${place}: ${headerAdvice}`);
+    } else if (name === '') {
+      const sentence = '{0}: This is not a setting, so it was ignored. Begin a comment with #.';
+      if (!/[=:]/.test(text)) read.warnings.push(l10n.t(sentence, place));
     } else if (parent !== undefined && withoutComment(parent) === '') {
       section.values[`${last.name}.${name}`] = value;
     } else {
-      if (identity.test(name) && (section.values[name] ?? value).trim() !== value.trim()) {
-        const sentence = '{0} is set twice. Remove one, or give each profile its own header.';
-        section.fault ??= mistakeAt(place, l10n.t(sentence, name));
+      if (block.place === '') read.warnings.push(`${place}: ${headerAdvice}`);
+      block.place ||= place;
+      if (identity.test(name) && block.doubtful.length > 0) {
+        read.orphanFault = mistakeAt(block.place, headerAdvice);
+        for (const owner of block.doubtful) owner.fault ??= read.orphanFault;
+      } else if (identity.test(name) && (section.values[name] ?? value).trim() !== value.trim()) {
+        noteRepetition(section, name, place, block.names.has(name));
       }
       section.values[name] = value;
+      block.names.add(name);
       last = { name, indent };
     }
   }
-  const defaults = sections.get('DEFAULT')?.values;
-  sections.delete('DEFAULT');
-  for (const { values } of sections.values()) Object.assign(values, { ...defaults, ...values });
-  return sections;
+  inheritDefaults(read.sections);
+  return read;
 }
 
-export function withoutComment(value: string): string {
-  return value.replace(/("[^"]*"|'[^']*')|\s[#;].*/g, '$1').trim();
+function guessHeader(damaged: string): string {
+  return withoutComment(damaged).replace(/^[^\p{L}\w]+|\s*[\]})]|\[/gu, '');
 }
 
-/** Splits a header as a shell would: `profile 'Payments Prod'` has two words. */
-export function headerWords(header: string): readonly string[] {
-  const words = header.match(/(?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|[^ \t])+/g) ?? [];
-  return words.map((word) => word.replace(/'[^']*'|"(?:\\.|[^"\\])*"|\\./g, unquoted));
+/** Tells an indented header from a line of JSON or of a script. */
+function resemblesHeader(text: string): boolean {
+  return /^\[\s*[^\s"'{[\]-]|^\p{L}[^=[]*\]$/u.test(text);
 }
 
-function unquoted(part: string): string {
-  if (part.startsWith('\\')) return part.slice(1);
-  return part.startsWith("'") ? part.slice(1, -1) : part.slice(1, -1).replace(/\\(["\\])/g, '$1');
+/** An indented line continues a command, unless it is clearly a setting, as the SDK reads it. */
+function continuesCommand(command: string, text: string): boolean {
+  const isSetting = /^(\w+\s+|region|output|[a-z]+_\w+)=/.test(text);
+  return hasOpenQuote(withoutComment(command)) || !(isSetting || text.startsWith('['));
+}
+
+/** Under one header, the second value may be that of a profile whose header is commented out. */
+function noteRepetition(section: Section, name: string, place: string, isUnderOneHeader: boolean) {
+  if (isUnderOneHeader || name === 'aws_access_key_id') {
+    const sentence = '{0} is set twice. Remove one, or give each profile its own header.';
+    section.fault ??= mistakeAt(place, l10n.t(sentence, name));
+  } else {
+    const sentence = '{0}: Using the later {1} of a profile that is defined twice. Remove one.';
+    section.warnings.push(l10n.t(sentence, place, name));
+  }
+}
+
+/** To the AWS CLI, `[DEFAULT]` has the defaults of all sections. To the SDK, it is a profile. */
+function inheritDefaults(sections: Map<string, Section>): void {
+  const defaults = sections.get('DEFAULT');
+  if (defaults === undefined) return;
+  for (const section of sections.values()) {
+    if (defaults.fault && !hasIdentity(section)) section.fault ??= defaults.fault;
+    Object.assign(section.values, { ...defaults.values, ...section.values });
+  }
+  const sentence = '{0}: The AWS CLI does not accept DEFAULT as a profile. Rename it.';
+  defaults.warnings.push(l10n.t(sentence, defaults.place));
+  if (!hasIdentity(defaults)) sections.delete('DEFAULT');
+}
+
+/** Whether a section says who signs in. */
+export function hasIdentity(section: Section | undefined): boolean {
+  const names = Object.keys(section?.values ?? {});
+  return names.some((name) => identity.test(name) || name === 'login_session');
 }
 
 /** Never quote the line, which may hold a secret. A tail waits until the mistake is corrected. */

@@ -1,12 +1,14 @@
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import * as path from 'node:path';
-import { headerWords, readSections, type Section, withoutComment } from './configFile';
+import * as l10n from '@vscode/l10n';
+import { hasIdentity, readConfigFile, type Section } from './configFile';
+import { splitPosixWords, withoutComment } from './shellWords';
 
 /** A profile in both files. Contains secrets: never store or display them. */
 export interface Profile extends Section {
   readonly name: string;
-  /** The section that has an access key, as its parts must not come from different files. */
+  /** The section that has an access key, as the parts of two keys must not mix. */
   readonly keys: Section;
   readonly hasKeysInCredentials: boolean;
 }
@@ -16,9 +18,10 @@ export type Configuration = Awaited<ReturnType<typeof readConfiguration>>;
 /** Rereads both files, as users edit them while we run. Source: botocore, `configloader.py`. */
 export async function readConfiguration() {
   const { AWS_CONFIG_FILE, AWS_SHARED_CREDENTIALS_FILE } = process.env;
-  const config = await readSections(expanded(AWS_CONFIG_FILE, '~/.aws/config'));
-  const secrets = await readSections(expanded(AWS_SHARED_CREDENTIALS_FILE, '~/.aws/credentials'));
-  const own = sectionsOf(config, 'profile');
+  const configFile = await readConfigFile(expanded(AWS_CONFIG_FILE, '~/.aws/config'));
+  const keyFile = await readConfigFile(expanded(AWS_SHARED_CREDENTIALS_FILE, '~/.aws/credentials'));
+  const [config, secrets] = [configFile.sections, keyFile.sections];
+  const own = sectionsOf(config, 'profile', secrets);
   const sessions = sectionsOf(config, 'sso-session');
   const services = sectionsOf(config, 'services');
   for (const { values } of [...config.values(), ...secrets.values()]) {
@@ -34,19 +37,58 @@ export async function readConfiguration() {
     const secret = secrets.get(name);
     const values = { ...section.values, ...secret?.values };
     const hasKeysInCredentials = secret?.values.aws_access_key_id !== undefined;
-    const keys = hasKeysInCredentials ? secret : { ...section, values };
-    profiles.set(name, { ...secret, ...section, name, values, keys, hasKeysInCredentials });
+    const warnings = [...section.warnings, ...(secret?.warnings ?? [])];
+    let keys = hasKeysInCredentials ? secret : { ...section, values };
+    const hasOneKey = [undefined, values.aws_access_key_id].includes(
+      section.values.aws_access_key_id,
+    );
+    if (hasOneKey && values.aws_secret_access_key && !keys.values.aws_secret_access_key) {
+      const sentence = '{0}: Using the secret key from the other file. Move it to this section.';
+      warnings.push(l10n.t(sentence, keys.place));
+      keys = { ...keys, values };
+    }
+    profiles.set(name, {
+      ...secret,
+      ...section,
+      name,
+      values,
+      warnings,
+      keys,
+      hasKeysInCredentials,
+    });
   }
-  return { profiles, sessions, services };
+  const warnings = [...configFile.warnings, ...keyFile.warnings];
+  const orphanFault = configFile.orphanFault ?? keyFile.orphanFault;
+  return { profiles, sessions, services, warnings, orphanFault };
 }
 
-function sectionsOf(config: ReadonlyMap<string, Section>, kind: string): Map<string, Section> {
+type Sections = ReadonlyMap<string, Section>;
+
+function sectionsOf(config: Sections, kind: string, secrets?: Sections): Sections {
   const found = new Map<string, Section>();
   for (const [header, section] of config) {
-    const [first, name, more] = header === 'default' ? ['profile', header] : headerWords(header);
-    if (first?.startsWith(kind) && name && more === undefined) found.set(name, section);
+    const [first, name, more] = splitPosixWords(header === 'default' ? 'profile default' : header);
+    if (!first?.startsWith(kind) || !name || more !== undefined) continue;
+    const earlier = found.get(name);
+    if (earlier) completeSection(section, earlier, secrets?.get(name));
+    found.set(name, section);
   }
   return found;
+}
+
+/**
+ * Of two spellings of a header, the AWS CLI reads only the later. If that leaves it without
+ * credentials or a region, they come from the earlier.
+ */
+function completeSection(later: Section, earlier: Section, secret: Section | undefined): void {
+  const canSignIn = hasIdentity(later) || hasIdentity(secret);
+  if (!canSignIn && earlier.fault) later.fault = earlier.fault;
+  for (const [name, value] of Object.entries(earlier.values)) {
+    if (name in later.values || (canSignIn && name !== 'region')) continue;
+    later.values[name] = value;
+    const sentence = '{0}: This profile is defined twice, and both parts are used. Merge them.';
+    later.warnings.push(l10n.t(sentence, later.place));
+  }
 }
 
 /** Expands `~` and variables. On Windows, the AWS CLI ignores HOME, which the SDK prefers. */

@@ -1,10 +1,12 @@
-import { spawn } from 'node:child_process';
+import { spawn, type SpawnOptions } from 'node:child_process';
 import { once } from 'node:events';
 import type { AwsCredentialIdentity } from '@smithy/types';
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../../log/text/printable';
-import { HumanError } from '../../humanError';
+import { mistakeAt } from './configFile';
 import type { Profile } from './configuration';
+import { SignInNeeded } from './environmentFallback';
+import { hasOpenQuote, parsePosixCommand, parseWindowsCommand } from './shellWords';
 
 /** Where a credential process may read a code: on our terminal, from our piped input, or nowhere. */
 export type ProcessInput = 'terminal' | 'pipe' | 'none';
@@ -27,14 +29,30 @@ export function fromProcess(profile: Profile, input: ProcessInput) {
   };
 }
 
-async function run({ name, place, values }: Profile, input: ProcessInput) {
-  // The SDK uses a shell and the AWS CLI does not, so the & of a URL may lack quotes.
-  const command = (values.credential_process ?? '').replace(/"[^"]*"|'[^']*'|\b&\b/g, (part) =>
-    part === '&' ? '"&"' : part,
-  );
+async function startProcess({ name, place, values }: Profile, options: SpawnOptions) {
+  const line = values.credential_process ?? '';
+  const isWindows = process.platform === 'win32';
+  if (!isWindows && hasOpenQuote(line))
+    throw mistakeAt(place, l10n.t('credential_process has an unclosed quote. Close it.'));
+  const command = isWindows ? parseWindowsCommand(line) : parsePosixCommand(line);
+  const [program = '', ...args] = command.words;
+  const startShell = () => spawn(command.shellLine, { ...options, shell: true });
+  try {
+    const child = command.needsShell ? startShell() : spawn(program, args, options);
+    await once(child, 'spawn');
+    return child;
+  } catch {
+    // Only cmd.exe finds `tool.cmd` by the name `tool`.
+    if (isWindows) return startShell();
+    const sentence =
+      'The credential process of profile "{0}" could not be started. Check that "{1}" is installed and executable.';
+    throw mistakeAt(place, l10n.t(sentence, name, program));
+  }
+}
+
+async function run(profile: Profile, input: ProcessInput) {
   const isTerminal = input === 'terminal';
-  const child = spawn(command, {
-    shell: true,
+  const child = await startProcess(profile, {
     stdio: [input === 'none' ? 'ignore' : 'inherit', 'pipe', isTerminal ? 'inherit' : 'pipe'],
     ...(!isTerminal && { signal: AbortSignal.timeout(timeoutMs) }),
   });
@@ -47,13 +65,13 @@ async function run({ name, place, values }: Profile, input: ProcessInput) {
   if (credentials) return credentials;
   const advice = l10n.t(
     'The credential process of profile "{0}" returned no credentials. Run it in a terminal to see why or to enter a code, then try again. The profile is in {1}.',
-    name,
-    place,
+    profile.name,
+    profile.place,
   );
   const said = errors.trim().split('\n').at(-1);
   const message = said ? l10n.t('{0} The process said: {1}', advice, said) : advice;
   const summary = { cause: l10n.t('Credential process failed') };
-  throw new HumanError(printable(message, 1000), 'retry', { nature: 'signIn', summary });
+  throw new SignInNeeded(printable(message, 1000), 'retry', { nature: 'signIn', summary });
 }
 
 /** Source: AWS SDKs and Tools Reference Guide, "Process credential provider". */

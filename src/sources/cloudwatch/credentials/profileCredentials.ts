@@ -1,18 +1,23 @@
-import { writeFile } from 'node:fs/promises';
-import { devNull, tmpdir } from 'node:os';
-import * as path from 'node:path';
+import { randomUUID } from 'node:crypto';
+import { devNull } from 'node:os';
 import * as sdk from '@aws-sdk/credential-providers';
+import { externalDataInterceptor } from '@smithy/core/config';
 import type { AwsCredentialIdentityProvider as Provider } from '@smithy/types';
 import * as l10n from '@vscode/l10n';
 import type { AwsConnection } from '../../connections/connection';
-import { makeTemporaryFolder, type TemporaryPath } from '../../files/temporaryPath';
-import { HumanError } from '../../humanError';
 import { quietLogger as logger } from '../calls/quietLogger';
-import { isLogsEndpoint, serviceConnection } from '../calls/serviceConnection';
-import { profileInUse, roleChain, signInOf, usesEnvironmentKeys } from '../profiles';
+import {
+  isLogsEndpoint,
+  noEndpointVariants,
+  serviceConnection,
+  type SignInService,
+} from '../calls/serviceConnection';
+import { asksForSignIn } from '../errors/awsErrors';
+import { profileInUse, roleChain, type SignIn, signInOf, usesEnvironmentKeys } from '../profiles';
 import { mistakeAt } from './configFile';
 import { type Configuration, type Profile, readConfiguration } from './configuration';
 import { fromProcess, type ProcessInput } from './credentialProcess';
+import { needsSignIn } from './environmentFallback';
 
 /** The client settings with which to reach the sign-in services. */
 export interface Transport {
@@ -20,6 +25,15 @@ export interface Transport {
   readonly useFipsEndpoint: boolean;
   readonly useDualstackEndpoint: boolean;
 }
+
+/** How a sign-in reaches the user. */
+interface Interaction {
+  readonly input: ProcessInput;
+  readonly mfaCodeProvider: ((device: string) => Promise<string>) | undefined;
+  readonly warn: (message: string) => void;
+}
+
+export const environmentKeys = sdk.fromEnv();
 
 const noFiles = { filepath: devNull, configFilepath: devNull, logger };
 
@@ -31,34 +45,49 @@ const noFiles = { filepath: devNull, configFilepath: devNull, logger };
 export async function profileCredentials(
   { name, region, profile }: AwsConnection,
   transport: Transport,
-  input: ProcessInput = 'none',
-  mfaCodeProvider?: (device: string) => Promise<string>,
+  interaction: Interaction,
 ): Promise<Provider> {
-  if (await usesEnvironmentKeys(profile)) return sdk.fromEnv();
+  const { input, mfaCodeProvider, warn } = interaction;
+  const files = await readConfiguration();
+  // A file of another kind would have a warning for every line.
+  const fileWarnings = files.warnings.slice(0, 1);
+  if (await usesEnvironmentKeys(profile)) {
+    fileWarnings.forEach(warn);
+    return environmentKeys;
+  }
   const inUse = await profileInUse(profile);
+  // The credentials without a header may be the ones that this profile lacks.
+  if (inUse.found?.signIn === undefined && files.orphanFault) throw files.orphanFault;
   if (inUse.found === undefined && inUse.name !== 'default') {
     throw Object.assign(new Error('No such profile.'), { name: 'CredentialsProviderError' });
   }
-  const files = await readConfiguration();
   const { roles, source } = roleChain(inUse.name, files);
-  for (const one of [...roles, source]) if (one?.fault) throw one.fault;
+  const chain = source ? [...roles, source] : roles;
+  for (const { fault } of chain) if (fault) throw fault;
+  [...fileWarnings, ...chain.flatMap(({ warnings }) => warnings)].forEach(warn);
+  if (source?.values.role_arn && inUse.signIn === 'process') {
+    const sentence =
+      '{0}: Using the credential process of profile "{1}", because its role has no source with credentials. The process must assume the role itself.';
+    warn(l10n.t(sentence, source.place, source.name));
+  }
   const named = profile === undefined ? {} : { profile };
   const usesSts = roles.length > 0 || inUse.signIn === 'webIdentity';
   const { endpoint } = usesSts ? await serviceConnection({ name, region, ...named }, 'sts') : {};
   const clientConfig = {
     ...transport,
     region: roles[0]?.values.region ?? region,
-    ...(endpoint && !isLogsEndpoint(endpoint) && { endpoint }),
+    ...(endpoint && !isLogsEndpoint(endpoint) && { endpoint, ...noEndpointVariants }),
     ignoreConfiguredEndpointUrls: true,
   };
-  const first = source && sourceCredentials(source, files, clientConfig, input);
+  const preferred = source && sourceCredentials(source, files, clientConfig, input);
+  const first = preferred && withOwnCredentials(preferred, source, signInOf(source), interaction);
   const innermost = roles.at(-1);
   if (first === undefined && innermost !== undefined) {
     const sentence =
       'Profile "{0}" has no credentials with which to assume its role. Give it either a source_profile that has some, or a credential_source.';
     throw mistakeAt(innermost.place, l10n.t(sentence, innermost.name));
   }
-  return roles.reduceRight<Provider>(
+  const provider = roles.reduceRight<Provider>(
     (masterCredentials, { values }) =>
       sdk.fromTemporaryCredentials({
         params: {
@@ -75,6 +104,48 @@ export async function profileCredentials(
       }),
     first ?? sdk.fromNodeProviderChain({ ...named, ...noFiles, clientConfig }),
   );
+  return roles[0] ? withOwnCredentials(provider, roles[0], 'role', interaction) : provider;
+}
+
+/**
+ * Falls back to the profile's own process or keys where the AWS CLI would stop. A helper such as
+ * aws-vault keeps the sign-in to itself, and people paste keys from the access portal.
+ */
+function withOwnCredentials(
+  preferred: Provider,
+  profile: Profile,
+  tried: SignIn | 'role' | undefined,
+  { input, warn }: Interaction,
+): Provider {
+  const { name, values } = profile;
+  const hasProcess = values.credential_process !== undefined && tried !== 'process';
+  // Keys beside a role are those of the user who assumes it.
+  const hasKeys = values.aws_access_key_id !== undefined && tried !== 'keys' && !values.role_arn;
+  if (!hasProcess && !hasKeys) return preferred;
+  const fallback = hasProcess ? fromProcess(profile, input) : fromKeys(profile);
+  const sentence = hasProcess
+    ? 'Using the credential process of profile "{0}", because its other sign-in method failed. Sign in again, or remove the settings that you no longer use.'
+    : 'Using the access key of profile "{0}", because its other sign-in method failed. Sign in again, or remove the settings that you no longer use.';
+  return (caller) =>
+    preferred(caller).catch(async (error: unknown) => {
+      // An outage or a refused role is no reason to use old keys.
+      const isUnusable = needsSignIn(error) || asksForSignIn(error);
+      if (!isUnusable && !(hasProcess && tried === 'sso')) throw error;
+      const credentials = await fallback();
+      warn(l10n.t(sentence, name));
+      return credentials;
+    });
+}
+
+function fromKeys({ name, keys }: Profile): Provider {
+  const { aws_access_key_id: accessKeyId, aws_secret_access_key: secretAccessKey } = keys.values;
+  if (!accessKeyId || !secretAccessKey || /["']|[^ -~]/.test(accessKeyId)) {
+    const sentence =
+      'Profile "{0}" has an incomplete or damaged key. Set aws_access_key_id and aws_secret_access_key, without quotes.';
+    return () => Promise.reject(mistakeAt(keys.place, l10n.t(sentence, name)));
+  }
+  const sessionToken = keys.values.aws_session_token ?? keys.values.aws_security_token ?? '';
+  return () => Promise.resolve({ accessKeyId, secretAccessKey, sessionToken });
 }
 
 function sourceCredentials(
@@ -83,19 +154,10 @@ function sourceCredentials(
   clientConfig: Transport,
   input: ProcessInput,
 ): Provider | undefined {
-  const { name, values, keys } = profile;
+  const { values } = profile;
   switch (signInOf(profile)) {
-    case 'keys': {
-      const { aws_access_key_id: accessKeyId, aws_secret_access_key: secretAccessKey } =
-        keys.values;
-      if (!accessKeyId || !secretAccessKey || /["']|[^ -~]/.test(accessKeyId)) {
-        const sentence =
-          'Profile "{0}" has an incomplete or damaged key. Set aws_access_key_id and aws_secret_access_key, without quotes.';
-        throw mistakeAt(keys.place, l10n.t(sentence, name));
-      }
-      const sessionToken = keys.values.aws_session_token ?? keys.values.aws_security_token ?? '';
-      return () => Promise.resolve({ accessKeyId, secretAccessKey, sessionToken });
-    }
+    case 'keys':
+      return fromKeys(profile);
     case 'process':
       return fromProcess(profile, input);
     case 'webIdentity':
@@ -106,21 +168,17 @@ function sourceCredentials(
         clientConfig,
         logger,
       });
-    case 'sso': {
-      const sso = fromSso(profile, sessions, clientConfig);
-      if (!values.credential_process) return sso;
-      // A helper such as aws-vault reads these settings too, and keeps the sign-in to itself.
-      const helper = fromProcess(profile, input);
-      return (caller) => sso(caller).catch(helper);
-    }
+    case 'sso':
+      return fromSso(profile, sessions, clientConfig);
     case 'login':
       return fromSettings(
         sdk.fromLoginCredentials,
+        ['signin'],
         linesOf(values, /^(login_session|region)$/),
         clientConfig,
       );
     case 'environment':
-      return sdk.fromEnv();
+      return environmentKeys;
     case 'container':
       return sdk.createCredentialChain(sdk.fromHttp({ logger }), sdk.fromContainerMetadata());
     case 'instance':
@@ -131,7 +189,7 @@ function sourceCredentials(
 }
 
 function fromSso(
-  { name, place, values }: Profile,
+  { place, values }: Profile,
   sessions: Configuration['sessions'],
   transport: Transport,
 ): Provider {
@@ -143,20 +201,12 @@ function fromSso(
       const sentence = session
         ? 'The AWS SDK cannot read the name "{0}". Rename the session without # or ; and sign in again.'
         : 'There is no sso-session "{0}". Correct the name, or add it with: aws configure sso-session';
-      throw mistakeAt(session?.place ?? place, l10n.t(sentence, title));
+      return () => Promise.reject(mistakeAt(session?.place ?? place, l10n.t(sentence, title)));
     }
     // After a dot, the SDK takes a name with spaces too.
     lines.push(`[sso-session.${title}]`, ...linesOf(session.values, /^sso_/));
   }
-  const all = { ...values, ...session?.values };
-  return fromSettings(sdk.fromSSO, lines, transport, {
-    profile: name,
-    ssoSession: title,
-    ssoStartUrl: all.sso_start_url,
-    ssoRegion: all.sso_region,
-    ssoAccountId: values.sso_account_id,
-    ssoRoleName: values.sso_role_name,
-  });
+  return fromSettings(sdk.fromSSO, ['sso', 'sso_oidc'], lines, transport);
 }
 
 function linesOf(values: Profile['values'], names: RegExp): readonly string[] {
@@ -164,33 +214,32 @@ function linesOf(values: Profile['values'], names: RegExp): readonly string[] {
 }
 
 /**
- * The SDK renews a sign-in only from a file, so it gets one that it can read, without secrets.
- * @param direct options with which it tries the user's own file, if none can be written
+ * The SDK renews a sign-in only from a file, so it gets one that it can read. That file is in
+ * memory, because a container may have no writable folder.
  */
 function fromSettings(
   from: (options: object) => Provider,
+  services: readonly SignInService[],
   lines: readonly string[],
   { requestHandler }: Transport,
-  direct?: object,
 ): Provider {
-  const options = { logger, clientConfig: { requestHandler } };
   return async (caller) => {
-    let folder: TemporaryPath;
+    const isCustom = (await Promise.all(services.map(hasCustomEndpoint))).includes(true);
+    const clientConfig = { requestHandler, ...(isCustom && noEndpointVariants) };
+    const configFilepath = randomUUID();
+    externalDataInterceptor.interceptFile(configFilepath, ['[default]', ...lines].join('\n'));
     try {
-      folder = makeTemporaryFolder();
-    } catch {
-      const signIn = direct && from({ ...options, ...direct, ignoreCache: true });
-      const credentials = await signIn?.(caller).catch(() => undefined);
-      if (credentials) return credentials;
-      const sentence = 'Signing in needs a temporary folder. Make {0} writable, or set TMPDIR.';
-      throw new HumanError(l10n.t(sentence, tmpdir()), 'retry');
-    }
-    try {
-      const configFilepath = path.join(folder.path, 'config');
-      await writeFile(configFilepath, ['[default]', ...lines].join('\n'));
-      return await from({ ...options, ...noFiles, profile: 'default', configFilepath })(caller);
+      return await from({ ...noFiles, clientConfig, profile: 'default', configFilepath })(caller);
     } finally {
-      folder.remove();
+      Reflect.deleteProperty(externalDataInterceptor.getFileRecord(), configFilepath);
     }
   };
+}
+
+/** The SDK finds these endpoints itself, in the environment and in the environment's profile. */
+function hasCustomEndpoint(service: SignInService): Promise<boolean> {
+  return serviceConnection({ name: '', region: '' }, service).then(
+    ({ endpoint }) => endpoint !== undefined,
+    () => false,
+  );
 }

@@ -109,9 +109,11 @@ describe('a profile that asks for MFA', () => {
     );
   });
 
-  it('reports that no code was entered, and prompts again on the next try', async () => {
-    const clusters = source('us-east-1', sessions(undefined));
-    for (const count of [1, 2]) {
+  it('reports that no code was entered, and prompts again only after the user acts', async () => {
+    const mfa = sessions(undefined);
+    const clusters = source('us-east-1', mfa);
+    for (const count of [1, 1, 2]) {
+      if (count === 2) mfa.allowPrompts();
       await assert.rejects(listedItems(clusters.clusters()), (error) => {
         assert.ok(error instanceof HumanError);
         assert.match(

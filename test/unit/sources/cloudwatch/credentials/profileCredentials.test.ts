@@ -13,6 +13,7 @@ import { auditLogText } from '../../../../bench/fixtures/auditLog';
 import { type Endpoint, startEndpoint } from '../../../../endpoint/server';
 import { listedItems } from '../../../../fixtures/listedItems';
 import { temporaryFolder, type TemporaryFolder } from '../../../../host/temporaryFolder';
+import { runCommand } from '../../../cli/fakeIo';
 import { program } from '../../../cli/program';
 import { type AwsFiles, makeAwsFiles } from '../awsFiles';
 import { type CredentialServices, startCredentialServices } from '../credentialServices';
@@ -65,7 +66,7 @@ describe('a profile', () => {
     const [expiresAt, registrationExpiresAt] = [new Date(0), new Date(Date.now() + 3_600_000)];
     const client = { clientId: 'a', clientSecret: 'b', refreshToken: 'c', registrationExpiresAt };
     // The SDK renews a session only once in 30 seconds, so each test has its own.
-    for (const session of ['corp', 'both', 'plain', 'Example Bank']) {
+    for (const session of ['corp', 'both', 'No Folder', 'fips', 'Example Bank']) {
       const file = `.aws/sso/cache/${createHash('sha1').update(session).digest('hex')}.json`;
       await writeFile(atHome(file), JSON.stringify({ accessToken: 'old', expiresAt, ...client }));
     }
@@ -78,7 +79,7 @@ describe('a profile', () => {
     const command = `"${process.execPath}" "${atHome('helper.js')}"`;
     await writeFile(
       atHome('config'),
-      config.replace('HELPER', command).replace('TOKEN', atHome('token')),
+      config.replaceAll('HELPER', command).replace('TOKEN', atHome('token')),
     );
     await writeFile(atHome('credentials'), credentials);
   }
@@ -102,7 +103,11 @@ describe('a profile', () => {
   for (const form of [...awsCliForms, ...forgivenForms]) {
     it(`with ${form.with} signs with the right key`, async () => {
       await write(form.config, form.credentials);
-      assert.equal(await keyOf(form.profile), form.gives);
+      const warnings: string[] = [];
+      const mfa = new MfaSessions(undefined, { warn: (message) => warnings.push(message) });
+      assert.equal(await keyOf(form.profile, { mfa }), form.gives);
+      assert.equal(warnings.length, form.warns ? 1 : 0, warnings.join());
+      if (form.warns) assert.match(warnings.join(), form.warns);
     });
   }
 
@@ -119,13 +124,58 @@ describe('a profile', () => {
     });
   }
 
-  it('signs in without a temporary folder, if the SDK can read its session', async () => {
-    const missing = atHome('missing');
-    files.setEnvironment({ TMPDIR: missing, TEMP: missing, AWS_CONFIG_FILE: atHome('config') });
-    await write(sso('plain'));
+  it('signs in without a temporary folder', async () => {
+    files.setEnvironment({ TMPDIR: atHome('missing'), TEMP: atHome('missing') });
+    await write(sso('No Folder'));
     assert.equal(await keyOf(), 'ISSUED');
-    await write(sso('Example Bank'));
-    await assert.rejects(keyOf(), /needs a temporary folder/);
+  });
+
+  it('prefers custom endpoints to FIPS and dual-stack, also to sign in', async () => {
+    files.setEnvironment({ AWS_USE_FIPS_ENDPOINT: 'true', AWS_USE_DUALSTACK_ENDPOINT: 'true' });
+    await write(`${sso('fips')}[profile q]\n${role}source_profile = p`);
+    assert.equal(await keyOf('q'), 'ISSUED');
+  });
+
+  describe('that is exported with temporary keys', () => {
+    const withMfa = `[profile p]\n${role}mfa_serial = device\nsource_profile = p\n${keys('A')}`;
+    const clusters = (...words: readonly string[]) =>
+      runCommand(['clusters', '--region', 'us-east-1', '--endpoint', endpoint.url, ...words], {});
+    beforeEach(() => files.setEnvironment({ AWS_PROFILE: 'p', AWS_SESSION_TOKEN: 'session' }));
+
+    for (const [need, config] of [
+      ['a sign-in', sso('out')],
+      ['a code', withMfa],
+    ]) {
+      it(`gives way to them if it needs ${need}, and says only that`, async () => {
+        await write(config);
+        assert.match((await clusters()).complaints, /^.*Using the temporary keys .*\n$/);
+        assert.equal(endpoint.requests.at(-1)?.accessKeyId, 'ENVIRONMENT');
+      });
+    }
+
+    it('is used if it works', async () => {
+      await write(`[profile p]\n${keys('OWN')}`);
+      assert.match((await clusters()).complaints, /^.*CLI would use the keys .*\n$/);
+      assert.equal(endpoint.requests.at(-1)?.accessKeyId, 'OWN');
+    });
+
+    it('fails if it is named, or if the keys have no session token', async () => {
+      await write(sso('out'));
+      assert.match((await clusters('--profile', 'p')).complaints, /aws sso login/);
+      files.setEnvironment({ AWS_SESSION_TOKEN: '' });
+      assert.match((await clusters()).complaints, /aws sso login/);
+      assert.deepEqual(endpoint.requests, []);
+    });
+
+    it('fails if it needs a sign-in after it has worked', async () => {
+      const mfa = new MfaSessions();
+      const signIn = async () =>
+        (await clientSettings({ name: 'a', region: 'us-east-1' }, { mfa })).credentials();
+      await write(`[profile p]\n${keys('OWN')}`);
+      await signIn();
+      await write(sso('out'));
+      await assert.rejects(signIn(), /aws sso login/);
+    });
   });
 
   it('takes its session token from the file that has its key', async () => {

@@ -6,6 +6,8 @@ export interface ProfileForm {
   readonly credentials?: string | Buffer;
   /** The access key that signs, or the error. STS and IAM Identity Center issue `ISSUED`. */
   readonly gives: string | RegExp;
+  /** Its only warning. */
+  readonly warns?: RegExp;
 }
 
 export const keys = (id: string): string =>
@@ -101,6 +103,14 @@ export const awsCliForms: readonly ProfileForm[] = [
   { with: 'a process and old keys', config: helper('OWN') + other, gives: 'OWN' },
   { with: 'a process on two lines', config: helper('OW\n  N'), gives: 'OWN' },
   { with: 'punctuation in its process', config: helper('O&W "N #;"'), gives: 'OWN' },
+  { with: 'a $ and brackets in its process', config: helper('O$W(N)'), gives: 'OWN' },
+  { with: 'escaped quotes in its process', config: helper('"O\\" ; WN\\""'), gives: 'OWN' },
+  { with: 'a script in its process', config: helper('"\n  O = W\n  [ N ]"'), gives: 'OWN' },
+  {
+    with: 'a JSON value',
+    config: `[profile p]\npolicy = {\n  "a": [\n  ["b"]\n  ]\n  }\n${own}`,
+    gives: 'OWN',
+  },
 ];
 
 /** The AWS CLI refuses or misreads these, but what they mean is clear. */
@@ -109,6 +119,65 @@ export const forgivenForms: readonly ProfileForm[] = [
     with: 'a session that only its process has signed in to',
     config: helper('OWN') + sso('vault'),
     gives: 'OWN',
+    warns: /Using the credential process of profile "p"/,
+  },
+  {
+    with: 'pasted keys and no sign-in',
+    config: sso('out'),
+    credentials: `[p]\n${own}`,
+    gives: 'OWN',
+    warns: /Using the access key of profile "p"/,
+  },
+  {
+    with: 'a process and no login',
+    config: `${helper('OWN')}login_session = out`,
+    gives: 'OWN',
+    warns: /Using the credential process/,
+  },
+  {
+    with: 'a role that its process assumes',
+    config: `${helper('OWN')}${role}source_profile = q\n[profile q]`,
+    gives: 'OWN',
+    warns: /line 1: .* must assume the role itself/,
+  },
+  { with: 'an operator in its process', config: helper('OWN && exit'), gives: 'OWN' },
+  {
+    with: 'an open header below it',
+    credentials: `[p]\n${own}[q\n${other}`,
+    gives: 'OWN',
+    warns: /credentials, line 4: A header/,
+  },
+  {
+    with: 'keys without a header above it',
+    credentials: `#[q]\n${other}[p]\n${own}`,
+    gives: 'OWN',
+    warns: /credentials, line 2: A header/,
+  },
+  {
+    with: 'a second definition',
+    config: helper('OTHER') + helper('OWN'),
+    gives: 'OWN',
+    warns: /line 4: Using the later credential_process/,
+  },
+  {
+    with: 'a second spelling',
+    config: `[profile p]\n${own}[profile "p"]\noutput = json`,
+    gives: 'OWN',
+    warns: /line 4: .* defined twice/,
+  },
+  {
+    with: 'its secret in the other file',
+    config: '[profile p]\naws_secret_access_key = not-shown',
+    credentials: '[p]\naws_access_key_id = OWN',
+    gives: 'OWN',
+    warns: /from the other file/,
+  },
+  {
+    with: 'the name DEFAULT',
+    profile: 'DEFAULT',
+    credentials: `[DEFAULT]\n${own}`,
+    gives: 'OWN',
+    warns: /Rename it/,
   },
   { with: 'a BOM', credentials: `\ufeff[p]\n${own}`, gives: 'OWN' },
   { with: 'UTF-16', credentials: Buffer.from(`\ufeff[p]\n${own}`, 'utf16le'), gives: 'OWN' },
@@ -119,16 +188,49 @@ export const forgivenForms: readonly ProfileForm[] = [
     gives: 'OWN',
   },
   { with: 'a comment after a value', credentials: `[p]\n${keys('OWN ; new')}`, gives: 'OWN' },
-  { with: 'a stray line', credentials: `[p]\nask Ann\n${own}[p]\n${own}`, gives: 'OWN' },
+  {
+    with: 'a stray line',
+    credentials: `[p]\n// ask Ann [audit]\n${own}[p]\n${own}`,
+    gives: 'OWN',
+    warns: /line 2: This is not a setting/,
+  },
   { with: 'an ambiguous neighbour', credentials: `[p]\n${own}[q]\n${own}${other}`, gives: 'OWN' },
 ];
 
 export const refusedForms: readonly ProfileForm[] = [
   { with: 'no section', gives: /have no profile "p"/ },
   {
-    with: 'an open header below it',
-    credentials: `[p]\n${own}[q\n${other}`,
-    gives: /credentials, line 4: A header/,
+    with: 'an open header',
+    config: `[profile p\n${role}`,
+    credentials: `[p]\n${own}`,
+    gives: /config, line 1: A header/,
+  },
+  {
+    with: 'a role that may be its own',
+    config: `[profile p]\nsee [wiki]\n${role}`,
+    credentials: `[p]\n${own}`,
+    gives: /config, line 2: A header/,
+  },
+  {
+    with: 'keys that may be its own',
+    config: '[profile p]',
+    credentials: own,
+    gives: /credentials, line 1: A header/,
+  },
+  {
+    with: 'other keys in a second definition',
+    credentials: `[p]\n${own}[p]\n${other}`,
+    gives: /line 5: aws_access_key_id is set twice/,
+  },
+  {
+    with: 'a process as the source of its own role',
+    config: `${helper('OTHER')}${role}source_profile = p`,
+    gives: /line 1: .*source_profile/,
+  },
+  {
+    with: 'a process that is not installed',
+    config: '[profile p]\ncredential_process = no-such-helper',
+    gives: /credential process of profile "p"/,
   },
   {
     with: 'a disabled header below it',
