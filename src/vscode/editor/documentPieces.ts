@@ -46,7 +46,9 @@ export function visiblePieces({ document, visibleRanges }: vscode.TextEditor): r
     }
     extents.push({ start, end });
   }
-  return extents.map((one) => cutPiece(document, one)).filter(({ text }) => hasCodes.test(text) && eventClue.test(text));
+  return extents
+    .map((one) => cutPiece(document, one))
+    .filter(({ text }) => hasCodes.test(text) && eventClue.test(text));
 }
 
 function cutPiece(document: vscode.TextDocument, { start, end }: Extent): Piece {
