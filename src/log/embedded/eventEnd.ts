@@ -1,5 +1,6 @@
 /** Tells the fields of an event from the columns and the prose that follow them. */
-import type { AuditField } from '../event/auditEvent';
+import type { AuditField, LogEvent } from '../event/auditEvent';
+import { decodeEvent } from '../event/decodeEvent';
 
 /** How a value starts if an HSM has printed it. */
 const printedValues: Readonly<Record<AuditField['form'], RegExp>> = {
@@ -34,8 +35,41 @@ export function findEventEnd(
     isOneEvent && firstLength === first.value.length
       ? fields.slice(0, repeated < 0 ? undefined : repeated)
       : [first];
-  const last = own.findLast((field) => printedLength(field, prefix) > 0) ?? first;
+  const last =
+    own.find(hasTextAfterValue) ??
+    own.findLast((field) => printedLength(field, prefix) > 0) ??
+    first;
   return last.valueSpan.offset + printedLength(last, prefix);
+}
+
+/**
+ * An event of a raw log without the prose or columns after it. The index keeps those, and reads
+ * across gaps, so that nothing is lost.
+ * @param text the event's text
+ * @returns undefined if its fields are not clearly of one event
+ */
+export function trimRawEvent(event: LogEvent, text: string): LogEvent | undefined {
+  if (event.kind !== 'audit') return event;
+  const { fields, span } = event;
+  // A damaged value or a new label still has the blank that an HSM puts before the colon.
+  const isPrinted = (field: AuditField): boolean =>
+    text[field.labelSpan.offset + field.labelSpan.length - span.offset] !== ':' ||
+    printedLength(field, '') > 0;
+  const own = fields.slice(0, fields.findLastIndex(isPrinted) + 1);
+  const last = own.at(-1);
+  const lines = own.map(({ labelSpan }) => labelSpan.line);
+  const hasGap = lines.some((line, index) => line > (lines[index - 1] ?? line) + 1);
+  if (last === undefined || hasGap || own.slice(0, -1).some(hasTextAfterValue)) return undefined;
+  if (!hasTextAfterValue(last)) return { ...event, fields: own };
+  const end = last.valueSpan.offset + printedLength(last, '') - span.offset;
+  return decodeEvent(text, { kind: 'audit', start: 0, end }, span);
+}
+
+/** Whether a column, a tag or a remark such as `<-- here` follows a value. A name may contain those. */
+function hasTextAfterValue(field: AuditField): boolean {
+  if (field.id === 'userName' || field.id === 'targetUserName') return false;
+  const length = printedLength(field, '');
+  return length > 0 && /^(?: *\t|<\/| +[<←#]| +\/\/)/.test(field.value.slice(length));
 }
 
 /** The length of a value without what follows it; 0 if an HSM would not print it. */

@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { trimRawEvent } from '../../log/embedded/eventEnd';
 import type { Span } from '../../log/event/auditEvent';
 import type { AuditLog } from '../../log/table/auditLog';
 import { describeField } from '../../cluster/describe/describeField';
@@ -33,7 +34,8 @@ export class AuditHover implements vscode.HoverProvider {
     const offset = document.offsetAt(position);
     const row = log.rowAt(offset);
     if (row === undefined) return undefined;
-    const event = log.event(row);
+    const event = trimRawEvent(log.event(row), log.eventText(row));
+    if (event === undefined) return undefined;
     const field = event.fields.find(({ labelSpan, valueSpan }) =>
       covers(labelSpan, valueSpan, offset),
     );

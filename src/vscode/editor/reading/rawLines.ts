@@ -28,7 +28,9 @@ function isWrapped(document: vscode.TextDocument): boolean {
   if (known?.version !== document.version) {
     const head = new vscode.Range(document.positionAt(0), document.positionAt(headLength));
     const container = wrappingContainer(document.getText(head));
-    known = { version: document.version, isWrapped: container !== undefined };
+    // The AWS CLI only adds columns before and after an event.
+    const changesLines = container !== undefined && container.name !== 'aws-cli-text';
+    known = { version: document.version, isWrapped: changesLines };
     detected.set(document, known);
   }
   return known.isWrapped;

@@ -186,6 +186,14 @@ describe('an event inside another document', () => {
     }
   });
 
+  it('does not take a remark for a part of a value', () => {
+    for (const remark of ['  <-- this one', ' # why?', ' // again']) {
+      const text = refusal.replace('(0xd)', `$&${remark}`);
+      assert.equal(valuesAt(text, 'Opcode')?.at(-1), 'opcode=CN_LOGIN (0xd)');
+      assert.deepEqual(coloursIn(text), coloursIn(refusal));
+    }
+  });
+
   it('keeps the invisible characters and the names that a user has typed', () => {
     for (const name of [
       'ad\u200bmin',

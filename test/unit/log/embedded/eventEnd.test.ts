@@ -1,0 +1,45 @@
+import * as assert from 'node:assert/strict';
+import { trimRawEvent } from '../../../../src/log/embedded/eventEnd';
+import { AuditLog } from '../../../../src/log/table/auditLog';
+import { auditText, loginOf, newerText } from '../../../extension/auditTexts';
+
+const greeting = 'Hello,\n\n';
+const indexedFields = (text: string) => AuditLog.of(greeting + text).event(0).fields;
+
+function trimmedFields(text: string) {
+  const log = AuditLog.of(greeting + text);
+  return trimRawEvent(log.event(0), log.eventText(0))?.fields;
+}
+
+describe('the event that a hover reads in a raw log', () => {
+  it('keeps new labels, damaged values and whatever a name contains', () => {
+    for (const text of [
+      newerText(),
+      auditText().replaceAll(' :', ':'),
+      auditText().replaceAll('\n', ' '),
+      `${auditText()}\nQuantum state : both`,
+      `${auditText()}\nKey Handle : ?`,
+      loginOf('admin\t<b> # 1'),
+    ])
+      assert.deepEqual(trimmedFields(text), indexedFields(text), text);
+  });
+
+  it('ends before prose and columns', () => {
+    for (const after of [
+      '\nOwner: Carol',
+      '\n\nOperation: ask Carol',
+      '\t1773285127140\thsm-abcdefghij2',
+      '</pre>',
+    ])
+      assert.deepEqual(trimmedFields(auditText() + after), indexedFields(auditText()), after);
+  });
+
+  it('is not joined across a blank line or prose', () => {
+    for (const gap of ['', '...', 'and later'])
+      assert.equal(trimmedFields(auditText().replace('Response', `${gap}\n$&`)), undefined, gap);
+  });
+
+  it('is not prose that borrows a label', () => {
+    assert.equal(trimmedFields('Response: we called Carol'), undefined);
+  });
+});
