@@ -21,7 +21,7 @@ interface Asked<Value> {
   readonly isOutage?: boolean;
   /** Whether the answer may be for another account or region than the cluster's. */
   readonly mayBeCopy?: true;
-  /** Whether CloudHSM refused to say if the cluster is here. That is no sign of a copy. */
+  /** Whether CloudHSM refused to say if the cluster is here. */
   readonly isOwnerUnchecked?: true;
 }
 
@@ -43,6 +43,9 @@ export interface GroupSafety {
 
 /** The history has the calls on all log groups of a region, 50 to a page and two pages a second. */
 const maxPages = 10;
+
+/** Even an idle cluster logs its daily backup, and the list of streams lags by hours. */
+const maxQuietMs = 2 * 86_400_000;
 
 /**
  * Asks about a log group. A call that fails leaves only its own part unread.
@@ -72,18 +75,30 @@ export async function readGroupSafety(
     callsOn(cluster, hasKeyStore, health, signal, whyNot),
   ]);
   signal?.throwIfAborted();
-  const { retentionChanges } = calls;
+  const { retentionChanges, clusterCalls } = calls;
+  // Otherwise a missing permission would hide a deleted cluster, or a copy that was cut off.
+  const mayBeGone =
+    clusterCalls.isOwnerUnchecked && !areEventsArriving(streams.value, health.now());
   return {
     logGroup,
     settings,
     streams,
     historyFrom: health.now() - trailDays * 86_400_000,
     ...calls,
+    clusterCalls: { ...clusterCalls, ...(mayBeGone && { mayBeCopy: true }) },
     retentionChanges: {
       ...retentionChanges,
       value: affecting(retentionChanges.value, logGroup, settings.value?.retentionPolicy),
     },
   };
+}
+
+function areEventsArriving(streams: readonly LogStream[], nowMs: number): boolean {
+  // A new stream may be listed without the times of its events.
+  return streams.some(
+    ({ creationTime = 0, lastEventTime = creationTime, lastIngestionTime = 0 }) =>
+      nowMs - Math.max(lastEventTime, lastIngestionTime) <= maxQuietMs,
+  );
 }
 
 async function asked<Value>(answer: Promise<Value>, otherwise: Value): Promise<Asked<Value>> {

@@ -52,11 +52,20 @@ describe('a copy of a log group in another account @slow', () => {
       deletedBackup(today - 2, 'backup-x'),
     );
     const unchecked = /log-deleted.*: Could not check .*cloudhsm:DescribeClusters/;
-    const { output } = await audit();
-    assert.match(output, unchecked);
-    assert.doesNotMatch(output, /not-audited/, 'a denial is no sign of a copy');
+    assert.match((await audit()).output, unchecked);
     trail.push(added(1));
     assert.doesNotMatch((await audit()).output, unchecked);
+  });
+
+  it('is a finding after a denied DescribeClusters only if its events have stopped', async () => {
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeClusters' });
+    assert.match((await audit()).output, /^high: .*may be a copy.*\[not-audited\]/m);
+    const { name, events } = suffixed[0]!;
+    const arriving = { timestamp: Date.now() - aDay * 1000, message: events.at(-1)!.text };
+    endpoint.store.seed(`/aws/cloudhsm/${own}`, name, [arriving]);
+    const { output } = await audit();
+    assert.match(output, /Could not check .*cloudhsm:DescribeClusters/);
+    assert.doesNotMatch(output, /may be a copy/);
   });
 
   it('is known to be linked although its settings may not be read', async () => {
