@@ -1,7 +1,7 @@
 /** The signs that a person wrote a line, in a document or in source code. */
 
 /** A comment, a heading or an item of a list. */
-export const markedLine = /^\s*(?:(?:#+|[*+•;-]|--|dnl|\d{1,2}[.)])\s+\S|#[!a-z]|\/[/*]|<!--)/;
+export const markedLine = /^\s*(?:(?:#+|[*+•;o-]|--|dnl|\d{1,2}[.)])\s+\S|#[!a-z]|\/[/*]|<!--)/;
 
 export const sourceCodeLine =
   /(?:;|\) ?\{|',)\s*$|^\s*(?:[\w.$-]+ +:?= |[\w.]+\(["'A-Z]|(?:if|for|case|def|class|import|raise|throw|except|return|echo|const|let|va[lr]) )/;

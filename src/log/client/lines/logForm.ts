@@ -17,10 +17,18 @@ const maxWrittenPerPrinted = 2;
 
 const linesPerStep = 200;
 
+/** The heading of an entry in a changelog, which may have a time as a log's line does. */
+const changelogHeading = /^(?:Version|Release) v?\d|\d{4} {2}\S[^<]* <[^\s@]+@[^\s>]+>$/;
+
+/** A level that no statement of a program begins with, so the line may end as one does. */
+const leadingLevel =
+  /^(?:\[[^\]]*\] +)*\[?(?:DEBUG|INFO|WARN|ERROR|FATAL)\]? +[\w[]|^(?:debug|dbug|info|warn|fail|crit): /;
+
 /** How loggers and runtimes begin a line, whatever follows. */
 const loggedForms = [
   /\] ThreadId\(\d+\) \[|^\[cloudhsm_\w+::|^(?!Date: ).{0,100}\d:\d\d:\d\d/,
   /^(?:\S+ +){0,3}[[<]?(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL|SEVERE)\b|\blevel=\w/,
+  /^\[?1\d{9}(?:\d{3}|\.\d+)?\b|^thread '.*' (?:\(\d+\) )?panicked at |^called `Result::/,
   /^\s*(?:\[?\{ ?"|"(?:error_code|data|@?message|\w+-coverage)" ?:)/,
   /^\s*(?:Exception in thread |Caused by: |Traceback \(|[\w.$]+(?:Exception|Error|\.exceptions\.\w+)(?::|$))/,
 ];
@@ -69,7 +77,10 @@ function* classifyLines(lines: readonly string[]): Steps<readonly Origin[]> {
 }
 
 function classifyLine(line: string): Origin {
-  if (headerTime(line) !== undefined) return 'printed';
+  if (changelogHeading.test(line)) return 'written';
+  if (headerTime(line) !== undefined || leadingLevel.test(line)) return 'printed';
+  // Node.js prints an error's properties after its last frame.
+  if (/^\s+at .*:\d+\)? \{$/.test(line)) return 'printed';
   if (sourceCodeLine.test(line)) return 'written';
   if (isStackFrame(line)) return 'printed';
   const proseAt = line.search(proseWord);

@@ -12,6 +12,10 @@ const mentions = {
   'a changelog': '1.2.0\n* Login is repeated after\n  error: CKR_USER_NOT_LOGGED_IN',
   'a changelog with times': '2026-03-12 10:00:00 v1.2\n- handle CKR_ARGUMENTS_BAD',
   'a changelog without bullets': 'Fixed C_Login failed: CKR_PIN_INCORRECT',
+  'a GNU changelog':
+    'Mon Jan  1 10:00:00 2024  dev <dev@example.org>\n\n\tp11.c: Return CKR_PIN_INCORRECT',
+  'release notes with times': 'Version 1.2 (2024-01-01 10:00:00)\nHandle CKR_PIN_INCORRECT',
+  'a list with o for bullets': 'v1.2\n o C_Login returned CKR_PIN_INCORRECT (#12)',
   'a sentence': 'To add a user, run cloudhsm-cli user create.',
   'a note': 'Note: CKR_PIN_INCORRECT means a wrong password.',
   instructions: 'List the users:\n\naws-cloudhsm > user list',
@@ -29,6 +33,13 @@ const logs = {
     'Traceback (most recent call last):\n  File "a.py", line 3, in <module>\n    raise PyKCS11Error(rv)\nPyKCS11.PyKCS11Error: CKR_PIN_INCORRECT (0x000000A0)',
   'an application’s log': '2026-03-12 03:12:07 the token answers CKR_PIN_INCORRECT',
   'a log without times': 'WARN the token answers CKR_PIN_INCORRECT',
+  'a record that ends as code does': '[main] ERROR Signer - CKR_PIN_INCORRECT;',
+  'a log with Unix times': '1767000000.12 signer sign CKR_DEVICE_ERROR',
+  'a log with levels in lower case': `${'info: opening a session\n'.repeat(3)}${exception}`,
+  'a panic of Rust':
+    "thread 'main' panicked at src/main.rs:10:5:\ncalled `Result::unwrap()` on an `Err` value: Pkcs11(CKR_PIN_INCORRECT)",
+  'a crash of Node.js':
+    "  pkcs11.C_Login(s, 1, pin);\nPkcs11Error: CKR_PIN_INCORRECT\n    at login (/app/a.js:5:8) {\n  method: 'C_Login',\n}",
   'a record in JSON': '{"msg":"cannot sign: pkcs11: 0x82: CKR_OBJECT_HANDLE_INVALID"}',
   'a tool’s error': 'error: PKCS11 function C_Login failed: rv = CKR_PIN_INCORRECT (0xa0)',
   'a terminal session': '$ cloudhsm-cli user list\nThe cluster is not active',
