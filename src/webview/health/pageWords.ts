@@ -49,7 +49,7 @@ export function pageWords() {
     events: l10n.t('{0} events', '{0}'),
     newestEvents: l10n.t('{0} events, the newest {1} of them here', '{0}', '{1}'),
     failed: l10n.t('failed'),
-    noEvents: l10n.t('No events in this time.'),
+    noEvents: l10n.t('No failures or changes in this time.'),
     yes: l10n.t('yes'),
     healthy: l10n.t('healthy'),
     unhealthy: l10n.t('unhealthy'),

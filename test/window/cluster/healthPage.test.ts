@@ -355,7 +355,10 @@ describe("the health view's page in a browser of its own", function () {
       /CN_CREATE_USER, hsm-a · Users$/,
     );
     await view.send({ type: 'timeline', timeline: noEvents, notes: [] });
-    assert.equal(await lanes.getAttribute('aria-valuetext'), 'No events in this time.');
+    assert.equal(
+      await lanes.getAttribute('aria-valuetext'),
+      'No failures or changes in this time.',
+    );
     await view.send({ type: 'timeline', timeline: noEvents, notes: ['They may not be read.'] });
     assert.equal(
       await lanes.getAttribute('aria-valuetext'),
