@@ -87,6 +87,8 @@ export class CachedStreams {
           'This log group was cached through another endpoint of CloudWatch Logs, so it is fetched again. To read its expired events, use that endpoint.',
         ),
       );
+    // First, so that a run which fails still names the folders that must be kept.
+    this.deleted = await folders.deleted(listed, clock.now());
     const targets: FetchTarget[] = [];
     for (const stream of streams) targets.push(await this.open(stream, folders));
     if (archive.hasNewDamage)
@@ -102,7 +104,6 @@ export class CachedStreams {
       await this.reportLapses(target, folders);
       await this.reportLosses(target);
     }
-    this.deleted = await folders.deleted(listed, clock.now());
     for (const folder of archive.unidentified) {
       const sentence = l10n.t(
         'The file stream.json in {0} is damaged, so that folder may hold a deleted log stream. Restore the file from a backup, or move the folder out of the cache.',

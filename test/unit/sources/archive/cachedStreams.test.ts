@@ -149,6 +149,19 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     assert.match((await read()).damage[0]!.sentence, /may hold a deleted log stream/);
   });
 
+  it('names a deleted stream in a run that fails', async () => {
+    endpoint.store.seed(group, 'hsm-b', numberedEvents(3, clock.time, 1000));
+    const earlier = filesEnding('.index');
+    await read();
+    endpoint.store.deleteStream(group, 'hsm-a');
+    const index = filesEnding('.index').find((one) => !one.startsWith(path.dirname(earlier[0]!)))!;
+    fs.rmSync(index);
+    fs.symlinkSync(index, index, 'junction'); // a loop, which not even root can open
+    const { code, complaints } = await run(['summary', '--cache', folder.path]);
+    assert.equal(code, 2);
+    assert.match(complaints, /cannot be used[^]*hsm-a was deleted after it was cached/);
+  });
+
   it('writes the damaged label of a listed stream again', async () => {
     filesEnding('stream.json').forEach(overwrite);
     const { count, damage } = await read();
