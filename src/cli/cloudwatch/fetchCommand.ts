@@ -107,6 +107,8 @@ async function run(words: CommandArgs, io: Io, signal: AbortSignal): Promise<Com
             )
           : l10n.t('There are no events.');
     tell(io, sentence);
+    // An empty period or search is an answer, which an earlier one must not stand in for.
+    if (!isPart && where === undefined) io.markNothingRead?.();
   }
   tell(io, ...clockNotes(words, source), ...unreadMessages(unread));
   return { isWhole: unread.length === 0, hasMatch: printer.count > 0 };
