@@ -343,7 +343,7 @@ describe('the logs of more than 1,000 HSMs', () => {
     const files = { all: JSON.stringify(events), fewer: JSON.stringify(events.slice(1)) };
     const { code, complaints, output } = await runCommand(['state', 'all'], files);
     assert.deepEqual([code, output], [2, '']);
-    assert.match(complaints, /more than 1000 HSMs.*--stream/);
+    assert.match(complaints, /more than 1000 HSMs.*name it after its HSM/);
     assert.match((await runCommand(['state', 'fewer'], files)).output, /HSMs \(1000\)/);
     assert.equal((await runCommand(['decode', 'all'], files)).code, 0);
   });
