@@ -3,7 +3,7 @@ import { mochaPart, parts, withPrerequisites } from './parts.mjs';
 
 /** The part that runs each folder of test/ whose tests need VS Code. */
 const partsInVSCode = {
-  extension: 'extension-behaviour',
+  extension: 'extension',
   window: 'window-journeys',
   install: 'release-install',
 };

@@ -1,8 +1,5 @@
 // The parts of `npm test` and `npm test -- release`. Prerequisites come first, then the others from
 // the slowest to the quickest, so no core idles at the end.
-import { readdirSync, readFileSync } from 'node:fs';
-import path from 'node:path';
-import { root } from './setup.mjs';
 
 /**
  * @typedef {object} Part
@@ -12,7 +9,7 @@ import { root } from './setup.mjs';
  * @property {readonly string[]} [after] parts that must finish first, even if they fail: the
  *   compiler emits JavaScript despite type errors
  * @property {readonly string[]} [needs] parts that must succeed first
- * @property {'quick' | 'release'} [group] the name that runs it; without one, `npm test` does
+ * @property {'release'} [group] `npm test -- release` runs it; without one, `npm test` does
  * @property {boolean} [counts] it writes mocha's counts; without it the part is one test
  * @property {boolean} [isolated] it runs the product, and so is kept from the developer's settings.
  *   Default: `counts`
@@ -60,30 +57,9 @@ const windowPart = (name, what, env) => ({
 });
 
 /** @returns {Part} */
-const extensionPart = (name, what, env) => ({
-  name,
-  what: `${what}, in VS Code ${newest}`,
-  run: ['out/test/host/runExtensionTests.js', newest],
-  env,
-  after: ['types'],
-  needs: ['build', 'vscode'],
-  counts: true,
-});
-
-/** @returns {Part} */
 const inRelease = (part) => ({ ...part, group: 'release' });
 
 const testsIn = (folder) => [`out/test/${folder}/**/*.test.js`];
-
-const fewerCases = { CLOUDHSM_TEST_FEWER_CASES: 'yes' };
-
-/** The unit tests that `fewerCases` shortens. */
-const testsWithCases = () =>
-  readdirSync(path.join(root, 'test/unit'), { recursive: true })
-    .filter((file) => file.endsWith('.test.ts'))
-    .map((file) => `test/unit/${file.replaceAll(path.sep, '/')}`)
-    .filter((file) => /'fast-check'|\/caseCount'/.test(readFileSync(path.join(root, file), 'utf8')))
-    .map((file) => `out/${file.replace(/\.ts$/, '.js')}`);
 
 /** @returns {Part} */
 export const mochaPart = (name, what, files) => ({
@@ -108,7 +84,7 @@ export const parts = [
     what: 'the files are formatted (oxfmt)',
     run: ['node_modules/oxfmt/bin/oxfmt', '--check'],
   },
-  // Before the linter, since the unit tests, which take longest, wait for these two.
+  // Before the linter, since the tests wait for these two.
   {
     name: 'build',
     what: 'the bundles build (webpack)',
@@ -138,28 +114,18 @@ export const parts = [
     run: ['out/test/host/prepare.js', newest],
     after: ['types'],
   },
-  mochaPart('unit-main', 'unit tests of all but src/log, including the slow ones', [
-    ...testsIn('unit'),
-    ...['--ignore', ...testsIn('unit/log')],
-  ]),
-  // One for each of two cores.
-  ...['1', '2'].map((half) => ({
-    name: `quick-${half}`,
-    group: 'quick',
-    what: `unit tests that are not marked @slow: half ${half}`,
-    run: [roomy, 'out/test/host/runQuickTests.js', half, '2'],
-    env: { ...noCertificates, ...fewerCases },
-    after: ['types'],
-    counts: true,
-  })),
   windowPart('window-journeys', 'window tests marked @journey', {
     CLOUDHSM_TEST_MARKED: '@journey',
   }),
-  extensionPart('extension-behaviour', 'extension tests that are not marked @data', {
-    CLOUDHSM_TEST_UNMARKED: '@data',
-  }),
-  // These fill the time in which one core would wait for the other unit tests.
-  mochaPart('unit-log', 'unit tests of src/log, including the slow ones', testsIn('unit/log')),
+  // One for each of two cores.
+  ...['1', '2'].map((half) => ({
+    name: `quick-${half}`,
+    what: `unit tests that are not marked @slow: half ${half}`,
+    run: [roomy, 'out/test/host/runQuickTests.js', half, '2'],
+    env: { ...noCertificates, CLOUDHSM_TEST_FEWER_CASES: 'yes' },
+    after: ['types'],
+    counts: true,
+  })),
   mochaPart('grammar', 'grammar tests', testsIn('grammar')),
   inRelease(
     windowPart('window-others', 'the other window tests', { CLOUDHSM_TEST_UNMARKED: '@journey' }),
@@ -171,13 +137,16 @@ export const parts = [
     run: ['out/test/host/prepare.js', oldest],
     after: ['types', 'vscode'],
   },
-  inRelease(
-    mochaPart(
-      'release-cases',
-      'unit tests that generate cases, with all of them',
-      testsWithCases(),
-    ),
-  ),
+  inRelease(mochaPart('unit', 'all unit tests, with all generated cases', testsIn('unit'))),
+  {
+    name: 'extension',
+    group: 'release',
+    what: `extension tests in VS Code ${newest}`,
+    run: ['out/test/host/runExtensionTests.js', newest],
+    after: ['types'],
+    needs: ['build', 'vscode'],
+    counts: true,
+  },
   {
     name: 'release-bench',
     group: 'release',
@@ -219,11 +188,6 @@ export const parts = [
     counts: true,
   },
   inRelease(
-    extensionPart('extension-data', 'extension tests marked @data', {
-      CLOUDHSM_TEST_MARKED: '@data',
-    }),
-  ),
-  inRelease(
     windowPart('release-mac', "window tests marked @mac, with a Mac's keys", {
       CLOUDHSM_TEST_MARKED: '@mac',
       CLOUDHSM_TEST_MAC: 'yes',
@@ -244,14 +208,15 @@ export function before({ after = [], needs = [] }) {
 /**
  * The named parts and their prerequisites. A name also selects the parts with that prefix or in that
  * group, and `quick` also selects `lint` and `grammar`.
- * @param {readonly string[]} names empty for all but `quick` and `release`
+ * @param {readonly string[]} names empty for all but `release`
  */
 export function chosenParts(names) {
-  if (names.length === 0) return parts.filter((part) => !part.group).map(inWholeRun);
+  if (names.length === 0) return parts.filter((part) => !part.group);
   const meant = (names.includes('quick') ? [...names, 'lint', 'grammar'] : names).flatMap(
     partsNamed,
   );
-  return withPrerequisites(parts.filter((part) => meant.includes(part)));
+  const chosen = withPrerequisites(parts.filter((part) => meant.includes(part)));
+  return names.includes('release') ? chosen.map(withBundledCommandLine) : chosen;
 }
 
 function partsNamed(name) {
@@ -274,15 +239,8 @@ export function withPrerequisites(wanted) {
   return [...new Set([...parts, ...wanted])].filter((part) => chosen.has(part));
 }
 
-/**
- * A whole run builds the bundles anyway, so its unit tests can start the faster command line. It leaves
- * most generated cases to `release`.
- */
-function inWholeRun(part) {
-  if (!part.name.startsWith('unit-')) return part;
-  return {
-    ...part,
-    needs: ['build'],
-    env: { ...part.env, ...fewerCases, CLOUDHSM_TEST_BUNDLED: 'yes' },
-  };
+/** `release` builds the bundles anyway, so its unit tests can start the faster command line. */
+function withBundledCommandLine(part) {
+  if (part.name !== 'unit') return part;
+  return { ...part, needs: ['build'], env: { ...part.env, CLOUDHSM_TEST_BUNDLED: 'yes' } };
 }

@@ -1,6 +1,6 @@
 // npm test: the product's tests, or the parts or files that are named.
 //
-//   npm test                        lint, types, the unit and extension tests, and the journeys
+//   npm test                        the static checks, the quick tests and the journeys
 //   npm test -- release             the other tests, the oldest VS Code, the installs and the benches
 //   npm test -- quick               lint, types, the grammar and the unit tests that are not slow
 //   npm test -- src/a/b.ts          the tests of a source or test file, or of a folder
@@ -18,13 +18,13 @@ import { fileParts } from './fileParts.mjs';
 import { isolated } from './isolation.mjs';
 import { before, chosenParts, parts as allParts } from './parts.mjs';
 import { root, setup, typedPath } from './setup.mjs';
-import { nameWidth, printPart, progressLine, summary } from './testReport.mjs';
+import { nameWidth, omissions, printPart, progressLine, summary } from './testReport.mjs';
 import { testsOfFile } from './testsOfFile.mjs';
 import { watch } from './watch.mjs';
 
 const progressMs = 15_000;
 /** A guard against hangs: after this, running parts are killed and the summary is printed. */
-const totalMs = 40 * 60_000;
+const totalMs = 90 * 60_000;
 
 async function main() {
   const { positionals, values } = parseArgs({
@@ -40,7 +40,7 @@ async function main() {
     console.log('npm test [-- PART ... | FILE ... [--grep TEXT] [--titles] [--watch]]\n\nParts:');
     console.log(`  ${'quick'.padEnd(nameWidth)} lint, types, grammar, quick-1 and quick-2`);
     console.log(
-      `  ${'release'.padEnd(nameWidth)} window-others, extension-data and the release- parts, which npm test leaves out`,
+      `  ${'release'.padEnd(nameWidth)} unit, extension, window-others and the release- parts, which npm test leaves out`,
     );
     for (const part of allParts) console.log(`  ${part.name.padEnd(nameWidth)} ${part.what}`);
     return 0;
@@ -54,7 +54,7 @@ async function main() {
     const folder = mkdtempSync(path.join(scratch, 'run-'));
     const start = Date.now();
     const results = await runParts(parts, folder, values, signal);
-    return results && summary(results, Date.now() - start);
+    return results && summary(results, Date.now() - start, omissions(parts));
   };
   return values.watch ? watch(run) : run();
 }
@@ -78,7 +78,7 @@ function partsOfFiles(files) {
 async function runParts(parts, scratch, options, signal) {
   signal?.addEventListener('abort', () => void stopAll());
   // One for each of two cores: every part keeps a core busy, so a third would gain nothing. The
-  // halves of the quick run must not wait for the linter, or one would end much later than the other.
+  // halves of the quick run must not wait for another part, or one would end much later than the other.
   const atOnce = parts.some((part) => part.name.startsWith('quick-')) ? 3 : 2;
   const waiting = [...parts];
   const done = new Map();
@@ -173,14 +173,14 @@ function counted(part, { output, problem }, ms, mochaCounts, grep) {
     const failures = mochaCounts?.failures;
     return { part, ms, output, problem: reason, passed: 1 - failed, failed, skipped: 0, failures };
   }
-  const { passed, leftOut, failures, skips } = mochaCounts;
+  const { passed, failures, skips } = mochaCounts;
   const [failed, skipped] = [failures.length, skips.length];
   if (passed + failed + skipped === 0 && !grep) {
     return { part, ms, output, problem: 'no test ran', passed, failed: 1, skipped };
   }
   if (problem && failed === 0) return { part, ms, output, problem, passed, failed: 1, skipped };
   const said = failed > 0 ? `${failed} failed` : undefined;
-  return { part, ms, output, problem: said, passed, failed, skipped, leftOut, failures, skips };
+  return { part, ms, output, problem: said, passed, failed, skipped, failures, skips };
 }
 
 for (const [signal, code] of [

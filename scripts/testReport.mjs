@@ -26,8 +26,21 @@ export function printPart(part, { output, problem, ms }, { titles }) {
   if (problem) console.log(`✖ ${part.name}: ${problem}`);
 }
 
-/** @param {number} wholeMs less than the sum of the parts' times, since they run side by side */
-export function summary(results, wholeMs) {
+/** Says what a run with the quick tests leaves to `release`. */
+export function omissions(chosen) {
+  const has = (name) => chosen.some((part) => part.name === name);
+  if (!has('quick-1') || has('unit')) return undefined;
+  return [
+    'Not run: slow unit tests, most generated cases, extension tests, most window tests, the oldest',
+    'VS Code, installs and benches. To run them: npm test -- release',
+  ].join('\n');
+}
+
+/**
+ * @param {number} wholeMs less than the sum of the parts' times, since they run side by side
+ * @param {string} [notRun] see `omissions`
+ */
+export function summary(results, wholeMs, notRun) {
   const sum = (key) => results.reduce((total, result) => total + (result[key] ?? 0), 0);
   const row = (name, passed, failed, skipped, time, note) =>
     `${name.padEnd(nameWidth)} ${String(passed).padStart(6)} ${String(failed).padStart(6)} ${String(skipped).padStart(7)} ${time.padStart(8)}  ${note}`.trimEnd();
@@ -37,6 +50,7 @@ export function summary(results, wholeMs) {
   }
   console.log(row('whole run', '', '', '', seconds(wholeMs), ''));
   results.forEach(listSkips);
+  if (notRun) console.log(`\n${notRun}`);
   for (const result of results.filter(({ failed }) => failed > 0)) repeatFailures(result);
   const counting = results.filter(({ part }) => part.counts);
   const ranNone =
@@ -45,7 +59,6 @@ export function summary(results, wholeMs) {
   const failed = sum('failed') + (ranNone ? 1 : 0);
   const totals = [`${sum('passed')} passed`, `${failed} failed`];
   if (sum('skipped') > 0) totals.push(`${sum('skipped')} skipped`);
-  if (sum('leftOut') > 0) totals.push(`${sum('leftOut')} left out as slow`);
   console.log(`\n${totals.join(', ')}`);
   return failed > 0 ? 1 : 0;
 }

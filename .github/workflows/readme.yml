@@ -22,7 +22,7 @@ jobs:
           - os: ubuntu-latest
             node: 20 # the oldest that package.json allows
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v7
         with:

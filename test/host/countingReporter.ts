@@ -26,7 +26,7 @@ class CountingReporter extends (hasTitles ? reporters.Spec : reporters.Base) {
       reporters.Base.consoleLog = (...words: unknown[]) =>
         appendFileSync(output, `${format(...words)}\n`);
     }
-    recordCounts(runner, (options?.reporterOptions as { leftOut?: number } | undefined)?.leftOut);
+    recordCounts(runner);
   }
 }
 

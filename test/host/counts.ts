@@ -10,8 +10,6 @@ interface Counts {
   readonly passed: number;
   readonly failures: readonly { readonly name: string; readonly message: string }[];
   readonly skips: readonly { readonly name: string; readonly reason: string }[];
-  /** The number of slow tests that are not in the run. */
-  readonly leftOut?: number;
 }
 
 const intervalMs = 1000;
@@ -22,12 +20,12 @@ function write(counts: Counts): void {
 }
 
 /** Writes the counts as the run goes on, and at its end. */
-export function recordCounts(runner: Runner, leftOut = 0): void {
+export function recordCounts(runner: Runner): void {
   const failures: Counts['failures'][number][] = [];
   const skips: Counts['skips'][number][] = [];
   let writtenAt = -Infinity;
   const record = (isFinal: boolean): void => {
-    write({ isFinal, total: runner.total, passed: runner.stats!.passes, failures, skips, leftOut });
+    write({ isFinal, total: runner.total, passed: runner.stats!.passes, failures, skips });
     writtenAt = performance.now();
   };
   runner.on('fail', (test: Test, error: Error) => {

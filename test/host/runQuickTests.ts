@@ -24,8 +24,8 @@ async function main(): Promise<void> {
     .filter((_, index) => index % shares === share - 1)
     .map((file) => path.join(folder, file));
   await mocha.loadFilesAsync();
-  const leftOut = removeSlowTests(mocha.suite).filter((test) => test.fullTitle().includes(grep));
-  mocha.reporter(CountingReporter, { leftOut: leftOut.length });
+  removeSlowTests(mocha.suite);
+  mocha.reporter(CountingReporter);
   const failures = await new Promise<number>((resolve) => mocha.run(resolve));
   if (failures > 0) throw new Error(`${failures} test(s) failed.`);
 }

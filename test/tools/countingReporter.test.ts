@@ -7,7 +7,7 @@ import { testEnvironment } from '../host/testEnvironment';
 
 const tests = `
   const { skip } = require(${JSON.stringify(require.resolve('../host/skips'))});
-  it('holds @data', () => {});
+  it('holds @journey', () => {});
   it('breaks', () => { throw new Error('on purpose'); });
   describe('outer', () => {
     before(function () { skip(this, 'a tool is missing'); });
@@ -47,7 +47,7 @@ describe('a run of mocha', () => {
   });
 
   it('takes the tests with a mark, or all the others', async () => {
-    assert.equal((await run({ [testEnvironment.marked]: '@data' })).counts.total, 1);
-    assert.equal((await run({ [testEnvironment.unmarked]: '@data' })).counts.total, 2);
+    assert.equal((await run({ [testEnvironment.marked]: '@journey' })).counts.total, 1);
+    assert.equal((await run({ [testEnvironment.unmarked]: '@journey' })).counts.total, 2);
   });
 });

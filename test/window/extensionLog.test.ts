@@ -17,7 +17,7 @@ describe('the output of the extension', () => {
     },
   }));
 
-  it('shows an error, which fails a journey that does not expect it @journey', async () => {
+  it('shows an error, which fails a journey that does not expect it', async () => {
     const error = /DescribeLogGroups/;
     await window().runCommand('CloudHSM: Show Extension Output');
     await window().page.locator('.part.panel .view-line', { hasText: /\S/ }).first().waitFor();

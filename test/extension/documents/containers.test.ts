@@ -5,7 +5,6 @@ import { viewUri } from '../../../src/vscode/documents/asText/decodedAddress';
 import { recordForms } from '../../fixtures/containers/recordForms';
 import { sampleEvents } from '../../fixtures/containers/storedEvents';
 import { textForms } from '../../fixtures/containers/textForms';
-import { dataMark } from '../dataMark';
 import { activeEditor, closeEditors, file, languageReady, until } from '../openDocuments';
 
 const events = sampleEvents(1, 3);
@@ -40,8 +39,8 @@ describe('a log in a container', () => {
     return document.getText();
   }
 
-  for (const [index, { title, says, write }] of forms.entries()) {
-    it(`opens decoded, a line an event, as ${title}${dataMark(index)}`, async () => {
+  for (const { title, says, write } of forms) {
+    it(`opens decoded, a line an event, as ${title}`, async () => {
       const uri = await file(`containers/form${index}`, write(events));
       const lines = eventLines(await openDecoded(uri));
       if (!says.stream) return;

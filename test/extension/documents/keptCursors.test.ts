@@ -4,7 +4,6 @@ import { viewUri } from '../../../src/vscode/documents/asText/decodedAddress';
 import { streamUri } from '../../../src/vscode/documents/streams/streamAddress';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { loginOf, someTime } from '../auditTexts';
-import { dataMark } from '../dataMark';
 import {
   activated,
   activeEditor,
@@ -92,8 +91,8 @@ describe('the cursor stays at its event, raw and decoded, while older events com
     return uris;
   }
 
-  for (const [index, at] of [1, 50].entries()) {
-    it(`of one stream: line ${at}${dataMark(index)}`, async () => {
+  for (const at of [1, 50]) {
+    it(`of one stream: line ${at}`, async () => {
       const [uri] = await newest('hsm-busy');
       await staysAtItsEvent(decodedUri(uri!), at);
     });
@@ -104,8 +103,8 @@ describe('the cursor stays at its event, raw and decoded, while older events com
     await staysAtItsEvent(decodedUri(uri!, 'opcode:CN_LOGOUT'), 20);
   });
 
-  for (const [index, at] of [60, 199].entries()) {
-    it(`in a merged view, where older events are also inserted in between: line ${at}${dataMark(index)}`, async () => {
+  for (const at of [60, 199]) {
+    it(`in a merged view, where older events are also inserted in between: line ${at}`, async () => {
       const sources = await newest('hsm-quiet', 'hsm-busy');
       await staysAtItsEvent(viewUri({ sources, search: '' }), at);
     });

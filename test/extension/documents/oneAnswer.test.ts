@@ -17,7 +17,6 @@ import { sampleTexts } from '../../fixtures/sample/sampleTexts';
 import { withRelativePaths } from '../../host/windowsPaths';
 import { runOnDisk } from '../../unit/cli/fakeIo';
 import { answer, stopAnswering } from '../answers';
-import { dataMark } from '../dataMark';
 import {
   activeEditor,
   closeEditors,
@@ -86,8 +85,8 @@ describe('the command line and the editor', () => {
     await closeEditors();
   });
 
-  for (const [index, [kind, files]] of Object.entries(inputs).entries()) {
-    it(`give the same answers on ${kind} logs${dataMark(index)}`, async () => {
+  for (const [kind, files] of Object.entries(inputs)) {
+    it(`give the same answers on ${kind} logs`, async () => {
       for (const [name, content] of Object.entries(files()))
         await file(`one/${kind}/${name}`, content);
       const outside = await file(`one/${kind}.out`, '');

@@ -5,7 +5,6 @@ import { AuditDocuments } from '../../../src/vscode/editor/reading/auditDocument
 import { AuditHover } from '../../../src/vscode/editor/auditHover';
 import { auditLog, auditText, loginOf } from '../auditTexts';
 import { hoverAt } from './hovers';
-import { dataMark } from '../dataMark';
 import { languageReady, activeEditor, closeEditors, file, forgetLargeLogs } from '../openDocuments';
 
 const megabyte = 1 << 20;
@@ -111,8 +110,8 @@ describe('bad input', () => {
   afterEach(forgetLargeLogs);
   afterEach(closeEditors);
 
-  for (const [index, [name, { content, decoded, binary }]] of Object.entries(inputs).entries()) {
-    it(`opens, is hovered and decoded: ${name}${dataMark(index)}`, async () => {
+  for (const [name, { content, decoded, binary }] of Object.entries(inputs)) {
+    it(`opens, is hovered and decoded: ${name}`, async () => {
       const uri = await file(`bad/${name.replaceAll(' ', '-')}.hsmaudit`, content);
       if (binary) {
         await assert.rejects(Promise.resolve(vscode.workspace.openTextDocument(uri)), /binary/);

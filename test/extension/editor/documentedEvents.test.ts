@@ -9,7 +9,7 @@ import { activated, activeEditor, closeEditors, file, showLine, until } from '..
 
 const count = 29;
 
-describe('the events that AWS documents @data', () => {
+describe('the events that AWS documents', () => {
   let document: vscode.TextDocument;
 
   before(async () => {

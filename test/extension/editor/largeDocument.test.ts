@@ -8,7 +8,6 @@ import { isTextOf, savedBytes } from '../../../src/vscode/editor/reading/savedBy
 import { openSavedText } from '../../../src/sources/files/savedText';
 import { tableRows } from '../../fixtures/tableRows';
 import { auditLog, auditText, someTime } from '../auditTexts';
-import { dataMark } from '../dataMark';
 import { file, opened, forgetLargeLogs } from '../openDocuments';
 
 /**
@@ -52,8 +51,8 @@ function isReadFrom(document: vscode.TextDocument, file = document.uri): boolean
 describe('a large audit document', () => {
   afterEach(forgetLargeLogs);
 
-  for (const [index, [what, content, isText]] of files.entries()) {
-    it(`has the events of its text, from a file with ${what}${dataMark(index)}`, async () => {
+  for (const [what, content, isText] of files) {
+    it(`has the events of its text, from a file with ${what}`, async () => {
       const document = await opened(`large/${index}.hsmaudit`, content);
       assert.equal(isReadFrom(document), isText);
       const log = await new AuditDocuments(openSavedText).read(document);

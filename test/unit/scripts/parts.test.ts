@@ -9,33 +9,39 @@ async function chosen(...names: string[]): Promise<readonly Part[]> {
 const namesOf = (parts: readonly Part[]): readonly string[] => parts.map(({ name }) => name);
 
 describe('the parts of npm test', () => {
-  for (const [runner, usual, released] of [
-    [
-      'runWindowTests',
-      { CLOUDHSM_TEST_MARKED: '@journey' },
-      { CLOUDHSM_TEST_UNMARKED: '@journey' },
-    ],
-    ['runExtensionTests', { CLOUDHSM_TEST_UNMARKED: '@data' }, { CLOUDHSM_TEST_MARKED: '@data' }],
-  ] as const) {
-    it(`leave to release exactly what they omit in ${runner}, in the same VS Code`, async () => {
-      const [part, ...others] = (await chosen()).filter(({ run }) => run.join().includes(runner));
-      assert.deepEqual([part?.env, others], [usual, []]);
-      const rest = (await chosen('release')).filter(({ run }) => run.join() === part?.run.join());
-      assert.deepEqual(
-        rest.map(({ env }) => env).filter((env) => !env?.CLOUDHSM_TEST_MAC),
-        [released],
-      );
-    });
-  }
+  it('leave to release exactly the window tests that they omit, in the same VS Code', async () => {
+    const [part, ...others] = (await chosen()).filter(({ run }) =>
+      run.join().includes('runWindowTests'),
+    );
+    assert.deepEqual([part?.env, others], [{ CLOUDHSM_TEST_MARKED: '@journey' }, []]);
+    const rest = (await chosen('release')).filter(({ run }) => run.join() === part?.run.join());
+    assert.deepEqual(
+      rest.map(({ env }) => env).filter((env) => !env?.CLOUDHSM_TEST_MAC),
+      [{ CLOUDHSM_TEST_UNMARKED: '@journey' }],
+    );
+  });
+
+  it('leave to release all extension tests', async () => {
+    assert.ok(!namesOf(await chosen()).includes('extension'));
+    const part = (await chosen('release')).find(({ name }) => name === 'extension');
+    assert.deepEqual([part?.run[0], part?.env], ['out/test/host/runExtensionTests.js', undefined]);
+  });
 
   it('try fewer generated cases, all of which release and a named part try', async () => {
     const shortened = async (...names: string[]) =>
       namesOf((await chosen(...names)).filter(({ env }) => env?.CLOUDHSM_TEST_FEWER_CASES));
-    assert.deepEqual(await shortened(), ['unit-main', 'unit-log']);
+    assert.deepEqual(await shortened(), ['quick-1', 'quick-2']);
     assert.deepEqual(await shortened('release', 'unit'), []);
     const released = (await chosen('release')).flatMap(({ run }) => run);
-    for (const test of ['log/print/eventWriter', 'log/containers/records/recordTemplates'])
-      assert.ok(released.includes(`out/test/unit/${test}.test.js`), test);
+    assert.ok(released.includes('out/test/unit/**/*.test.js'));
+  });
+
+  it('say what they leave to release', async () => {
+    const { omissions } = await script<{
+      omissions: (parts: readonly Part[]) => string | undefined;
+    }>('testReport.mjs');
+    assert.match(omissions(await chosen()) ?? '', /^Not run: [^]*npm test -- release$/);
+    assert.equal(omissions(await chosen('release')), undefined);
   });
 
   it('include the grammar in a quick run, and no build', async () => {

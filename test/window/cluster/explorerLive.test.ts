@@ -134,7 +134,7 @@ describe('the explorer of a cluster in CloudWatch', () => {
     await explorer.covered('40 events');
   });
 
-  it('shows failures as they come, who fails and why, and what that costs @journey', async () => {
+  it('shows failures as they come, who fails and why, and what that costs', async () => {
     await explore({ isLive: true });
     await explorer.covered('AWS charges for each minute');
     send(40, Date.now());

@@ -245,7 +245,7 @@ describe('the health of a cluster in the window', () => {
     await picture(window(), 'health-light-high-contrast');
   });
 
-  it('shows what was done to the cluster, rejected calls marked @journey', async () => {
+  it('shows what was done to the cluster, rejected calls marked', async () => {
     await window().showSideBar('CloudHSM');
     await rowMenu(window(), cluster, 'Open CloudTrail Events', 'Browse');
     await window().editorShown('CloudTrail.hsmtrail');
@@ -264,7 +264,7 @@ describe('the health of a cluster in the window', () => {
     await picture(window(), 'alarms');
   });
 
-  it('reports step by step why there are no logs @journey', async () => {
+  it('reports step by step why there are no logs', async () => {
     await window().showSideBar('CloudHSM');
     await rowMenu(window(), cluster, 'Why Are There No Logs?', 'Check');
     const page = view();

@@ -49,7 +49,7 @@ describe('the sample cluster in the window', () => {
     assert.equal(hsms[0]?.label, hsm);
   });
 
-  it('opens a stream as text, coloured and at its newest event @journey', async () => {
+  it('opens a stream as text, coloured and at its newest event', async () => {
     await openRaw();
     await window().line('RET_USER_LOGIN_FAILURE'); // the end of the sample
     const opcode = 'CN_LOGIN';
@@ -169,7 +169,7 @@ describe('the sample cluster in the window', () => {
     await window().treeRow('Sample cluster');
   });
 
-  it('is opened from the walkthrough @journey', async () => {
+  it('is opened from the walkthrough', async () => {
     await window().runCommand('Welcome: Open Walkthrough...');
     await window().pick('Read AWS CloudHSM logs');
     const { page } = window();

@@ -55,7 +55,7 @@ describe('an audit log in the editor', () => {
     },
   }));
 
-  it('is known by its content in a .log file @journey', async () => {
+  it('is known by its content in a .log file', async () => {
     await window().openFile('device.log');
     await window()
       .page.locator('.part.statusbar .statusbar-item', { hasText: 'CloudHSM Audit Log' })
@@ -99,8 +99,7 @@ describe('an audit log in the editor', () => {
   });
 
   for (const theme of Object.keys(themes) as Theme[]) {
-    const mark = theme === 'Dark Modern' ? ' @journey' : '';
-    it(`tells success, failure and opcode apart in ${theme}${mark}`, async () => {
+    it(`tells success, failure and opcode apart in ${theme}`, async () => {
       await changeSettings(window(), { 'workbench.colorTheme': themeSetting(theme) });
       await window().openFile('device.log');
       await window().page.locator(`.monaco-workbench.${themes[theme]}`).waitFor();

@@ -49,7 +49,7 @@ describe('decoded views in a window of usual width', () => {
     await window().editorShown('.hsmdecoded');
   }
 
-  it('show time, outcome and meaning beside the sidebar, without scrolling @journey', async () => {
+  it('show time, outcome and meaning beside the sidebar, without scrolling', async () => {
     await openDecoded();
     const header = await window().line('Outcome');
     const editor = await window().page.locator('.editor-group-container.active').boundingBox();

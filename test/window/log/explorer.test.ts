@@ -43,7 +43,7 @@ describe('the explorer in the window', () => {
     await explorer.judged();
   }
 
-  it('opens from the text of a log, follows its file, and leads back by the same keys @journey @mac', async () => {
+  it('opens from the text of a log, follows its file, and leads back by the same keys @mac', async () => {
     const [name = ''] = Object.keys(sampleFiles());
     await window().openFile(name);
     await window().line('Time');
@@ -192,7 +192,7 @@ describe('the explorer in the window', () => {
     assert.deepEqual(readRules(await readFile(rulesFile(), 'utf8')).exceptions, []);
   });
 
-  it('marks an incident as reviewed, and says if the rules file is broken @journey', async () => {
+  it('marks an incident as reviewed, and says if the rules file is broken', async () => {
     await exploreFolder();
     const { findings, page } = explorer;
     const rules = rulesFile();

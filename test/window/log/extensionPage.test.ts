@@ -21,7 +21,7 @@ describe('the manual and the page of the installed extension', () => {
       await one.evaluate((image: { decode(): Promise<void> }) => image.decode());
   }
 
-  it('opens the manual with its pictures, and follows a link to another page @journey', async () => {
+  it('opens the manual with its pictures, and follows a link to another page', async () => {
     await window().runCommand('CloudHSM: Open the Manual');
     await assertShown('CloudHSM Log Explorer');
     await picture(window(), 'manual');

@@ -47,13 +47,13 @@ describe('events in other people’s files', () => {
     window().page.locator('[id="status.editor.mode"]', { hasText: name }).waitFor();
   const decoded = 'Open Log Decoded';
 
-  for (const [file, name, mark] of [
-    ['page.json', 'JSON', ' @journey'],
-    ['claimed.csv', 'Rival Table', ''],
-    ['console.csv', 'Plain Text', ''],
-    ['ticket.md', 'Markdown', ''],
+  for (const [file, name] of [
+    ['page.json', 'JSON'],
+    ['claimed.csv', 'Rival Table'],
+    ['console.csv', 'Plain Text'],
+    ['ticket.md', 'Markdown'],
   ] as const) {
-    it(`have hovers in ${file}, which stays ${name} and opens decoded with a click${mark}`, async () => {
+    it(`have hovers in ${file}, which stays ${name} and opens decoded with a click`, async () => {
       await window().openFile(file);
       await window().page.getByRole('button', { name: decoded }).waitFor();
       assert.match(await window().hover('CN_LOGIN'), /The login of \w+ failed: wrong password/);
