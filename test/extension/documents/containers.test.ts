@@ -39,7 +39,7 @@ describe('a log in a container', () => {
     return document.getText();
   }
 
-  for (const { title, says, write } of forms) {
+  for (const [index, { title, says, write }] of forms.entries()) {
     it(`opens decoded, a line an event, as ${title}`, async () => {
       const uri = await file(`containers/form${index}`, write(events));
       const lines = eventLines(await openDecoded(uri));

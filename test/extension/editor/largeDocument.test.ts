@@ -51,7 +51,7 @@ function isReadFrom(document: vscode.TextDocument, file = document.uri): boolean
 describe('a large audit document', () => {
   afterEach(forgetLargeLogs);
 
-  for (const [what, content, isText] of files) {
+  for (const [index, [what, content, isText]] of files.entries()) {
     it(`has the events of its text, from a file with ${what}`, async () => {
       const document = await opened(`large/${index}.hsmaudit`, content);
       assert.equal(isReadFrom(document), isText);
