@@ -23,19 +23,21 @@ export class PageGuard {
     this.stalePages = this.seen.has(hash) ? this.stalePages + 1 : 0;
     this.seen.add(hash);
     if (this.stalePages >= this.maxStalePages)
-      throw endlessPagesError(this.operation, this.stalePages);
+      throw new EndlessPagesError(this.operation, this.stalePages);
   }
 }
 
-export function endlessPagesError(
-  operation: string,
-  pages: number,
-  advice = l10n.t('Try again later, or ask for less at a time.'),
-): HumanError {
-  const fact = l10n.t(
-    '{0} returned {1} pages in a row with nothing new, and did not reach an end.',
-    operation,
-    pages.toLocaleString('en-US'),
-  );
-  return new HumanError(`${fact} ${advice}`, 'retry');
+export class EndlessPagesError extends HumanError {
+  constructor(
+    operation: string,
+    pages: number,
+    advice = l10n.t('Try again later, or ask for less at a time.'),
+  ) {
+    const fact = l10n.t(
+      '{0} returned {1} pages in a row with nothing new, and did not reach an end.',
+      operation,
+      pages.toLocaleString('en-US'),
+    );
+    super(`${fact} ${advice}`, 'retry');
+  }
 }

@@ -89,7 +89,7 @@ export const tail: Command = {
 /** Reports changes of the tail's state on standard error. */
 function reportChange(io: Io, told: TailState | undefined, state: TailState): void {
   const { isSampled, reason, trouble, unasked, way } = state;
-  if (unasked !== undefined && told?.unasked === undefined) tell(io, unasked);
+  if (unasked !== undefined && unasked !== told?.unasked) tell(io, unasked);
   if (way !== told?.way) {
     if (way === 'live') {
       tell(io, l10n.t('Live Tail: events come as CloudWatch gets them. {0}', liveCost()));

@@ -9,7 +9,7 @@ import * as l10n from '@vscode/l10n';
 import { HumanError } from '../humanError';
 import type { KnownStream, StoredEvent } from '../logGroup';
 import { type EventPage, type LogSource, type ReadOptions, withListing } from '../logSource';
-import { endlessPagesError } from '../pageGuard';
+import { EndlessPagesError } from '../pageGuard';
 import { allTime, type TimeRange } from '../timeRange';
 
 const emptyPagesBeforeSearch = 3;
@@ -168,7 +168,7 @@ export class StreamPager {
       }
       this.hasEventsAhead ||= times.length > 0;
       if (times.length > 0) return times;
-      if (++pages >= searchLimits.pages) throw endlessPagesError('FilterLogEvents', pages);
+      if (++pages >= searchLimits.pages) throw new EndlessPagesError('FilterLogEvents', pages);
     }
     return [];
   }
@@ -184,6 +184,6 @@ export class StreamPager {
       this.source.isSearchDenied === true
         ? l10n.t('Allow logs:FilterLogEvents, which can confirm that a time range is empty.')
         : undefined;
-    throw endlessPagesError('GetLogEvents', stalePages, advice);
+    throw new EndlessPagesError('GetLogEvents', stalePages, advice);
   }
 }

@@ -5,7 +5,7 @@ import type { StreamEvent } from '../fetch/eventMerge';
 import { asHumanError, HumanError } from '../humanError';
 import type { LiveUpdate } from '../logSource';
 import { LiveSession } from './liveSession';
-import type { StreamReading, TailedEvent } from './tailedStream';
+import type { StreamReading, TailedEvent, TailedStream } from './tailedStream';
 import { TailedStreams, type TailScope } from './tailedStreams';
 
 export interface TailOptions extends TailScope {
@@ -141,7 +141,7 @@ class Tail {
     try {
       yield* this.read();
       this.worked();
-      this.options.onCurrent?.();
+      this.reportCurrent();
     } finally {
       this.pollingReason = undefined;
     }
@@ -202,7 +202,7 @@ class Tail {
       this.wasSampled = false;
       yield* this.read({ which, lookBack: true, session });
       confirmedAt = clock.now();
-      this.options.onCurrent?.();
+      this.reportCurrent();
       if (this.state.isSampled && !next.isSampled) this.change({ isSampled: false });
     }
   }
@@ -273,24 +273,22 @@ class Tail {
     const { which = 'all', isThorough = false, session, ...how } = options;
     const { source, signal } = this.options;
     const due = which === 'all' ? await this.streams.due(isThorough) : this.streams.unconfirmed;
-    const { unasked, end: to } = this.streams;
-    if (unasked !== this.state.unasked) this.change({ unasked });
+    const to = this.streams.end;
+    this.reportUnasked();
     const isBacklog = this.backlog !== undefined;
-    const open = due.map((stream) => ({
+    const readable = due.filter((stream) => !this.streams.isSuspended(stream));
+    const open = readable.map((stream) => ({
       stream,
       pages: stream.read(source, signal, { ...how, isBacklog, to }),
     }));
     try {
       for (let next = open.shift(); next !== undefined; next = open.shift()) {
-        const { stream, pages } = next;
-        const page = await pages.next().catch(async (error: unknown) => {
-          if (this.canPass(error) || !(await this.streams.forgetDeleted(stream))) throw error;
-          return pages.return(undefined);
-        });
+        const events = await this.nextPage(next.stream, next.pages);
         this.worked();
-        if (page.done !== true) {
+        this.reportUnasked();
+        if (events !== undefined) {
           open.push(next);
-          yield* this.unlessHeld(this.wanted(page.value));
+          yield* this.unlessHeld(this.wanted(events));
         }
         if (session !== undefined) yield* this.taken(session.arrived());
         if (isBacklog) open.sort((one, other) => one.stream.last - other.stream.last);
@@ -301,6 +299,31 @@ class Tail {
     } finally {
       for (const { pages } of open) await pages.return(undefined);
     }
+  }
+
+  /** Returns undefined if the stream has been read to its end, was deleted, or is suspended. */
+  private async nextPage(
+    stream: TailedStream,
+    pages: AsyncGenerator<readonly TailedEvent[]>,
+  ): Promise<readonly TailedEvent[] | undefined> {
+    try {
+      const page = await pages.next();
+      if (page.done !== true) return page.value;
+    } catch (error) {
+      if (this.streams.suspendIfEndless(stream, error)) return undefined;
+      if (this.canPass(error) || !(await this.streams.forgetDeleted(stream))) throw error;
+    }
+    this.streams.resume(stream);
+    return undefined;
+  }
+
+  private reportUnasked(): void {
+    const { unasked } = this.streams;
+    if (unasked !== this.state.unasked) this.change({ unasked });
+  }
+
+  private reportCurrent(): void {
+    if (!this.streams.hasSuspended) this.options.onCurrent?.();
   }
 
   private *unlessHeld(events: readonly TailedEvent[]): Generator<readonly TailedEvent[]> {

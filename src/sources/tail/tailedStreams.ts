@@ -1,3 +1,4 @@
+import * as l10n from '@vscode/l10n';
 import { getOrAdd } from '../../log/maps';
 import type { Clock } from '../clock';
 import { activeStreams } from '../fetch/activeStreams';
@@ -6,6 +7,7 @@ import { smallStreams } from '../fetch/smallStreams';
 import { HumanError } from '../humanError';
 import type { Cluster, LogStream } from '../logGroup';
 import { allStreams, type LogSource } from '../logSource';
+import { EndlessPagesError } from '../pageGuard';
 import { endOfTime } from '../timeRange';
 import { maxDelay } from './seenEvents';
 import { TailedStream } from './tailedStream';
@@ -33,11 +35,13 @@ const listEvery = 60_000;
 const checkEvery = 10_000;
 /** How long after the end time its last events may take to arrive, in ms. */
 const deliveryMs = 10_000;
+/** How long a stream whose pages never end is left alone. */
+const suspensionMs = 300_000;
 
 /** A tail's streams, and which of them are worth a request. */
 export class TailedStreams {
-  /** Says which streams are not asked, if any. */
-  unasked: string | undefined;
+  private idleNote: string | undefined;
+  private readonly suspended = new Map<TailedStream, { untilMs: number; note: string }>();
   private readonly streams = new Map<string, TailedStream>();
   private listed: readonly LogStream[] = [];
   private active: readonly string[];
@@ -50,6 +54,16 @@ export class TailedStreams {
   constructor(private readonly scope: TailScope) {
     this.begun = scope.clock.now();
     this.active = scope.streams ?? [];
+  }
+
+  /** Says which streams are not asked, if any. */
+  get unasked(): string | undefined {
+    const notes = Array.from(this.suspended.values(), ({ note }) => note);
+    return notes.length === 0 ? this.idleNote : notes.concat(this.idleNote ?? []).join(' ');
+  }
+
+  get hasSuspended(): boolean {
+    return this.suspended.size > 0;
   }
 
   /** The streams that may have events which no page has brought yet. */
@@ -80,6 +94,30 @@ export class TailedStreams {
       if (!passes || isThorough || this.streams.size === 0) throw error;
     }
     return [...new Set([...this.active.map((name) => this.named(name)), ...this.unconfirmed])];
+  }
+
+  /**
+   * Stops reading a stream for a while if its pages never end, so that the others go on. Returns whether it did.
+   * A tail with an end time fails instead, because its output must be complete.
+   */
+  suspendIfEndless(tailed: TailedStream, error: unknown): boolean {
+    if (!(error instanceof EndlessPagesError) || this.end < endOfTime) return false;
+    const note = l10n.t(
+      'Events of {0} may be missing. It is read again every five minutes. {1}',
+      tailed.stream.name,
+      error.message,
+    );
+    this.suspended.set(tailed, { untilMs: this.scope.clock.now() + suspensionMs, note });
+    return true;
+  }
+
+  isSuspended(tailed: TailedStream): boolean {
+    return this.scope.clock.now() < (this.suspended.get(tailed)?.untilMs ?? -Infinity);
+  }
+
+  /** Call when a stream has been read to its end. */
+  resume(tailed: TailedStream): void {
+    this.suspended.delete(tailed);
   }
 
   /** Forgets an idle stream if it was deleted, and returns whether it was. Labs clear those out. */
@@ -125,7 +163,7 @@ export class TailedStreams {
       ({ name, lastEventTime = 0 }) => Math.max(lastEventTime, this.named(name).last) >= recent,
     );
     this.active = [...active.slice(0, fewStreams), ...awake].map(({ name }) => name).sort();
-    this.unasked = unasked;
+    this.idleNote = unasked;
     this.next.check = now + (unknown.length > fewStreams ? listEvery : checkEvery);
   }
 

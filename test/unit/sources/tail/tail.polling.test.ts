@@ -3,6 +3,7 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { tail, type TailOptions } from '../../../../src/sources/tail/tail';
 import { HumanError } from '../../../../src/sources/humanError';
+import { EndlessPagesError } from '../../../../src/sources/pageGuard';
 import { EagerClock } from '../../../fixtures/eagerClock';
 import { MemorySource } from '../fetch/memorySource';
 import { cluster, LiveSource } from './liveSource';
@@ -82,6 +83,42 @@ describe('a tail by polling', () => {
       batches.push(events.map(({ event: { message } }) => message));
     }
     assert.deepEqual(batches, [['0', '1', '2', '3', 'last']]);
+  });
+
+  describe('beside a stream whose pages never end', () => {
+    /** Returns the events and the notes, in the order in which they came. */
+    async function followBoth(options: Partial<TailOptions>): Promise<string[]> {
+      const source = new LiveSource(clock);
+      const expired = new MemorySource([event(now, 'recovered')], 10);
+      expired.beforePage = () => {
+        if (clock.now() < now + 60_000) throw new EndlessPagesError('GetLogEvents', 100);
+      };
+      source.streamsByName.set('hsm-a', expired);
+      source.add('hsm-b', event(now, 'other'));
+      const seen = new Set<string>();
+      for await (const events of tail({
+        source,
+        cluster,
+        clock,
+        signal: stopping.signal,
+        since: () => now - 5000,
+        whyNotLive: () => 'Not asked for.',
+        onState: ({ unasked }) => unasked && seen.add(unasked.replace(/\..*/, '')),
+        onCurrent: () => stopping.abort(),
+        ...options,
+      })) {
+        for (const { event: one } of events) seen.add(one.message);
+      }
+      return [...seen];
+    }
+
+    it('says so, follows the others, and is current only once that stream is read', async () => {
+      const seen = await followBoth({});
+      assert.deepEqual(seen, ['Events of hsm-a may be missing', 'other', 'recovered']);
+    });
+
+    it('fails if it has an end time', () =>
+      assert.rejects(followBoth({ until: () => now + 1000 }), EndlessPagesError));
   });
 
   it('finds a late event within a minute', async () => {
