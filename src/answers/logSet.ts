@@ -16,7 +16,7 @@ import { foundRows, merged, type EventOrder, type TimelineOptions } from './time
 import { BatchTimes } from './input/batchTimes';
 import { incompleteDownloads, tokenMessage } from './input/downloads';
 import type { LogTimes } from '../log/time/timeInput';
-import { isUnnamed, type Overlap, overlapOf, withHsmNames } from './sameHsms';
+import { findCopiedLogs, isUnnamed, type Overlap, overlapOf, withHsmNames } from './sameHsms';
 import type { ClusterNames } from '../cluster/names/clusterNames';
 import { needsLabels, type Search } from '../log/search/search';
 import { withLabels } from './labelSearch';
@@ -203,7 +203,17 @@ export class LogSet {
   private *recordLogs(): Steps<readonly RecordLog[]> {
     const logs = this.logs.map(clusterLog);
     if (logs.length < 2 || !logs.some(isUnnamed)) return logs;
-    return yield* withHsmNames(logs, (this.overlap ??= yield* overlapOf(this.logs)));
+    const overlap = (this.overlap ??= yield* overlapOf(this.logs));
+    if (overlap.repeats === 0 || clustersOf(this.logs).length > 1)
+      return yield* withHsmNames(logs, overlap);
+    // A second copy must not change how the HSMs are told apart.
+    const copies = yield* findCopiedLogs(this.logs);
+    if (copies.size === 0) return yield* withHsmNames(logs, overlap);
+    const originals = new LogSet(this.logs.filter((_, number) => !copies.has(number)));
+    const named = (yield* originals.recordLogs()).values();
+    return logs.map((log, number) =>
+      copies.has(number) ? { ...log, isCopy: true } : (named.next().value ?? log),
+    );
   }
 }
 

@@ -113,6 +113,7 @@ export function clusterLog(log: NamedLog, number: number): RecordLog {
   return {
     table: log.log.table,
     name: logName(log) ?? `#${number}`,
+    fileName: log.input?.isFile === false ? undefined : log.fileName,
     isFetched: log.name !== undefined && (log.arn ?? log.unread) !== undefined,
     cluster,
     now: (Math.max(Date.now(), log.readAt ?? 0) + 86_400_000) * 1000,

@@ -71,6 +71,45 @@ export function isUnnamed({ table, name, isFetched }: RecordLog): boolean {
   return !writerOf(name, isFetched).isStream && streamsOf(table).has(undefined);
 }
 
+/**
+ * Finds the logs that name no HSM and add no event. Of two copies, the one that tells more about
+ * its HSMs is the original: it names them, or has just one, or is longer.
+ * @returns their numbers
+ */
+export function* findCopiedLogs(logs: readonly NamedLog[]): Steps<ReadonlySet<number>> {
+  const ranked = logs.map((named, number) => {
+    const own = clusterLog(named, number);
+    const hasNames = !isUnnamed(own) || streamsOf(own.table).size > 1;
+    return { ...own, number, log: named.log, hasNames, isMixed: mixesPartitions(own.table) };
+  });
+  const copies = new Set<number>();
+  // A log of one HSM may in turn be an excerpt of a mixed one, which the second pass finds.
+  for (const prefersUnmixed of [true, false]) {
+    const distinct = new DistinctEvents();
+    ranked.sort(
+      (one, other) =>
+        Number(other.hasNames) - Number(one.hasNames) ||
+        (prefersUnmixed ? Number(one.isMixed) - Number(other.isMixed) : 0) ||
+        other.log.length - one.log.length,
+    );
+    for (const { number, log, name, isFetched, hasNames } of ranked) {
+      if (copies.has(number) || log.length === 0) continue;
+      const before = distinct.repeats;
+      const writer = writerOf(name, isFetched);
+      yield* inBatches(0, log.length, (from, to) => void distinct.add(log, writer, from, to));
+      if (!hasNames && distinct.repeats - before === log.length) copies.add(number);
+    }
+  }
+  return copies;
+}
+
+function mixesPartitions(table: EventTable): boolean {
+  const partitions = new Set([0]);
+  for (let row = 0; row < table.length && partitions.size <= 2; row++)
+    partitions.add(partitionAt(table, row));
+  return partitions.size > 2;
+}
+
 /** Gives one name to the exports, rotated files or archived objects of one HSM. */
 export function* withHsmNames(
   logs: readonly RecordLog[],

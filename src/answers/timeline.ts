@@ -1,10 +1,11 @@
 import { DistinctEvents, rowsWithout, writerOf } from '../log/ordering/distinctEvents';
 import { compareTies, orderByTime, tieKeyOf, type TieKey } from '../log/ordering/orderByTime';
+import { FormerNames } from '../log/search/formerNames';
 import { matchingRowsInSteps } from '../log/search/matchingRows';
 import type { Search } from '../log/search/search';
 import type { Steps } from '../log/slices';
 import type { ClusterRecords } from '../cluster/record/clusterRecords';
-import { clusterLog, logName, type NamedLog, searchedLog } from './namedLog';
+import { clusterLog, type NamedLog, searchedLog } from './namedLog';
 
 /** Events in display order. An index into these parallel arrays is called an entry. */
 export interface EventOrder {
@@ -33,7 +34,7 @@ export function* foundRows(
 ): Steps<readonly Uint32Array[]> {
   const distinct = duplicates === 'drop' ? new DistinctEvents() : undefined;
   const found: Uint32Array[] = [];
-  const logNames = logs.flatMap((log) => logName(log) ?? []);
+  const formerNames = new FormerNames(logs.map(clusterLog));
   for (const [number, named] of logs.entries()) {
     const { log } = named;
     const own = clusterLog(named, number);
@@ -45,7 +46,7 @@ export function* foundRows(
     }
     const rows = yield* matchingRowsInSteps(search, {
       ...searchedLog(named, number, senders?.logAt(number)),
-      logNames,
+      formerNames,
       by: senders && ((row) => senders.by(number, row).name),
     });
     const dropped = new Set(repeated);

@@ -111,7 +111,7 @@ function factsOf(table: EventTable, row: number): string {
   return [
     table.end(row) - table.start(row),
     table.time(row),
-    table.startKey(row),
+    table.rebootCounter(row),
     table.exactSequence(row),
     table.exactSession(row),
     table.opcode(row),

@@ -10,6 +10,7 @@ import type { Note } from '../note';
 import { archiveCopies, copiesMessage, type FoundFile } from './archiveCopies';
 import { ClientFiles } from './clientFiles';
 import { DamagedFile, ListingPipe, SkippedClientLog, SkippedFile } from './inputErrors';
+import { withGuessedHsms } from './guessedFiles';
 import { pipedListing } from './pipedListing';
 import { isPlainList, type Listing } from '../../log/listings/listing';
 import type { OpenedLog } from '../../sources/files/openLog';
@@ -151,10 +152,11 @@ export async function namedLogs(
   }
   const isAlone =
     !hasOthers && [...listings.values()].filter((one) => !one.isOtherOutput).length === logs.length;
-  return logs.filter((log) => {
+  const read = logs.filter((log) => {
     const listing = listings.get(log);
     return listing === undefined || take(log.name, listing, isAlone);
   });
+  return withGuessedHsms(read, otherwise);
 }
 
 /** Reads as much of a regular file as shows what it is. */

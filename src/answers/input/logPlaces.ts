@@ -1,10 +1,10 @@
 /** Tells by its name whether a file without events stands where a log should. */
 import { basename } from 'node:path';
-import { hsmIdIn } from '../../log/event/hsmId';
+import { hsmIdIn, isUsualHsmId } from '../../log/event/hsmId';
 import { dayInName } from '../../log/listings/listing';
 import { groupedBy } from '../../log/maps';
 import { partitionPoint } from '../../log/ordering/binarySearch';
-import { namesInPath } from '../../sources/files/pathNames';
+import { hsmInPath, namesInPath } from '../../sources/files/pathNames';
 import type { Content } from './inputErrors';
 import { runsOf, runsThrough, type Span, type Times } from './readSpans';
 
@@ -18,7 +18,7 @@ function patternOf(file: string): string {
   const name = basename(file)
     .toLowerCase()
     .replace(/^\.(.*)\.icloud$/, '$1');
-  const plain = name.replace(/(?:\.gz)?(?:\.part|\.crdownload)?$/, '');
+  const plain = name.replace(/(?:\.gz)?(?:\.part|\.crdownload|\.(?=\d*[a-f])[\da-f]{8})?$/, '');
   return plain
     .replace(ids, '#')
     .replace(counters, '#')
@@ -42,7 +42,7 @@ function isOfDownload(pattern: string): boolean {
 
 /** The HSM that a file is named after. */
 export function hsmOf(file: string): string | undefined {
-  return hsmIdIn(namesInPath(file).stream ?? '');
+  return hsmIdIn(namesInPath(file).stream ?? basename(file));
 }
 
 export interface ReadFile {
@@ -57,6 +57,9 @@ export class LogPlaces {
   /** By pattern and HSM, in the order of their names. */
   private readonly series = new Map<string, ReadonlyMap<string | undefined, FileTimes[]>>();
   private readonly runs: readonly Span[];
+  /** The HSMs that have events. */
+  private readonly hsms: ReadonlySet<string | undefined>;
+  private readonly idsInPaths: ReadonlySet<string | undefined>;
   private readonly lastYear: number;
 
   /** @param logs the audit logs that were read */
@@ -66,11 +69,13 @@ export class LogPlaces {
     );
     this.lastYear = new Date((all.at(-1)?.to ?? NaN) / 1000).getUTCFullYear();
     this.runs = runsOf(logs.flatMap(({ spans }) => spans));
+    this.hsms = new Set(this.runs.map(({ hsm = '' }) => hsmIdIn(hsm)));
+    this.idsInPaths = new Set(all.map(({ file }) => hsmInPath(file)));
     all.sort((one, other) => this.order.compare(one.file, other.file));
     for (const [pattern, spans] of groupedBy(all, ({ file }) => patternOf(file)))
       this.series.set(
         pattern,
-        groupedBy(spans, ({ file }) => hsmOf(file)),
+        groupedBy(spans, ({ file }) => this.ownerOf(file)),
       );
   }
 
@@ -79,7 +84,11 @@ export class LogPlaces {
    * @param name its path below the folder that was given
    */
   lacks(file: string, name: string, content: Content): boolean {
-    const [hsm, pattern] = [hsmOf(file), patternOf(file)];
+    const id = hsmInPath(file);
+    const isAllOfHsm = isUsualHsmId(id) && !this.hsms.has(id) && !this.idsInPaths.has(id);
+    // A downloader may call its temporary file anything.
+    if (isAllOfHsm && content === 'failure') return true;
+    const [hsm, pattern] = [this.ownerOf(file), patternOf(file)];
     const runs = this.runs.filter((run) => hsm === undefined || run.hsm === hsm);
     const isBare = isOfDownload(pattern) || /^hsm-#\.\w+$/.test(pattern);
     if (hsm !== undefined && isBare && runs.length === 0) return true;
@@ -88,9 +97,15 @@ export class LogPlaces {
       content === 'stand-in' ||
       // Editors and databases leave empty files that are named by just a number or a word.
       (content === 'failure' && isOfDownload(pattern) && !/^(?:#|[a-z]+)$/.test(pattern)) ||
-      (isInSeries && (content !== 'known' || hsm !== undefined));
+      (isInSeries && (content !== 'known' || hsmOf(file) !== undefined));
     if (!isInPlace) return false;
     return ![this.daysIn(name), this.pauseAt(file)].some((one) => one && runsThrough(runs, one));
+  }
+
+  /** The id of a folder counts once it has named events. */
+  private ownerOf(file: string): string | undefined {
+    const id = hsmInPath(file);
+    return this.hsms.has(id) ? id : hsmOf(file);
   }
 
   /** A date without a year is taken to be in that of the last log. */
@@ -104,7 +119,7 @@ export class LogPlaces {
 
   /** The time between the logs before and after a file in its series. Rotated logs count backwards. */
   private pauseAt(file: string): Times | undefined {
-    const own = this.series.get(patternOf(file))?.get(hsmOf(file)) ?? [];
+    const own = this.series.get(patternOf(file))?.get(this.ownerOf(file)) ?? [];
     const at = partitionPoint(own.length, (n) => this.order.compare(own[n]?.file ?? '', file) < 0);
     const [one, other] = [own.slice(0, at), own.slice(at)].map(timesOf);
     if (one === undefined || other === undefined) return undefined;

@@ -4,6 +4,7 @@ import { unwrapperOf, wrappingContainer } from '../../log/containers/containers'
 import { readingNotes } from '../../log/containers/notes/readingNotes';
 import { ReadResult } from '../../log/containers/notes/readResult';
 import { unwrappedPart } from '../../log/containers/unwrappedPart';
+import { type FileNames, HsmGuesses } from './hsmGuesses';
 
 export interface UnwrappedText extends Pick<LogPart, 'log' | 'placeOf'> {
   /** Sentences about content other than events. */
@@ -17,6 +18,7 @@ export interface UnwrappedText extends Pick<LogPart, 'log' | 'placeOf'> {
 export function unwrappedText(
   text: string,
   options: Pick<UnwrapOptions, 'gunzip'> = {},
+  names: FileNames = {},
 ): UnwrappedText | undefined {
   const container = wrappingContainer(text);
   if (container === undefined) return undefined;
@@ -24,7 +26,11 @@ export function unwrappedText(
   const unwrapper = unwrapperOf(container, reading, options);
   unwrapper.push(new TextEncoder().encode(text));
   unwrapper.end();
-  const { log, placeOf, rest } = unwrappedPart(reading.take());
+  const part = unwrappedPart(reading.take());
+  const guesses = new HsmGuesses();
+  guesses.add(names, part);
+  guesses.test();
+  const { log, placeOf, rest } = guesses.correct(names, part);
   const rawOffset = (row: number): number | undefined => {
     const { offset } = placeOf(row);
     if (offset === undefined) return undefined;

@@ -5,8 +5,9 @@ import { EventTable } from '../../log/table/eventTable';
 import type { EventBatch } from './eventBatch';
 import type { LogFile } from './logFile';
 import { LogSet } from '../logSet';
-import type { NamedLog } from '../namedLog';
+import { clusterLog, type NamedLog } from '../namedLog';
 import { AuditLog } from '../../log/table/auditLog';
+import { FormerNames } from '../../log/search/formerNames';
 import type { SearchedLog } from '../../log/search/termPredicates';
 import type { Steps } from '../../log/slices';
 
@@ -18,6 +19,7 @@ export class WhoLogs {
   /** The columns of each file's batches, without their text. */
   private readonly logs: NamedLog[];
   private who: SenderLookup | undefined;
+  private former: FormerNames | undefined;
   private set: LogSet | undefined;
 
   /**
@@ -47,6 +49,7 @@ export class WhoLogs {
         this.logs[log] = { ...known, name: batch.context.stream, cluster: batch.origin(0).cluster };
       for (const { piece, rows } of batch.table.parts()) known.log.table.add(piece, rows);
       this.who = undefined;
+      this.former = undefined;
     }
     return batch.withWho((row) => this.of(log, first + row));
   }
@@ -58,6 +61,10 @@ export class WhoLogs {
 
   hsmOf(log: number, row: number): string | undefined {
     return row < this.lengthOf(log) ? (this.who ??= this.ask()).hsmOf(log, row) : undefined;
+  }
+
+  get formerNames(): FormerNames {
+    return (this.former ??= new FormerNames(this.logs.map(clusterLog)));
   }
 
   private lengthOf(log: number): number {
@@ -78,7 +85,8 @@ export class WhoLogs {
 }
 
 /** `hsmOf` takes the number of an event in the whole file. */
-export type ReplayedFile = LogFile & Pick<SearchedLog, 'hsmOf'>;
+export type ReplayedFile = LogFile &
+  Pick<SearchedLog, 'hsmOf'> & { readonly formerNames?: () => FormerNames };
 
 /**
  * Wraps files so that events carry their sender, based on everything read so far. Later events can
@@ -98,6 +106,7 @@ export function whoFiles(
   return files.map((file, log) => ({
     ...file,
     hsmOf: (row) => logs.hsmOf(log, row),
+    formerNames: () => logs.formerNames,
     async assertUnchanged() {
       const table = logs.tableOf(log);
       if (table !== undefined && table.length > 0) await file.version?.assertUnchanged(table);

@@ -29,9 +29,9 @@ export class FoundInRecord {
       wanted.kind === 'key' && !isNot && wanted.numbers.length === 0 ? (wanted.labelled ?? []) : [],
     );
     const asksWho = asksForNames(search);
-    const logNames = record.logs.map(({ name }) => name);
+    const { formerNames } = record;
     this.found = logs.map((named, index) => {
-      const log = { ...searchedLog(named, index, record.logs[index]), logNames };
+      const log = { ...searchedLog(named, index, record.logs[index]), formerNames };
       const found = new Uint8Array(log.table.length);
       const by = (row: number): string | undefined => record.by(index, row, false).name;
       for (const row of matchingRows(search, { ...log, ...(asksWho && { by }) })) found[row] = 1;

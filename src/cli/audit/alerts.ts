@@ -15,7 +15,6 @@ import { withoutReported, type Verdict } from '../../cluster/findings/verdict';
 import { DescribedFinding } from '../../cluster/findings/words/describedFinding';
 import { formerIncidentNotes } from '../../cluster/findings/words/formerIncidents';
 import { formatNews } from '../../cluster/findings/words/incidentFrame';
-import { formerNames } from '../../log/event/hsmId';
 import { groupedBy } from '../../log/maps';
 import { fingerprinter } from '../sarif/sarifLog';
 import { judgedBy, judgedTest } from './judgedEvents';
@@ -57,9 +56,8 @@ export function baselineRefusal(
  * event. A finding without a time, such as a locked user, has the same fingerprint in every cluster.
  */
 function isTied(baseline: Baseline, verdict: Verdict, clusters: readonly string[]): boolean {
-  const { hsms, logs } = verdict.facts.record;
-  const logNames = logs.map(({ name }) => name);
-  const names = hsms.flatMap(({ name }) => [name, ...formerNames(name, logNames)]);
+  const { hsms, formerNames } = verdict.facts.record;
+  const names = hsms.flatMap(({ name }) => [name, ...formerNames.of(name)]);
   return (
     clusters.some((id) => baseline.clusters.includes(id)) ||
     names.some((name) => baseline.hsms.includes(name)) ||
@@ -108,8 +106,9 @@ export function alertsOf(
   const wasJudged = judgedTest(verdict, results && baseline?.judged, baseline?.endUsecs ?? NaN);
   const wasReported = (former: Finding): boolean => {
     const { covers } = results?.get(fingerprinter()(new DescribedFinding(former).identity)) ?? {};
-    return (covers?.missing ?? 0) >= former.rows.length;
+    return (covers?.missing ?? 0) >= (coversOf([former], context).missing ?? 1);
   };
+  const knownGaps = findExcerptGaps(open, byRule.get('events-missing') ?? [], verdict);
   return open.map((finding, at): Alert => {
     const { otherIdentities, rule, level, last, isState, incident, plain } = finding;
     const fingerprint = fingerprints[at] ?? '';
@@ -118,7 +117,7 @@ export function alertsOf(
     const reported = { rule: rule.id, level, last, through, incident, covers };
     const alert = { finding, fingerprint, reported, news: [] };
     if (baseline === undefined) return { ...alert, novelty: undefined };
-    if (plain.formerFindings?.some((all) => all.every(wasReported)))
+    if (knownGaps.has(finding) || plain.formerFindings?.some((all) => all.every(wasReported)))
       return { ...alert, novelty: 'unchanged' };
     // Another rule may have reported the same commands.
     const prints = [fingerprint, ...otherIdentities.map((one) => fingerprinter()(one))];
@@ -146,6 +145,22 @@ export function alertsOf(
       reported.covers = { ...covers, refusals: before.covers.refusals };
     return { ...alert, novelty, news };
   });
+}
+
+/** The gaps that a baseline has as one low finding, because their HSMs were only guessed at the time. */
+function findExcerptGaps(
+  open: readonly DescribedFinding[],
+  results: readonly Reported[],
+  { context }: Verdict,
+): ReadonlySet<DescribedFinding> {
+  const excerpt = results.find(({ level, incident }) => level === 'low' && incident === undefined);
+  if (excerpt === undefined) return new Set();
+  const gaps = open.filter(({ rule, last }) => rule.id === excerpt.rule && last <= excerpt.last);
+  const { missing = 0 } = coversOf(
+    gaps.map(({ plain }) => plain),
+    context,
+  );
+  return new Set(missing <= (excerpt.covers?.missing ?? 0) ? gaps : []);
 }
 
 /** The results of a baseline that were not found again, but whose rules were not tested either. */

@@ -3,7 +3,7 @@ import { matchingRows } from '../../log/search/matchingRows';
 import { NothingFound, withLogEnd } from '../../log/search/nothingFound';
 import { type Search, within, noSearch } from '../../log/search/search';
 import type { SearchedLog } from '../../log/search/termPredicates';
-import { namesPartition } from '../../log/search/valueMatching';
+import { mayBeGuessedName } from '../../log/search/valueMatching';
 import type { CommandArgs } from '../command';
 import type { Batch, EventBatch } from '../../answers/input/eventBatch';
 import type { LogFile } from '../../answers/input/logFile';
@@ -38,14 +38,16 @@ export class SearchedFiles {
   ) {
     this.nothing = new NothingFound(search);
     const select = this.select.bind(this);
-    const logNames = files.map(({ name }) => name);
     this.files = files.map((file) => ({
       ...file,
       async *batches() {
         let first = 0;
         const hsmOf = (row: number) => file.hsmOf?.(first + row);
         for await (const batch of file.batches()) {
-          yield select(batch, asksForGuess(search) ? { hsmOf, logNames } : {});
+          yield select(
+            batch,
+            asksForGuess(search) ? { hsmOf, formerNames: file.formerNames?.() } : {},
+          );
           first += batch.length;
         }
       },
@@ -111,7 +113,7 @@ export class SearchedFiles {
 
 /** Only a replay knows the events of a guessed HSM. */
 function asksForGuess({ terms }: Search): boolean {
-  return terms.some(({ wanted }) => wanted.kind === 'hsm' && wanted.values.some(namesPartition));
+  return terms.some(({ wanted }) => wanted.kind === 'hsm' && wanted.values.some(mayBeGuessedName));
 }
 
 /** @param asksWho whether the sender can affect the result */

@@ -48,6 +48,12 @@ export function bootPairs(
   for (const reference of references.filter(({ hsm }) => hsm === undefined)) {
     if (pair(reference).found.length > 0) continue;
     const candidates = found.filter((boot) => mayBeOne(reference, boot));
+    const merged = mergedInto(
+      reference,
+      candidates.filter((one) => !paired.has(one)),
+    );
+    for (const one of merged) join(reference, one);
+    if (merged.length > 0) continue;
     const boot = onlyOne(
       candidates,
       (one) => !paired.has(one),
@@ -68,6 +74,18 @@ export function bootPairs(
   }
   for (const boot of found) if (!paired.has(boot)) join(boot, boot);
   return [...pairs.values()].sort((one, other) => byBoot(one.name, other.name));
+}
+
+/** Unnamed HSMs with the same reboot counter were hashed as one boot. Finds them, now that they have names. */
+function mergedInto(reference: ReferenceBoot, boots: readonly FiledBoot[]): readonly FiledBoot[] {
+  if (!('blocks' in reference)) return [];
+  const { blocks } = reference;
+  const reusesNumbers = blocks.some(
+    ({ events, runs }) => events > runs.reduce((sum, [first, last]) => sum + last - first + 1, 0),
+  );
+  const isMerged = reusesNumbers || boots.filter((boot) => shareTime(reference, boot)).length > 1;
+  const merged = boots.filter(({ days }) => isMerged && blocks.some(({ day }) => days.has(day)));
+  return merged.length > 1 ? merged : [];
 }
 
 function mayBeOne(one: BootName, other: BootName): boolean {

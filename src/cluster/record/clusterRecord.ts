@@ -1,5 +1,6 @@
 import { clusterIn } from '../../log/containers/streamNames';
 import { hsmIdIn } from '../../log/event/hsmId';
+import { FormerNames } from '../../log/search/formerNames';
 import type { NamedListing } from '../../log/listings/listing';
 import { ClusterNames } from '../names/clusterNames';
 import { actorOf, hsmLoginOf, traceOf, type Actor } from './actors';
@@ -36,6 +37,7 @@ type LogReader = StartReader<ReplayStart | undefined>;
  */
 export class ClusterRecord {
   private readonly tables: RecordTables;
+  private knownFormerNames: FormerNames | undefined;
   /** By log number. */
   private readonly readers: (LogReader | undefined)[] = [];
   /**
@@ -86,6 +88,10 @@ export class ClusterRecord {
   /** The logs, with generated names for unnamed HSMs that can be distinguished. */
   get logs(): readonly RecordLog[] {
     return this.replay.logs;
+  }
+
+  get formerNames(): FormerNames {
+    return (this.knownFormerNames ??= new FormerNames(this.logs));
   }
 
   /**

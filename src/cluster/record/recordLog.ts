@@ -5,6 +5,9 @@ export interface RecordLog {
   readonly table: EventTable;
   /** The default HSM name: the stream that the file is named after, or else the file name. */
   readonly name: string;
+  readonly fileName?: string | undefined;
+  /** Whether it names no HSM, and other logs have all its events. It takes their names. */
+  readonly isCopy?: boolean;
   /** Whether it was fetched as the stream of that name, so that no other log holds its events. */
   readonly isFetched?: boolean;
   readonly cluster?: string | undefined;

@@ -34,7 +34,7 @@ export function areOfOneStart(
 }
 
 /** In µs. An HSM's clock gets adjusted, but hardly ever this far back. */
-const maxBack = 60_000_000;
+export const maxClockSetbackUsecs = 60_000_000;
 
 /** In a shorter run, numbers from two HSMs could be consecutive by chance. */
 export const minConsecutive = 20;
@@ -132,7 +132,7 @@ class Numbering implements RowTest {
     const { number, latest } = this;
     this.number = sequence <= Number.MAX_SAFE_INTEGER ? sequence : table.exactSequence(row);
     this.latest = time;
-    return time >= latest - maxBack && (this.number !== number || time === latest);
+    return time >= latest - maxClockSetbackUsecs && (this.number !== number || time === latest);
   }
 }
 

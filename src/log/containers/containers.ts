@@ -9,6 +9,8 @@ import { json } from './json/jsonRecords';
 import { changedLines, minLines, quotedLines } from './lines/changedLines';
 import { bareRows } from './text/bareRows';
 import { copiedTable } from './text/copiedTable';
+import { insightsText } from './text/insightsText';
+import { namedEvents } from './lines/namedEvents';
 import { packedText } from './text/packedText';
 import { prefixedJson } from './lines/prefixedJson';
 import { ByteText, joined } from './records/byteText';
@@ -22,6 +24,7 @@ import { certificateText, prefixedText, rawText } from './text/textContainers';
 const containers: readonly Container[] = [
   ...refusedFiles,
   ...colouredTexts, // before any form that can be coloured
+  insightsText,
   awsCliText, // before JSON: a row can start with a certificate event
   certificateText,
   quotedLines, // before JSON, which can also start with a quote
@@ -33,6 +36,7 @@ const containers: readonly Container[] = [
   packedText,
   escapedLines, // before text, which would see events with only a time
   changedLines, // before text: the first line may have a known prefix
+  namedEvents,
   prefixedText,
   rawText,
 ];

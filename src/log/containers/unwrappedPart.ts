@@ -5,9 +5,10 @@ import { EventTable } from '../table/eventTable';
 import type { LogSeries } from '../table/indexLog';
 import { JoinedTexts } from '../table/joinedLog';
 import type { EventPlace, LogPart } from '../table/logPart';
+import type { Origin } from './fields/recordOrigin';
 import type { Unwrapped } from './notes/readResult';
 import { utf8Length } from './records/byteText';
-import { placeIn, type EventRecord } from './records/eventRun';
+import { placeIn } from './records/eventRun';
 
 /** A value that applies from text `firsts[n]` on. */
 class NameRuns {
@@ -34,7 +35,9 @@ export function unwrappedPart({ events, ...others }: Unwrapped, series?: LogSeri
   const places = new Float64Array(3 * texts.count);
   const streams = new NameRuns();
   const clusters = new NameRuns();
-  const name = (first: number, { stream, cluster }: Pick<EventRecord, 'stream' | 'cluster'>) => {
+  const guesses = new Set<string | undefined>();
+  const name = (first: number, { stream, isGuess, cluster }: Origin) => {
+    if (isGuess && !guesses.has(stream)) guesses.add(detached(stream));
     streams.add(first, stream);
     if (cluster !== clusters.names.at(-1) || first === 0) clusters.add(first, detached(cluster));
   };
@@ -53,7 +56,9 @@ export function unwrappedPart({ events, ...others }: Unwrapped, series?: LogSeri
       index += one.starts.length;
     }
   }
-  const log = new AuditLog(texts.log.content, tableWithStreams(texts, streams));
+  const streamAt = (row: number) => streams.at(streams.names.length > 1 ? texts.textOf(row) : 0);
+  const hasStreams = streams.names.some((stream) => stream !== undefined);
+  const log = hasStreams ? enterStreams(texts.log, streamAt) : texts.log;
   const placeOf = placesOf(texts, places, clusters, events[0]?.record ?? 0);
   const rowAfter = (offset: number): number =>
     lastNotAbove(log.length, (row) => placeOf(row).offset ?? -1, offset) + 1;
@@ -66,7 +71,16 @@ export function unwrappedPart({ events, ...others }: Unwrapped, series?: LogSeri
   const { bytes, places: strayPlaces, skipped, ofOtherGroups = 0, pages } = others;
   const rest = { bytes, places: strayPlaces, texts: strayTexts, skipped, ofOtherGroups, pages };
   const named = [...new Set(clusters.names)].filter((cluster) => cluster !== undefined);
-  return { log, bytes: texts.bytes, placeOf, isInPlace: false, clusters: named, size, rest };
+  return {
+    log,
+    bytes: texts.bytes,
+    placeOf,
+    isInPlace: false,
+    guesses,
+    clusters: named,
+    size,
+    rest,
+  };
 }
 
 /** A function of its own, so that the result holds on to nothing else of the records. */
@@ -85,19 +99,20 @@ function placesOf(
 
 /**
  * Enters each record's stream into the index, as if a prefix had named it, so that sessions and
- * sequence numbers of different HSMs stay apart.
+ * sequence numbers of different HSMs stay apart. Do not use the given log afterwards.
  */
-function tableWithStreams(texts: JoinedTexts, streams: NameRuns): EventTable {
-  if (streams.names.every((stream) => stream === undefined)) return texts.log.table;
+export function enterStreams(
+  log: AuditLog,
+  streamAt: (row: number) => string | undefined,
+): AuditLog {
   const table = new EventTable();
-  for (const { piece, rows } of texts.log.table.parts()) {
+  for (const { piece, rows } of log.table.parts()) {
     const { vocabulary } = piece;
     const starts = new Uint32Array(piece.reboots);
     /** By stream, then by the number of the start without it. */
-    const known = new Map<string, number[]>();
+    const known = new Map<string | undefined, number[]>();
     for (let at = 0; at < rows; at++) {
-      const stream = streams.at(streams.names.length > 1 ? texts.textOf(table.length + at) : 0);
-      if (stream === undefined) continue;
+      const stream = streamAt(table.length + at);
       const numbers = getOrAdd(known, stream, () => []);
       const start = starts[at] ?? 0;
       starts[at] = numbers[start] ??= vocabulary.numberOfStart({
@@ -109,7 +124,7 @@ function tableWithStreams(texts: JoinedTexts, streams: NameRuns): EventTable {
     named.reboots.set(starts);
     table.add(named, rows);
   }
-  return table;
+  return new AuditLog(log.content, table);
 }
 
 /** The name in a record is a sliced string, which keeps its whole parent in memory. */

@@ -12,6 +12,15 @@ export function hsmIdIn(name: string): string | undefined {
   return others.length === 0 ? id : undefined;
 }
 
+export function hasHsmId(text: string): boolean {
+  return text.search(hsmIds) >= 0;
+}
+
+/** Whether an id has the length of those in AWS's documentation. A longer one is more likely a word. */
+export function isUsualHsmId(id: string | undefined): boolean {
+  return id?.length === 'hsm-'.length + 11;
+}
+
 /** The name of an HSM that is only guessed from the first byte of its session handles. */
 export function guessedHsm(partition: string, log?: string): string {
   return log === undefined ? `hsm-${partition}` : `hsm-${partition} (${log})`;
@@ -19,15 +28,6 @@ export function guessedHsm(partition: string, log?: string): string {
 
 export function isGuessedName(name: string): boolean {
   return /^hsm-0x[\da-f]{1,2}(?:$| \()/.test(name);
-}
-
-/**
- * Up to version 0.3.0, a guessed HSM was named after its log: `all.log 0x7`.
- * @param logs the names of all logs, for an HSM whose name does not say which it is from
- */
-export function formerNames(hsm: string, logs: readonly string[]): readonly string[] {
-  const [, partition, own] = /^hsm-(0x[\da-f]{1,2})(?: \((.*)\))?$/s.exec(hsm) ?? [];
-  return partition ? (own ? [own] : logs).map((log) => `${log} ${partition}`) : [];
 }
 
 /** Abbreviates an HSM id to `a4tz`, and the name of a guessed HSM to `0x7`. */

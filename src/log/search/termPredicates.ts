@@ -8,6 +8,7 @@ import type { Vocabulary } from '../scan/vocabulary';
 import type { EventTable } from '../table/eventTable';
 import { exactOf, type ExactNumber } from '../text/exactNumber';
 import { parseDecimal } from '../text/values';
+import type { FormerNames } from './formerNames';
 import {
   fragmentTest,
   hsmTest,
@@ -31,8 +32,7 @@ export interface SearchedLog {
   readonly streamOf?: ((row: number) => string | undefined) | undefined;
   /** The HSM that a replay found, which may be a guess. Either name selects the event. */
   readonly hsmOf?: ((row: number) => string | undefined) | undefined;
-  /** The names of all logs of that replay. */
-  readonly logNames?: readonly string[];
+  readonly formerNames?: FormerNames | undefined;
   /** Only called for quoted-text terms. */
   readonly textOf?: ((row: number) => string) | undefined;
   /** Who sent a command, if known. Defaults to what the event prints. */
@@ -84,7 +84,7 @@ function wantedTest(wanted: TermCondition, log: SearchedLog, vocabulary: Vocabul
       return () => actor;
     }
     case 'hsm': {
-      const isOne = hsmTest(wanted.values, log.logNames);
+      const isOne = hsmTest(wanted.values, log.formerNames);
       const test = either([streamTest(log, vocabulary, isOne), lookupTest(log.hsmOf, isOne)]);
       return () => test;
     }

@@ -1,5 +1,5 @@
 import { categoryOf } from '../event/category';
-import { formerNames } from '../event/hsmId';
+import type { FormerNames } from './formerNames';
 import type { Outcome } from '../event/outcome';
 import { userKey } from '../event/who';
 import { opcodeByCode } from '../reference/opcodes';
@@ -84,21 +84,17 @@ export function wordValue(word: string): Value {
   return { text: word, isQuoted: !/[^*]/.test(word) };
 }
 
-/** Whether a value of `hsm:` has a partition, as both names of a guessed HSM do. */
-export function namesPartition({ text }: Value): boolean {
-  return /0x/i.test(text);
+/** Whether a value of `hsm:` may be a guessed name, which has a partition, a file name or a bracket. */
+export function mayBeGuessedName({ text }: Value): boolean {
+  return /0x|[./\\\]]/i.test(text);
 }
 
-/**
- * Matches an HSM by its name, or a guessed one also by its former name.
- * @param logs the names of the logs; by default, whichever the values name
- */
-export function hsmTest(
-  values: readonly Value[],
-  logs: readonly string[] = values.map(({ text }) => text.replace(/ \w+$/, '')),
-): TextTest {
-  const [isNamed, wasNamed] = [hsmNameTest(values), hsmNameTest(values.filter(namesPartition))];
-  return (hsm) => isNamed(hsm) || formerNames(hsm, logs).some(wasNamed);
+/** Matches an HSM by its name, or by one that was guessed for it in an earlier version. */
+export function hsmTest(values: readonly Value[], formerNames?: FormerNames): TextTest {
+  const guessed = values.filter(mayBeGuessedName);
+  const [isNamed, wasNamed] = [hsmNameTest(values), hsmNameTest(guessed)];
+  if (guessed.length === 0 || formerNames === undefined) return isNamed;
+  return (hsm) => isNamed(hsm) || formerNames.matches(hsm, JSON.stringify(guessed), wasNamed);
 }
 
 /** Matches an HSM name: exactly if quoted, otherwise by its start, with or without `hsm-`. */

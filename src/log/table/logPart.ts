@@ -17,6 +17,8 @@ export interface LogPart {
   readonly isInPlace: boolean;
   /** For a part that was indexed in its file: the text of the whole file, and where the part begins. */
   readonly inFile?: { readonly text: LogText; readonly offset: number; readonly line: number };
+  /** The streams in its table that are only known by the form of an HSM id. */
+  readonly guesses?: ReadonlySet<string | undefined>;
   /** The clusters that its records name. */
   readonly clusters?: readonly string[];
   /** The bytes of input that it covers. */

@@ -1,20 +1,33 @@
 import * as path from 'node:path';
 import { clusterIn, clusterInPath } from '../../log/containers/streamNames';
-import { hsmIdIn } from '../../log/event/hsmId';
+import { hasHsmId, hsmIdIn, isUsualHsmId } from '../../log/event/hsmId';
 
 export interface PathNames {
   readonly stream: string | undefined;
   readonly cluster: string | undefined;
 }
 
+/** The nearest part of a path that names an HSM or a cluster. What holds a whole cluster is no HSM. */
+function namingPart(file: string): string {
+  const [base = '', ...folders] = path.normalize(file).split(path.sep).reverse();
+  if (hasHsmId(base) || clusterIn(base) !== undefined) return base;
+  return folders.find((folder) => hasHsmId(folder) || clusterIn(folder) === folder) ?? '';
+}
+
+/** The HSM id in the name of a file, or else of its nearest folder or archive. `HsmGuesses` tests it. */
+export function hsmInPath(file: string): string | undefined {
+  return hsmIdIn(namingPart(file));
+}
+
 /**
- * Infers stream and cluster from a path. The file name wins. For numbered files, as in exports with
- * a folder per stream, the nearest folder named exactly like an HSM or cluster is used.
+ * The names that need no test, because the file is saved as a log stream is: under the stream's
+ * name, or under a number in the stream's folder, as by an export task.
  */
 export function namesInPath(file: string): PathNames {
-  const { dir, base } = path.parse(path.normalize(file));
-  const named = /^\d+(?:\.\w+)*$/.test(base)
-    ? dir.split(path.sep).findLast((one) => hsmIdIn(one) === one || clusterIn(one) === one)
-    : undefined;
-  return { stream: hsmIdIn(base) ?? clusterIn(base) ?? named, cluster: clusterInPath(file) };
+  const [base, part] = [path.basename(file), namingPart(file)];
+  const id = hsmIdIn(part);
+  const name = id ?? clusterIn(part);
+  const isStream = part === base || (part === name && /^\d+(?:\.\w+)*$/.test(base));
+  const stream = isStream && (id === undefined || isUsualHsmId(id)) ? name : undefined;
+  return { stream, cluster: clusterInPath(file) };
 }

@@ -7,6 +7,7 @@ import { hsmOf } from '../../../cluster/record/replay/startEvents';
 import type { ShapeFacts } from '../../../log/scan/shape';
 import type { TablePiece } from '../../../log/scan/tablePiece';
 import type { Vocabulary } from '../../../log/scan/vocabulary';
+import { FormerNames, type NamedTable } from '../../../log/search/formerNames';
 import { termOf } from '../../../log/search/searchTerms';
 import { anyOf } from '../../../log/search/searchText';
 import type { TypedValue } from '../../../log/search/searchTokens';
@@ -59,16 +60,20 @@ export class EventKinds {
   /** By kind and actor: the variants that `explained` has derived. */
   private readonly withWho: (Map<string | undefined, number[]> | undefined)[] = [];
   /** By log. */
-  readonly logNames: string[] = [];
+  readonly logs = new Map<number, NamedTable>();
   private readonly streams = new Set<string>();
   private lastSource = 0;
   private readonly sources = new Map<Vocabulary, Map<number, number>>();
 
+  get formerNames(): FormerNames {
+    return new FormerNames([...this.logs.values()]);
+  }
+
   /** Tests whether the values of `hsm:` name an HSM, or a stream that has its events. */
   hsmTest(values: readonly TypedValue[]): TextTest {
-    const isNamed = hsmTest(values, this.logNames);
+    const isNamed = hsmTest(values, this.formerNames);
     const inStreams = new Set(
-      this.all.flatMap(({ hsm, log, stream = this.logNames[log] ?? hsm }) =>
+      this.all.flatMap(({ hsm, log, stream = this.logs.get(log)?.name ?? hsm }) =>
         isNamed(stream) ? hsm : [],
       ),
     );
@@ -120,7 +125,7 @@ export class EventKinds {
     const [user, target] = [table.user(row), table.targetUser(row)];
     const hsm = hsmOf(explored, row);
     const stream = explored.isFetched ? explored.name : (table.stream(row) ?? explored.stream);
-    this.logNames[log] = explored.name;
+    this.logs.set(log, explored);
     this.streams.add(stream ?? hsm);
     const command = facts.isCertificate ? 'other' : commandOf(facts);
     const kind = { log, facts, command, stream, hsm, user, target, who, isInferred, isTimed };

@@ -87,8 +87,8 @@ export function kindMarks(terms: readonly Term[], { kinds }: EventColumns): Uint
   const kindOf = (row: number) => kinds.all[numbers[row] ?? 0];
   const rows = matchingRows(searchOf(terms), {
     table,
-    streamOf: (row) => kindOf(row)?.stream ?? kinds.logNames[kindOf(row)?.log ?? 0],
-    logNames: kinds.logNames,
+    streamOf: (row) => kindOf(row)?.stream ?? kinds.logs.get(kindOf(row)?.log ?? 0)?.name,
+    formerNames: kinds.formerNames,
     hsmOf: (row) => kindOf(row)?.hsm,
     by: (row) => kindOf(row)?.who,
     skipsNumberFields: true,

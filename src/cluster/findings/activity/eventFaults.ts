@@ -60,6 +60,7 @@ export function* eventFaults(record: ClusterRecord): Steps<readonly Fault[]> {
   /** Has the shapes of all commands. */
   const defects = new Map<Shape, Defect | undefined>();
   for (const [number, log] of record.logs.entries()) {
+    if (log.isCopy) continue;
     const { table } = log;
     let first = 0;
     for (const { piece, rows } of table.parts()) {

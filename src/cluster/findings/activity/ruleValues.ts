@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import { opcodeName, opcodeNames } from '../../../log/cloudwatchSearch/opcodeInput';
-import { formerNames } from '../../../log/event/hsmId';
+import { isGuessedName } from '../../../log/event/hsmId';
 import { userTypes } from '../../../log/reference/userTypes';
-import { exactNumberOf, hsmTest } from '../../../log/search/valueMatching';
+import { exactNumberOf, hsmTest, mayBeGuessedName } from '../../../log/search/valueMatching';
 import { editDistance } from '../../../log/text/editDistance';
 import { quoted } from '../../../log/text/printable';
 import { roleOf } from '../../record/clusterState';
@@ -86,12 +86,16 @@ function spellings(
     case 'hsm': {
       const names = facts.record.hsms.map(({ name }) => name);
       if (text === '' || names.includes(text)) return undefined;
-      const logs = facts.record.logs.map(({ name }) => name);
-      const isMeant = text.includes('*') ? testOf(text) : hsmTest([{ text, isQuoted: false }], []);
+      const isMeant = text.includes('*') ? testOf(text) : hsmTest([{ text, isQuoted: false }]);
       // A pattern matches the present names by itself.
       const all = (name: string) => [
         ...(text.includes('*') ? [] : [name]),
-        ...formerNames(name, logs),
+        ...facts.record.formerNames
+          .of(name)
+          .filter(
+            (former) =>
+              isGuessedName(name) || former === text || mayBeGuessedName({ text, isQuoted: false }),
+          ),
       ];
       const exact = names.filter((name) => all(name).includes(text));
       const meant = exact.length > 0 ? exact : names.filter((name) => all(name).some(isMeant));

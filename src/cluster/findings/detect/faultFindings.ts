@@ -12,9 +12,14 @@ import type { ColumnOf } from '../rules/tableSchemas';
 import { byTime, dayOf, distinct } from '../series';
 import { describeFaults } from './faultWords';
 import type { Finding } from './finding';
-import { listFormerFaults, toFormerFault } from './formerFaults';
+import {
+  listFormerFaults,
+  listRenamedFaults,
+  type RenamedFault,
+  toFormerFault,
+} from './formerFaults';
 
-type FaultRow = FactRow<ColumnOf<'faults'>> & { readonly fault: Fault };
+type FaultRow = FactRow<ColumnOf<'faults'>> & { readonly fault: RenamedFault };
 
 type FindException = (finding: Finding, row: FactRow) => Exception | undefined;
 
@@ -23,12 +28,24 @@ export function faultFindings(
   context: AuditContext,
   exceptionOf: FindException,
 ): readonly Finding[] {
-  const { faults } = context.facts;
+  const { faults, record } = context.facts;
+  const renamedAudits = listRenamedFaults(faults, record).map((some) =>
+    groupFaults(some, context, exceptionOf),
+  );
   const formerAudits = listFormerFaults(faults).map((some) =>
     groupFaults(some, context, exceptionOf),
   );
   return groupFaults(faults, context, exceptionOf).map((finding) => {
-    if (!finding.content) return finding;
+    if (!finding.content) {
+      const own = new Set<Fault | undefined>(finding.rows.map(({ fault }) => fault));
+      const formerFindings = renamedAudits.map((audit) =>
+        audit.filter(({ rows }) => rows.some(({ fault }) => own.has(fault.present ?? fault))),
+      );
+      // Under an unchanged name, reviews and baselines find it as usual.
+      const isRenamed = ({ anchor }: Finding): boolean =>
+        anchor?.subject !== finding.anchor?.subject;
+      return { ...finding, formerFindings: formerFindings.filter((all) => all.some(isRenamed)) };
+    }
     const keys = new Set(finding.rows.map(({ fault }) => groupKeyOf(toFormerFault(fault))));
     const formerFindings = formerAudits.map((audit) =>
       audit

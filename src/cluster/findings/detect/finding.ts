@@ -102,7 +102,7 @@ export interface Finding<Row extends FactRow = FactRow> extends Grade {
     | undefined;
   /** The checksums of its unread files. They are part of its id and identity, except up to version 0.4.0. */
   readonly content?: string | undefined;
-  /** How version 0.4.0 may have reported its files. It is known if all findings of one list are. */
+  /** How earlier versions may have reported its faults. It is known if all findings of one list are. */
   readonly formerFindings?: readonly (readonly Finding[])[] | undefined;
   /** The findings of an incident that have the same key are described as one. */
   readonly mergeKey?: string | undefined;

@@ -1,4 +1,7 @@
-/** Version 0.4.0 read no archives: each one in a folder was a single fault, by which its reviews know it. */
+/** Faults as earlier versions reported them, by which their reviews and baselines know them. */
+import { formerNamings } from '../../../log/search/formerNames';
+import type { ClusterRecord } from '../../record/clusterRecord';
+import { logOf } from '../../record/recordLog';
 import type { Fault } from '../activity/faults';
 
 export interface ArchiveFault extends Fault {
@@ -8,7 +11,7 @@ export interface ArchiveFault extends Fault {
   readonly soundArchives?: readonly string[];
 }
 
-/** The fault as version 0.4.0 reported it. It saw damage only in gzip. */
+/** The fault as version 0.4.0 reported it. An archive was one fault, and only gzip had damage. */
 export function toFormerFault(fault: ArchiveFault): Fault {
   const { archive: file } = fault;
   if (file === undefined) return fault;
@@ -25,4 +28,34 @@ export function listFormerFaults(faults: readonly ArchiveFault[]): readonly (rea
   const byArchive = new Map(faults.map((one) => [one.archive ?? one, toFormerFault(one)]));
   const sound = soundArchives.map((file): Fault => ({ kind: 'unknown-file', file }));
   return [[...byArchive.values()], [...byArchive.values(), ...sound]];
+}
+
+/** A fault under a former name of its HSM. */
+export interface RenamedFault extends Fault {
+  readonly present?: Fault;
+}
+
+/** The lists of faults that version 0.5.0 may have had, when it did not recognise the ids of their HSMs. */
+export function listRenamedFaults(
+  faults: readonly Fault[],
+  record: ClusterRecord,
+): readonly (readonly RenamedFault[])[] {
+  const sourceOf = ({ hsm }: Fault) =>
+    hsm === undefined ? undefined : record.formerNames.sourcesOf(hsm)[0];
+  if (!faults.some(sourceOf)) return [];
+  const ownFile = ({ event, file }: Fault) =>
+    event === undefined ? file : record.logs[logOf(event)]?.fileName;
+  // A file that no other continued went by its own name.
+  return [...formerNamings, undefined].map((naming) =>
+    faults.map((present) => {
+      const source = sourceOf(present);
+      if (source === undefined) return present;
+      // What the reader of a file reports had no HSM, because only the replay guessed.
+      const hsm =
+        present.file === undefined
+          ? (naming?.(source, present.hsm ?? '') ?? ownFile(present))
+          : undefined;
+      return { ...present, hsm, present };
+    }),
+  );
 }

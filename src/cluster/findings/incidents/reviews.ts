@@ -83,7 +83,7 @@ export function reviewStateOf(
     : { review, lapsedReview: undefined, news: [] };
 }
 
-/** The reviews of version 0.4.0 that together close a finding about unread files; empty if there are none. */
+/** The reviews of earlier versions that together close a finding about faults; empty if there are none. */
 export function findFormerReviews(
   { formerFindings = [] }: Finding,
   reviews: readonly Review[],

@@ -3,6 +3,7 @@ import { getOrAdd, groupedBy } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
 import { isWidespread } from '../../check/findings';
 import { CommandEvents } from './commandEvents';
+import { nameCopiedLogs } from './copiedLogs';
 import { visitInOrder, type EventVisitor } from './eventMerge';
 import { HsmClocks } from './hsmClocks';
 import { HsmEvents } from './hsmEvents';
@@ -22,10 +23,6 @@ const maxLate = 60_000_000;
 function rowFingerprint({ table }: RecordLog, row: number): string {
   const words = [table.start(row), table.startKey(row), table.exactSequence(row), table.time(row)];
   return [...words, table.opcode(row), table.ended(row)].join(' ');
-}
-
-function partId(log: number, { hsm, rebootCounter }: Gap | StartEvents): string {
-  return `${log} ${startId(hsm, rebootCounter)}`;
 }
 
 /** `senders` skips users, keys and the quorum, which take most of the time. */
@@ -63,6 +60,8 @@ export class Replay implements EventVisitor {
   private readonly identified = new Set<string>();
   /** How many events each log has of each start, by `partId`. */
   private readonly counts = new Map<string, number>();
+  /** By `startId`: the log that the events of a copy count for. */
+  private readonly originalLogs = new Map<string, number | undefined>();
   private readonly clocks = new HsmClocks();
   private readonly hsmEvents = new HsmEvents(this.tables);
   private readonly senderEvents = new SenderEvents(this.tables);
@@ -82,11 +81,13 @@ export class Replay implements EventVisitor {
   *readNew(given: readonly RecordLog[]): Steps<boolean> {
     if (this.isReading || !this.isGrown(given)) return false;
     this.isReading = true; // stays set if the generator is abandoned halfway
-    const logs: RecordLog[] = [];
+    const named: RecordLog[] = [];
+    const isAlone = given.filter(({ isCopy }) => !isCopy).length === 1;
     for (const [number, log] of given.entries()) {
       const unnamed = (this.unnamed[number] ??= new UnnamedHsms());
-      logs.push(yield* unnamed.named(log, given.length === 1));
+      named.push(log.isCopy ? log : yield* unnamed.named(log, isAlone));
     }
+    const logs = yield* nameCopiedLogs(named);
     // The HSMs of a log may get other names once it has grown, or once another log has been added.
     const firstHsm = (one: RecordLog | undefined): string | undefined => one?.streamOf?.(0);
     if (this.logs.some((log, index) => firstHsm(log) !== firstHsm(logs[index]))) return false;
@@ -118,10 +119,16 @@ export class Replay implements EventVisitor {
     return true;
   }
 
+  private partId(log: number, { hsm, rebootCounter }: Gap | StartEvents): string {
+    const id = startId(hsm, rebootCounter);
+    return `${this.logs[log]?.isCopy ? this.originalLogs.get(id) : log} ${id}`;
+  }
+
   private count(events: StartEvents): void {
+    this.originalLogs.set(startId(events.hsm, events.rebootCounter), events.originalLog);
     const { logs, firsts, ends } = events.rows;
     for (let run = 0; run < logs.length; run++) {
-      const id = partId(logs.at(run), events);
+      const id = this.partId(logs.at(run), events);
       this.counts.set(id, (this.counts.get(id) ?? 0) + ends.at(run) - firsts.at(run));
     }
   }
@@ -129,7 +136,7 @@ export class Replay implements EventVisitor {
   /** Where HSMs cannot be told apart, only those that are identified have gaps. */
   private certainGaps(): readonly Gap[] {
     const { isMixed, identified } = this;
-    const parts = [...groupedBy(this.tables.gaps, (gap) => partId(logOf(gap.before), gap))];
+    const parts = [...groupedBy(this.tables.gaps, (gap) => this.partId(logOf(gap.before), gap))];
     const filtered = new Set(
       parts.flatMap(([id, own]) => (isWidespread(own.length, this.counts.get(id) ?? 0) ? own : [])),
     );

@@ -15,6 +15,8 @@ export interface StartEvents {
   readonly isOneHsm: boolean;
   /** Whether the events carry their log stream. */
   readonly isNamed: boolean;
+  /** The number of its first log that is not a copy. */
+  readonly originalLog: number | undefined;
   /** Whether any event is a CN_CLOSE_SESSION. */
   readonly closesSessions: boolean;
   readonly rows: RowRuns;
@@ -34,8 +36,14 @@ export function sequenceAfter(before: number, own: number): number {
 
 const rowsPerStep = 8192;
 
+/** An event is compared with at most this many others that have its number and time. */
+const maxTies = 32;
+
 class Start {
   readonly rows = new RowRuns();
+  originalLog: number | undefined;
+  /** As in that log. */
+  isNamed = false;
   isAscending = true;
   /** Whether the sequence numbers are consecutive. */
   isWhole = true;
@@ -46,7 +54,6 @@ class Start {
   constructor(
     readonly hsm: string,
     readonly rebootCounter: bigint | undefined,
-    readonly isNamed: boolean,
   ) {}
 
   addSequence(sequence: number): void {
@@ -76,7 +83,7 @@ export function* startEvents(
 ): Steps<readonly StartEvents[]> {
   const starts = new Map<string, Start>();
   for (const [log, recordLog] of logs.entries()) {
-    const reader = new StartReader(recordLog, (row) => startOf(recordLog, row, starts));
+    const reader = new StartReader(recordLog, (row) => startOf(recordLog, log, row, starts));
     for (let row = from[log] ?? 0; row < recordLog.table.length; row += rowsPerStep) {
       addRows(log, reader, row, Math.min(recordLog.table.length, row + rowsPerStep));
       yield;
@@ -112,21 +119,27 @@ function addRows(log: number, reader: StartReader<Start>, from: number, to: numb
 }
 
 function startOf(
-  { table, name, streamOf }: RecordLog,
+  { table, name, streamOf, isCopy }: RecordLog,
+  log: number,
   row: number,
   starts: Map<string, Start>,
 ): Start {
   const named = streamOf?.(row) ?? table.stream(row);
   const rebootCounter = table.rebootCounter(row);
   const id = startId(named ?? name, rebootCounter);
-  return getOrAdd(starts, id, () => new Start(named ?? name, rebootCounter, named !== undefined));
+  const start = getOrAdd(starts, id, () => new Start(named ?? name, rebootCounter));
+  if (!isCopy && start.originalLog === undefined) {
+    start.originalLog = log;
+    start.isNamed = named !== undefined;
+  }
+  return start;
 }
 
 function* inOrder(start: Start, logs: readonly RecordLog[]): Steps<readonly StartEvents[]> {
-  const { hsm, rebootCounter, isNamed, closesSessions, rows } = start;
+  const { hsm, rebootCounter, isNamed, originalLog, closesSessions, rows } = start;
   if (start.isAscending) {
     const isOneHsm = yield* isOfOneHsm(start, rows, logs);
-    return [{ hsm, rebootCounter, isOneHsm, isNamed, closesSessions, rows }];
+    return [{ hsm, rebootCounter, isOneHsm, isNamed, originalLog, closesSessions, rows }];
   }
   const places = rows.places();
   let last = -1;
@@ -143,7 +156,17 @@ function* inOrder(start: Start, logs: readonly RecordLog[]): Steps<readonly Star
   const byTime = (one: number, other: number): number => time(one) - time(other) || one - other;
   const byNumber = (one: number, other: number): number =>
     (sequences[one] ?? 0) - (sequences[other] ?? 0) || byTime(one, other);
-  const all = new Uint32Array(places.length).map((_, index) => index).sort(byNumber);
+  const sorted = new Uint32Array(places.length).map((_, index) => index).sort(byNumber);
+  // Drop duplicates: same sequence number, time and opcode.
+  const all = sorted.filter((index, at) => {
+    for (let earlier = at - 1; earlier >= Math.max(0, at - maxTies); earlier--) {
+      const other = sorted[earlier] ?? 0;
+      if (sequences[index] !== sequences[other] || time(index) !== time(other)) break;
+      if (opcode(index) === opcode(other)) return false;
+    }
+    return true;
+  });
+  start.isWhole = all.every((index, at) => sequences[index] === (sequences[all[0] ?? 0] ?? 0) + at);
   // Each file may fit one HSM, while two of them give one number to different events.
   const areReused = all.some(
     (index, at) =>
@@ -158,18 +181,17 @@ function* inOrder(start: Start, logs: readonly RecordLog[]): Steps<readonly Star
   for (const run of runs)
     isOneHsm &&= yield* isOfOneHsm(start, rowsOf(run === all ? run : run.sort(byNumber)), logs);
   return (isOneHsm ? runs : [all.sort(byTime)]).map((order, number) => {
-    // Drop duplicates: same sequence number, time and opcode.
-    const kept = order.filter((index, at) => {
-      const before = order[at - 1];
-      return (
-        before === undefined ||
-        sequences[index] !== sequences[before] ||
-        time(index) !== time(before) ||
-        opcode(index) !== opcode(before)
-      );
-    });
     const since = sinces[number];
-    return { hsm, rebootCounter, isOneHsm, isNamed, closesSessions, rows: rowsOf(kept), since };
+    return {
+      hsm,
+      rebootCounter,
+      isOneHsm,
+      isNamed,
+      originalLog,
+      closesSessions,
+      rows: rowsOf(order),
+      since,
+    };
   });
 }
 

@@ -56,7 +56,7 @@ export class UnnamedHsms {
     const [stream] = this.streams;
     if (stream !== undefined) {
       const isOnly = this.hasUnnamed && this.streams.size === 1 && hsmIdIn(name) !== name;
-      return isOnly ? { table, name, streamOf: () => stream } : log;
+      return isOnly ? { ...log, streamOf: () => stream } : log;
     }
     // A single HSM may change its partition at a restart, but does not switch back.
     if (this.seen.size < 2 || (!this.isInterleaved && !this.overlap(table))) return log;
@@ -70,7 +70,7 @@ export class UnnamedHsms {
       guessedHsm(formatHex(byte), isAlone ? undefined : name),
     );
     this.names = new Set(Array.from(this.seen.keys(), (byte) => names[byte]));
-    return { table, name, streamOf: (row) => names[this.partitions[row] ?? 0] };
+    return { ...log, streamOf: (row) => names[this.partitions[row] ?? 0] };
   }
 
   /** Whether an HSM's name was made up for a partition of this log. */

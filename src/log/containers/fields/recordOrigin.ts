@@ -1,12 +1,14 @@
-import { hsmIdIn } from '../../event/hsmId';
+import { hasHsmId, hsmIdIn } from '../../event/hsmId';
 import { terminalCodes } from '../../text/printable';
 import { isNullPlaceholder } from './nullPlaceholders';
 import { clusterIn } from '../streamNames';
-import type { RecordEntry } from './fieldNames';
+import { fieldForName, type RecordEntry } from './fieldNames';
 
 /** Where a container says its events come from. */
 export interface Origin {
   readonly stream?: string | undefined;
+  /** Whether the stream is only known by the form of an HSM id. See `HsmGuesses`. */
+  readonly isGuess?: true | undefined;
   readonly cluster?: string | undefined;
   /** Other sources named, such as a host or file. All lines of one event share them. */
   readonly places?: string | undefined;
@@ -24,12 +26,18 @@ const clusterName =
   /(?:logs?\.?groups?(?:\.?(?:names?|arns?|identifier))?|cluster(?:\.?id)?|^log)$/;
 
 /**
- * Names whose value may contain an HSM id: `source` (Splunk, `region:group:stream`), `_sourceName`
+ * Names whose value tells sources apart: `source` (Splunk, `region:group:stream`), `_sourceName`
  * (Sumo Logic), `tag` (Fluent Bit), `ddtags` (Datadog), `labels` (Loki), `log.file.path`
  * (Filebeat), `$path` (Athena), an S3 key, an ARN.
  */
 const placeName =
   /(?:stream|source(?:name|host|category)?|host(?:name)?|tags?|labels?|path|file(?:name)?|(?:pod|container)\.?(?:name|id)?|(?:s3|object).*key|^key|arn|ur[il]|resource(?:\.?(?:name|id))?)$/;
+
+/** A host may be called anything, and whoever logs in chooses the text of an event. */
+const untrustedName = /host|computer|^(?:agent|beat)\.name|user|(?:^|\.)(?:message|by)$/;
+
+/** Forwarders join a log group and its stream: `region:group:stream`. */
+const groupAndStream = /\/aws\/cloudhsm\/cluster-\w+[:/](?:log-stream:)?hsm-\w+$/;
 
 const inAnyName =
   /stream|group|hsm|cluster|source|host|tag|label|path|file|pod|container|log|key|arn|ur[il]/i;
@@ -44,18 +52,39 @@ function plainPath(name: string): string {
   return name.toLowerCase().replace(/grafana.?internal|[^a-z0-9.]/g, '');
 }
 
-/**
- * Finds a record's stream and cluster. An explicit stream name wins over an id found in a path or
- * tag.
- */
+/** Whether an id in a value may be that of the HSM. A copy of the message has an event's fields. */
+function mayNameHsm(name: string, text: string): boolean {
+  const field = fieldForName(name)?.label.id;
+  // S3 and Kafka have keys too, and a key handle is a number.
+  const isField = field !== undefined && field !== 'key';
+  return !isField && !untrustedName.test(plainPath(name)) && !/usecs:|User Name/.test(text);
+}
+
+/** The origin in a text that has exactly one HSM id. */
+export function guessOrigin(text: string): Origin {
+  const stream = hsmIdIn(text);
+  return stream === undefined ? {} : { stream, isGuess: true };
+}
+
+/** The time and the host in a syslog header, which a program's tag follows; or the same in RFC 5424. */
+const syslogHost = /\d\d:\d\d:\d\d\S{0,16} +\S+(?= +\S+:(?: |$))|^<\d+>1 \S+ \S+|host\w*=\S+/g;
+
+/** The origin in the text that a tool put before a line. */
+export function originInPrefix(prefix: string): Origin {
+  return { ...guessOrigin(prefix.replace(syslogHost, '')), cluster: clusterIn(prefix) };
+}
+
+/** Finds a record's stream and cluster. An explicit stream name wins over an id in any other value. */
 export function originOf(values: Iterable<RecordEntry>): Origin {
   let stream: string | undefined;
   let group: string | undefined;
-  let streamOfPlace: string | undefined;
+  const withIds: string[] = [];
   let groupOfPlace: string | undefined;
   const places: string[] = [];
   for (const [name, value] of values) {
-    if (value === undefined || !mayNameOrigin(name)) continue;
+    if (value === undefined) continue;
+    if (hasHsmId(value) && mayNameHsm(name, value)) withIds.push(value);
+    if (!mayNameOrigin(name)) continue;
     const text = value.trim();
     if (text === '') continue;
     const path = plainPath(name);
@@ -64,14 +93,14 @@ export function originOf(values: Iterable<RecordEntry>): Origin {
       groupOfPlace ??= clusterIn(text);
     } else if (clusterName.test(path)) group ??= clusterIn(text);
     else if (placeName.test(path)) {
-      streamOfPlace ??= hsmIdIn(text);
       groupOfPlace ??= clusterIn(text);
       places.push(text);
     }
   }
-  stream ??= streamOfPlace;
+  stream ??= hsmIdIn(withIds.filter((text) => groupAndStream.test(text)).join());
   return {
     stream,
+    ...(stream === undefined && guessOrigin(withIds.join())),
     cluster: group ?? clusterIn(stream) ?? groupOfPlace,
     places: places.join('\n'),
   };
@@ -79,14 +108,19 @@ export function originOf(values: Iterable<RecordEntry>): Origin {
 
 /** The origin in a row of unnamed columns. Ids, timestamps and the log group are not streams. */
 export function originAmong(words: readonly string[]): Origin {
-  const stream = words.find((word) => !/^\d+$/.test(word) && !word.includes('/'));
-  return { stream, cluster: clusterIn(words.join()) };
+  const names = words.filter((word) => !/^\d+$/.test(word) && !word.includes('/'));
+  const row = words.join();
+  const cluster = clusterIn(row);
+  const isStream = !hasHsmId(row) || (names.length === 1 && names[0]?.startsWith('hsm-'));
+  return isStream ? { stream: names[0], cluster } : { ...guessOrigin(row), cluster };
 }
 
-/** Fills in the stream and cluster where an origin has none. */
-export function withDefault(origin: Origin, outer: Omit<Origin, 'places'> | undefined): Origin {
-  const { stream = outer?.stream, cluster = outer?.cluster, places } = origin;
-  return { stream, cluster, places };
+/** Fills in the stream and cluster where an origin has none. A known stream replaces a guess. */
+export function withDefault(origin: Origin, outer: Omit<Origin, 'places'> = {}): Origin {
+  const isOuterKnown = outer.stream !== undefined && !outer.isGuess;
+  const { stream, isGuess } =
+    origin.stream === undefined || (origin.isGuess && isOuterKnown) ? outer : origin;
+  return { stream, isGuess, cluster: origin.cluster ?? outer.cluster, places: origin.places };
 }
 
 /** In CloudWatch's own members, a name is meant as it stands, unless it is an ARN, JSON or markup. */

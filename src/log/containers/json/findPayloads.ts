@@ -1,4 +1,4 @@
-import { originOf, withDefault } from '../fields/recordOrigin';
+import { guessOrigin, originOf, withDefault } from '../fields/recordOrigin';
 import type { RecordEntry } from '../fields/fieldNames';
 import { readForm, type Payload } from './jsonForms';
 import type { JsonValue } from './jsonValue';
@@ -59,7 +59,10 @@ function findInObject(
   for (const [name, value] of members) {
     if (value.isLeaf) outer.push([name, value.string]);
     else {
+      const before = found.length;
       for (const [more, text] of find(value, isWhole, found)) inner.push([`${name}.${more}`, text]);
+      for (const one of found.slice(before))
+        one.origin = withDefault(one.origin ?? {}, guessOrigin(name));
     }
   }
   const values = inner.length === 0 ? outer : [...outer, ...inner];

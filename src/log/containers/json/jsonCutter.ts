@@ -58,6 +58,8 @@ export class JsonCutter {
   private afterColon = false;
   /** The members of the open response, other than its events. */
   private envelope = '';
+  /** The text of the open response before its events. */
+  heading = '';
   /** After damage, brackets may be unbalanced. */
   private damaged = false;
   /** Whether members have appeared outside any object. */
@@ -133,6 +135,7 @@ export class JsonCutter {
     if (code === ']' || code === '}') {
       const opened = code === ']' ? 'list' : 'answer';
       if (enclosing === opened) {
+        this.heading = '';
         if (this.enclosing.pop() === 'answer') this.onPage?.(this.envelope);
         return at + 1;
       }
@@ -214,7 +217,7 @@ export class JsonCutter {
       if (list.at !== undefined && /"@?message"\s*:/.test(text.slice(at, key))) {
         this.emit({ kind: 'lost', start: at, end: key });
       }
-      if (list.at !== undefined) this.envelope = text.slice(at, key);
+      if (list.at !== undefined) this.envelope = this.heading = text.slice(at, key);
       return list.at;
     }
     if (typeof end === 'number') {

@@ -115,9 +115,12 @@ function originBeside(
 ): Origin {
   const values = flattenMembers(
     members,
-    (name, value) => mayNameOrigin(name) && !messages.includes(value),
+    (name, value) =>
+      !messages.includes(value) &&
+      (value.type === 'string' || value.type === 'array' || mayNameOrigin(name)),
   );
-  return originOf(values);
+  const holders = [...members].flatMap(([name, value]) => (messages.includes(value) ? name : []));
+  return originOf([...values, ['', holders.join()]]);
 }
 
 /**

@@ -1,5 +1,5 @@
 import type { Container } from '../container';
-import { withDefault, type Origin } from '../fields/recordOrigin';
+import { originOf, withDefault, type Origin } from '../fields/recordOrigin';
 import { OtherText } from '../notes/otherText';
 import { claimsOf, type PageClaims, searchClaims } from '../notes/pages';
 import { RecordReader } from '../records/recordReader';
@@ -8,6 +8,7 @@ import { findPayloads } from './findPayloads';
 import { JsonCutter, type JsonPiece } from './jsonCutter';
 import { holdsEvent, type Payload } from './jsonForms';
 import { JsonValue } from './jsonValue';
+import { parsed } from './parsedJson';
 
 /** JSON in any mix of the forms in `jsonForms.ts`. */
 export const json: Container = {
@@ -48,6 +49,8 @@ class JsonRecords extends RecordReader {
   /** Range of the last value parsed. */
   private last: JsonPiece | undefined;
 
+  private heading: { readonly text: string; readonly origin: Origin } = { text: '', origin: {} };
+
   override end(): void {
     super.end();
     this.messages.end();
@@ -64,7 +67,7 @@ class JsonRecords extends RecordReader {
   private emitTemplated(at: number): number {
     // After other text, a string may be a key in the rest of a truncated record.
     const isInText = this.text.length > 0 && this.window.text[at] === '"';
-    if (isInText || !this.messages.isIdle) return at;
+    if (isInText || !this.messages.isIdle || this.headingOrigin.stream !== undefined) return at;
     const { last } = this;
     const follows = last !== undefined && /^[\s,]*$/.test(this.window.text.slice(last.end, at));
     this.last = undefined;
@@ -74,6 +77,19 @@ class JsonRecords extends RecordReader {
     const end = this.emitMatching(templates, at, follows ? last.start : at);
     this.rows += this.output.record - record;
     return end;
+  }
+
+  /** What the members before a list say about its events: `{"stream": …, "events": […]}`. */
+  private get headingOrigin(): Origin {
+    const text = this.cutter.heading;
+    if (text !== this.heading.text) {
+      const members = Object.entries(parsed(`${text}"":0}`) ?? {});
+      const origin = originOf(
+        members.map(([name, value]) => [name, typeof value === 'string' ? value : undefined]),
+      );
+      this.heading = { text, origin: origin.stream === undefined ? {} : origin };
+    }
+    return this.heading.origin;
   }
 
   private endPage(claims: PageClaims): void {
@@ -98,7 +114,7 @@ class JsonRecords extends RecordReader {
     if (value !== undefined) {
       const claims = searchClaims(value);
       if (claims?.rows !== 0 || findPayloads(value, true).length > 0)
-        this.emitValue(value, piece.kind === 'value', {});
+        this.emitValue(value, piece.kind === 'value', this.headingOrigin);
       // A duplicate or damaged key can hide an event.
       const text = this.window.text.slice(start, end);
       const isLeft =

@@ -1,3 +1,4 @@
+import { type Origin, originInPrefix } from '../fields/recordOrigin';
 import { findLine, lineEnd } from '../../text/fieldLine';
 import { surelyBegins } from '../../text/segments';
 import type { Container } from '../container';
@@ -48,7 +49,7 @@ class EscapedLines extends RecordReader {
       const start = at + found.index;
       const end = start + (endOfLine.exec(text.slice(start))?.index ?? whole - start);
       this.emit(at, start);
-      this.emit(start + found[0].length, end);
+      this.emit(start + found[0].length, end, originInPrefix(found[0]));
       at = this.emitMatching(this.templates, Math.min(end + 1, whole), start);
     }
     return ended ? this.emit(at, whole) : at;
@@ -61,9 +62,9 @@ class EscapedLines extends RecordReader {
   }
 
   /** @returns `end` */
-  private emit(start: number, end: number): number {
+  private emit(start: number, end: number, origin: Origin = {}): number {
     if (end > start)
-      this.output.message(this.window.decode(start, end), this.placeOf(start, end), {});
+      this.output.message(this.window.decode(start, end), this.placeOf(start, end), origin);
     return end;
   }
 }

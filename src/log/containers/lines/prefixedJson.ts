@@ -30,10 +30,10 @@ class PrefixStripper extends Stripper {
 
   /** @returns the length of the prefix */
   private readPrefix(line: string, start: number): number {
-    const { at, stream, cluster } = this.prefix.read(line);
+    const { at, stream, isGuess, cluster } = this.prefix.read(line);
     const last = this.origins.at(-1);
     if (stream !== last?.stream || cluster !== last?.cluster)
-      this.origins.push({ line: this.lineAt(start), stream, cluster });
+      this.origins.push({ line: this.lineAt(start), stream, isGuess, cluster });
     // This is the tail of a truncated record, not a prefix.
     if (labelPlace(line.slice(0, at).replace(/\\[nrt]/g, ' ')) !== undefined)
       this.output.foreign(line.slice(0, at), at, this.placeOf(start, start + at));

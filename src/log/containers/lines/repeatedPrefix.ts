@@ -1,7 +1,6 @@
-import { hsmIdIn } from '../../event/hsmId';
 import { blankClass } from '../../text/blanks';
 import { labelPattern, labels } from '../../text/labels';
-import { clusterIn } from '../streamNames';
+import { type Origin, originInPrefix } from '../fields/recordOrigin';
 
 const labelAnywhere = new RegExp(`(?<![A-Za-z])(?:${labelPattern(labels)})(?=${blankClass}*:)`);
 
@@ -20,16 +19,14 @@ export function labelPlace(
 const fileName = /(?<![^\s:])\d*[^\s:\d][^\s:]*\.[A-Za-z]\w{0,8}(?=[:-])/;
 
 /** A parsed line prefix. */
-export interface LineStart {
+export interface LineStart extends Origin {
   /** Offset after the prefix. */
   readonly at: number;
   /** The file name or HSM id that distinguishes interleaved logs. */
   readonly source: string | undefined;
-  readonly stream: string | undefined;
-  readonly cluster: string | undefined;
 }
 
-const none = { source: undefined, stream: undefined, cluster: undefined };
+const none = { source: undefined };
 
 /**
  * Learns the prefix that a tool put on every line: a file name (`grep`), a number (`cat -n`), a
@@ -66,8 +63,7 @@ export class RepeatedPrefix {
       // `grep` uses dashes on context lines.
       .replace(/[:-](\\d\+[:-])?$/, (end) => (end.length > 1 ? '[:-]\\d+[:-]' : '[:-]'));
     this.pattern = new RegExp(`^${pattern}`);
-    const stream = hsmIdIn(prefix);
-    const source = stream ?? fileName.exec(prefix)?.[0];
-    this.start = { source, stream, cluster: clusterIn(prefix) };
+    const origin = originInPrefix(prefix);
+    this.start = { ...origin, source: origin.stream ?? fileName.exec(prefix)?.[0] };
   }
 }

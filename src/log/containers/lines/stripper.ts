@@ -35,11 +35,9 @@ export abstract class Stripper extends RecordReader {
   private readonly inner = this.options.inside(
     {
       event: (event) => {
-        const { kind, message, source, record } = event;
-        // Origin precedence: the record, then the line prefix, then the file name.
-        const outer = withDefault(this.originAt(source?.line ?? Infinity), this.options);
-        const { stream, cluster } = withDefault(event, outer);
-        this.sink.event({ kind, message, stream, cluster, source: this.original(source), record });
+        const { kind, message, source } = event;
+        const origin = withDefault(event, this.originAt(source?.line ?? Infinity));
+        this.output.event(kind, message, this.original(source), origin);
       },
       page: (claims) => this.sink.page?.(claims),
       note: (note) =>

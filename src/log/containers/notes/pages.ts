@@ -69,7 +69,7 @@ function tailOf(text: LogText): string {
 
 /** `get-query-results --output text` begins with the status, and ends with the matched and scanned rows. */
 const statusRow = /^(?:\w+\t)?(?:Running|Failed|Cancelled|Timeout)\r?\nRESULTS\t/;
-const statisticsRow = /^STATISTICS.*\t(\d+)\.0\t\d+\.0\b/m;
+const statisticsRow = /^STATISTICS.*\t(\d+)(?:\.0)?\t\d+(?:\.0)?\s*$/m;
 
 /** What a plain text says before its first event and after its last. */
 export function textClaims(text: LogText): PageClaims | undefined {

@@ -8,6 +8,8 @@ export interface EventRecord {
   readonly message: string;
   /** The log stream, if known: an HSM id, or the cluster id for certificate events. */
   readonly stream: string | undefined;
+  /** See `Origin`. */
+  readonly isGuess?: true | undefined;
   /** `cluster-…`, if known. */
   readonly cluster: string | undefined;
   /**
@@ -32,7 +34,7 @@ export interface EventRun extends TextRun {
   readonly firsts: readonly number[];
 }
 
-export interface RunOrigin extends Pick<EventRecord, 'kind' | 'stream' | 'cluster'> {
+export interface RunOrigin extends Pick<EventRecord, 'kind' | 'stream' | 'isGuess' | 'cluster'> {
   readonly hasPlace: boolean;
 }
 
@@ -56,11 +58,12 @@ export function singleRecords(events: ReadEvents): readonly EventRecord[] {
     }
     const { starts, places, firsts } = one;
     const text = one.text.toString() + blankLine;
-    one.origins.forEach(({ kind, stream, cluster }, number) => {
+    one.origins.forEach(({ kind, stream, isGuess, cluster }, number) => {
       for (let at = firsts[number] ?? 0; at < (firsts[number + 1] ?? starts.length); at++) {
         const message = text.slice(starts[at], (starts[at + 1] ?? text.length) - blankLine.length);
         const source = placeIn(places, at);
-        records.push({ kind, message, stream, cluster, source, record: one.record + at });
+        const event = { kind, message, stream, cluster, source, record: one.record + at };
+        records.push(isGuess ? { ...event, isGuess } : event);
       }
     });
   }

@@ -64,8 +64,9 @@ export class RecordOutput {
     origin: Origin,
   ): void {
     this.markEmitted(place);
-    const { stream, cluster } = withDefault(origin, this.options);
-    this.sink.event({ kind, message, stream, cluster, source: place, record: this.record++ });
+    const { stream = this.options.stream, cluster = this.options.cluster, isGuess } = origin;
+    const event = { kind, message, stream, cluster, source: place, record: this.record++ };
+    this.sink.event(isGuess ? { ...event, isGuess } : event);
   }
 
   run(events: Omit<EventRun, 'record'>): void {
@@ -133,8 +134,8 @@ export class RecordOutput {
       return;
     }
     const sink: ContainerSink = {
-      event: ({ kind, message, stream, cluster }) => {
-        this.event(kind, message, place, { stream, cluster });
+      event: (event) => {
+        this.event(event.kind, event.message, place, withDefault(event, origin));
         this.markEmitted(notePlace);
       },
       note: (note) => {
@@ -144,8 +145,12 @@ export class RecordOutput {
         this.sink.note(note.kind === 'blank' ? note : { ...note, place: notePlace });
       },
     };
-    const { stream, cluster } = withDefault(origin, this.options);
-    const unwrapper = inside(sink, { ...this.options, stream, cluster, places: false });
+    const unwrapper = inside(sink, {
+      ...this.options,
+      stream: undefined,
+      cluster: undefined,
+      places: false,
+    });
     unwrapper.push(bytes);
     unwrapper.end();
   }

@@ -227,11 +227,11 @@ export class RecordTemplates {
 }
 
 function layoutOf(
-  { kind, message, stream, cluster, source, blankBytes }: ParsedRecord,
+  { kind, message, stream, isGuess, cluster, source, blankBytes }: ParsedRecord,
   record: string,
 ): Layout {
   return {
-    origin: { kind, stream, cluster, hasPlace: source !== undefined },
+    origin: { kind, stream, isGuess, cluster, hasPlace: source !== undefined },
     before: source?.offset ?? 0,
     after: source ? utf8Length(record) - source.offset - source.length : 0,
     linesBefore: source ? source.line - 1 : 0,

@@ -91,13 +91,13 @@ class CliTextRecords extends RecordReader {
 
   /** Emits a row with columns before its message. */
   private emitRow(record: RecordStart, end: number, isLast: boolean): void {
-    const { message: start, stream } = record;
+    const { message: start, stream, isGuess } = record;
     const row = this.window.text.slice(start, end);
     const found = [...row.matchAll(rowEnd)].at(-1);
     const isCut = isLast && found === undefined && record.isRow;
     const name = stream && textOfBytes(stream);
     const message = row.slice(0, found?.index ?? lengthOf(row, isCut));
-    this.emitMessage(start, message, { stream: name, cluster: clusterIn(name) });
+    this.emitMessage(start, message, { stream: name, isGuess, cluster: clusterIn(name) });
     if (found !== undefined) this.emitOther(start + found.index + found[0].length, end);
     else if (isCut) this.reportDamage('cut', end, end);
   }
@@ -160,10 +160,9 @@ const queriedStart = /((?:[^\s]{1,512}\t){1,4})(?=Time[ \t]*:[ \t]*\d\d\/|\{\s{0
 /** A CloudWatch Logs timestamp in Unix ms. */
 const milliseconds = /^\d{12,13}$/;
 
-interface RecordStart {
+interface RecordStart extends Origin {
   /** Offset of the message. */
   readonly message: number;
-  readonly stream: string | undefined;
   /** True for an `EVENTS` row, which always ends with a timestamp. */
   readonly isRow: boolean;
   /** Whether the message is the first column. */
@@ -178,7 +177,7 @@ function recordAt(text: string, start: number): RecordStart | undefined {
   queriedStart.lastIndex = start;
   const words = queriedStart.exec(text)?.[1]?.split('\t').slice(0, -1) ?? [];
   if (!words.some((word) => milliseconds.test(word))) return undefined;
-  return { message: queriedStart.lastIndex, stream: originAmong(words).stream, isRow: false };
+  return { message: queriedStart.lastIndex, ...originAmong(words), isRow: false };
 }
 
 /** A row as far as it is on one line. Without its end, it has the time in a column before the message. */

@@ -1,3 +1,4 @@
+import { hsmIdIn } from '../../event/hsmId';
 import { clusterIn } from '../streamNames';
 import { type PrefixForm, prefixForms } from './prefixForms';
 
@@ -76,6 +77,8 @@ export function readPrefix(text: string, first: number): LinePrefix | undefined 
   const { name, pattern } = form;
   const end = pattern.lastIndex;
   pattern.lastIndex = first;
-  const { group, alone, stream = alone } = pattern.exec(text)?.groups ?? {};
+  const { group, alone, stream: word = alone } = pattern.exec(text)?.groups ?? {};
+  // Brackets, quotes and separators are no part of a name.
+  const stream = word !== undefined && /[\]>"',;|=]/.test(word) ? (hsmIdIn(word) ?? word) : word;
   return { form: name, end, stream, cluster: clusterIn(group) ?? clusterIn(stream) };
 }

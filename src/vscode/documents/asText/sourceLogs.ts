@@ -4,9 +4,9 @@ import { unwrappedText, type UnwrappedText } from '../../../answers/input/unwrap
 import { textClaims } from '../../../log/containers/notes/pages';
 import { clusterInPath } from '../../../log/containers/streamNames';
 import type { NamedLog } from '../../../answers/namedLog';
-import { hsmIdIn } from '../../../log/event/hsmId';
+import { hsmIdIn, isUsualHsmId } from '../../../log/event/hsmId';
 import { hostSlicing, inSlices } from '../../../log/slices';
-import { namesInPath } from '../../../sources/files/pathNames';
+import { hsmInPath, namesInPath } from '../../../sources/files/pathNames';
 import { recordGunzip } from '../../../sources/files/gunzip';
 import { baseName } from '../files/tabName';
 import { streamAddress } from '../streams/streamAddress';
@@ -56,7 +56,7 @@ export class SourceLogs {
     if (log === undefined) return undefined;
     const name = this.nameOf(source);
     const cluster = clusterInPath(source.path);
-    const unwrapped = this.unwrapped(log);
+    const unwrapped = this.unwrapped(log, name);
     if (unwrapped !== undefined) return { source, name, cluster, ...unwrapped };
     const claims = textClaims(log.content);
     const pages = claims && [{ ...claims, rows: log.length, from: 0, to: log.length }];
@@ -64,9 +64,9 @@ export class SourceLogs {
   }
 
   /** Extracts the events from JSON or CSV; undefined for a plain log. */
-  private unwrapped(log: AuditLog): UnwrappedText | undefined {
+  private unwrapped(log: AuditLog, name: string | undefined): UnwrappedText | undefined {
     if (!this.containers.has(log)) {
-      this.containers.set(log, unwrappedText(log.text, { gunzip: recordGunzip }));
+      this.containers.set(log, unwrappedText(log.text, { gunzip: recordGunzip }, { known: name }));
     }
     return this.containers.get(log);
   }
@@ -74,9 +74,9 @@ export class SourceLogs {
   /** The name of a log's HSM, if its URI, file name or folder reveals it. */
   nameOf(source: vscode.Uri): string | undefined {
     const file = rangeAddress(source)?.source ?? source;
-    return (
-      streamAddress(source)?.stream ?? namesInPath(file.path).stream ?? hsmIdIn(baseName(source))
-    );
+    const id = hsmInPath(file.path);
+    const inPath = isUsualHsmId(id) ? id : namesInPath(file.path).stream;
+    return streamAddress(source)?.stream ?? inPath ?? hsmIdIn(baseName(source));
   }
 
   forget(source: vscode.Uri): void {

@@ -1,0 +1,75 @@
+import { basename } from 'node:path';
+import { hasHsmId } from '../../log/event/hsmId';
+import { hsmInPath, namesInPath } from '../../sources/files/pathNames';
+import { type Batch, EventBatch } from './eventBatch';
+import { type FileNames, HsmGuesses } from './hsmGuesses';
+
+interface BatchedFile {
+  readonly name: string;
+  readonly isOnce: boolean;
+  batches(maxKept?: number): AsyncIterable<Batch> | Iterable<Batch>;
+}
+
+/** A pipe cannot be read ahead, so its ids are tested on this many batches as they arrive. */
+const maxPipedBatches = 64;
+
+/**
+ * Names events by the HSM ids in their records and paths, as far as these hold. Once an event
+ * depends on such a guess, all files are read ahead to test it.
+ * @param given the stream name to use if neither the content nor the file name gives one
+ */
+export function withGuessedHsms<File extends BatchedFile>(
+  files: readonly File[],
+  given: string | undefined,
+): readonly File[] {
+  const named = files.map((file): readonly [File, FileNames] => {
+    const known = namesInPath(file.name).stream ?? given;
+    return [file, { known, inPath: hsmInPath(file.name), isOwn: hasHsmId(basename(file.name)) }];
+  });
+  let tested: Promise<HsmGuesses> | undefined;
+  return named.map(([file, names]) => ({
+    ...file,
+    async *batches(maxKept?: number) {
+      let piped = 0;
+      for await (const batch of file.batches(maxKept)) {
+        if (batch.client !== undefined || !dependsOnGuess(batch, names)) {
+          yield batch;
+          continue;
+        }
+        const guesses = await (tested ??= testGuesses(named));
+        if (file.isOnce && piped++ < maxPipedBatches) {
+          guesses.add(names, batch.part);
+          guesses.test();
+        }
+        const stream = guesses.defaultName(names);
+        yield new EventBatch(guesses.correct(names, batch.part), { ...batch.context, stream });
+      }
+    },
+  }));
+}
+
+function dependsOnGuess(
+  { part, isNamed, length }: EventBatch,
+  { known, inPath = known }: FileNames,
+): boolean {
+  return (part.guesses?.size ?? 0) > 0 || (inPath !== known && (!isNamed || length === 0));
+}
+
+async function testGuesses(
+  files: readonly (readonly [BatchedFile, FileNames])[],
+): Promise<HsmGuesses> {
+  const guesses = new HsmGuesses();
+  for (const [file, names] of files) {
+    if (file.isOnce) continue;
+    try {
+      for await (const batch of file.batches()) {
+        if (batch.client !== undefined) break;
+        guesses.add(names, batch.part);
+      }
+    } catch {
+      // The file's own reading reports the error.
+    }
+  }
+  guesses.test();
+  return guesses;
+}

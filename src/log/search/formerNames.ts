@@ -1,0 +1,76 @@
+/** The names that HSMs had in earlier versions, which stored rules, reviews, baselines and searches use. */
+import { nameInPath } from '../containers/streamNames';
+import { guessedHsm, hsmIdIn } from '../event/hsmId';
+import { partitionOf } from '../event/sessionHandle';
+import { addTo, getOrAdd } from '../maps';
+import type { EventTable } from '../table/eventTable';
+import { tallyOf } from '../table/pieceTally';
+import { formatHex } from '../text/exactNumber';
+
+export interface NamedTable {
+  readonly table: EventTable;
+  readonly name: string;
+  /** Undefined for a log that was fetched. */
+  readonly fileName?: string | undefined;
+}
+
+/** A file that has events of an HSM, and is not named after it. */
+export interface FormerSource {
+  readonly file: string;
+  readonly partition: string;
+  readonly timeUsecs: number;
+}
+
+/** Up to version 0.5.0, an HSM whose id was not recognised had one of these names. */
+export const formerNamings: readonly ((source: FormerSource, id: string) => string)[] = [
+  ({ file }) => file,
+  ({ partition }) => guessedHsm(partition),
+  ({ partition, file }) => guessedHsm(partition, file),
+  ({ partition, file }) => `${file} ${partition}`,
+  (_, id) => `${id}]`,
+  (_, id) => `[${id}]`,
+];
+
+export class FormerNames {
+  private sources: Map<string, FormerSource[]> | undefined;
+  private readonly answers = new Map<string, boolean>();
+
+  constructor(private readonly logs: readonly NamedTable[]) {}
+
+  of(hsm: string): readonly string[] {
+    // Up to version 0.3.0, a guessed HSM was named after its log: `all.log 0x7`.
+    const [, partition, own] = /^hsm-(0x[\da-f]{1,2})(?: \((.*)\))?$/s.exec(hsm) ?? [];
+    if (partition) return this.logs.map(({ name }) => `${own ?? name} ${partition}`);
+    return this.sourcesOf(hsm).flatMap((source) => formerNamings.map((name) => name(source, hsm)));
+  }
+
+  /** @param key identifies the test. A search asks again for each file, and each file adds names. */
+  matches(hsm: string, key: string, test: (name: string) => boolean): boolean {
+    return getOrAdd(this.answers, `${key} ${hsm}`, () => this.of(hsm).some(test));
+  }
+
+  /** In time order. The files of one HSM went by the name of the first. */
+  sourcesOf(hsm: string): readonly FormerSource[] {
+    return (this.sources ??= findSources(this.logs)).get(hsm) ?? [];
+  }
+}
+
+function findSources(logs: readonly NamedTable[]): Map<string, FormerSource[]> {
+  const sources = new Map<string, FormerSource[]>();
+  for (const { table, name, fileName: file } of logs) {
+    if (file === undefined) continue;
+    for (const { piece, rows } of table.parts()) {
+      for (const { number, at } of tallyOf(piece, rows).starts) {
+        const hsm = piece.vocabulary.start(number)?.stream ?? name;
+        if (hsmIdIn(hsm) !== hsm || nameInPath(file).includes(hsm)) continue;
+        const session = piece.sessions.find(
+          (one, row) => piece.reboots[row] === number && partitionOf(one) !== 0,
+        );
+        const partition = formatHex(partitionOf(session ?? 0));
+        addTo(sources, hsm, { file, partition, timeUsecs: piece.times[at] ?? NaN });
+      }
+    }
+  }
+  for (const own of sources.values()) own.sort((one, other) => one.timeUsecs - other.timeUsecs);
+  return sources;
+}

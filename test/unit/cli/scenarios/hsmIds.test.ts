@@ -1,0 +1,208 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { gunzipSync, gzipSync } from 'node:zlib';
+import { atOnce } from '../../../../src/log/slices';
+import { AuditLog } from '../../../../src/log/table/auditLog';
+import { smallCluster, work } from '../../../fixtures/cluster/clusterStory';
+import { guideEvents } from '../../../fixtures/guideEvents';
+import {
+  filePerHsm,
+  formsWithIds,
+  interleavedEvents,
+  oneFile,
+  type SavedEvent,
+} from '../../../fixtures/savedForms';
+import { listedExplorer } from '../../../fixtures/shownInventory';
+import { caseCount } from '../../../host/caseCount';
+import { type Content, runCommand } from '../fakeIo';
+
+type Files = Record<string, Content>;
+
+/** The events of two HSMs, each with a gap and a fault, and what version 0.5.0 stored about them in each form. */
+const { events, stored } = JSON.parse(
+  gunzipSync(readFileSync('test/fixtures/released/guessedNames-0.5.0.json.gz')).toString(),
+) as {
+  events: readonly SavedEvent[];
+  stored: Record<string, Record<'checkpoint' | 'rules' | 'baseline', string> & { hsms: string[] }>;
+};
+const [first = '', second = ''] = new Set(events.map(({ hsm }) => hsm));
+const ofFirst = events.filter(({ hsm }) => hsm === first);
+
+async function decodeStreams(
+  files: Files,
+  ...options: string[]
+): Promise<readonly (string | null)[]> {
+  const { output } = await runCommand(['decode', 'logs', '--format=ndjson', ...options], files);
+  return output
+    .trim()
+    .split('\n')
+    .map((line) => (JSON.parse(line) as { stream?: string }).stream ?? null);
+}
+
+async function assertStreams(
+  files: Files,
+  expected: readonly (string | null)[],
+  ...options: string[]
+) {
+  assert.deepEqual(new Set(await decodeStreams(files, ...options)), new Set(expected));
+}
+
+describe('an HSM id that is known by its form', () => {
+  for (const [name, form] of Object.entries(formsWithIds)) {
+    it(`names every event in the form ${name}`, async () => {
+      assert.deepEqual(
+        await decodeStreams(form(events), '--where', `hsm:${first}`),
+        ofFirst.map(() => first),
+      );
+      await assertStreams(form(events), [first, second]);
+    });
+  }
+
+  const beside = (members: object, file = 'logs/all.json') =>
+    oneFile(file, ({ text }) => ({ ...members, text }));
+  const inFolder = filePerHsm((_, at) => `logs/hsm-investigation/part${at}.log`);
+  const twin = ofFirst.map(({ text }) => ({
+    hsm: second,
+    text: text.replace(/(usecs:\d+)\d/, '$17'),
+  }));
+  for (const [title, files] of Object.entries({
+    'a folder of several HSMs': inFolder(events),
+    'a folder of HSMs that only their sequence numbers tell apart': inFolder([...ofFirst, ...twin]),
+    'a file of several HSMs': oneFile('logs/hsm-investigation.log', ({ text }) => text)(events),
+    'a member that several HSMs share': beside({ index: 'hsm-investigation' })(events),
+    'one of two in a record': beside({ from: first, to: second })(ofFirst),
+    'one of two in a folder’s name': beside({}, `logs/${first}_${second}/all.json`)(ofFirst),
+    'a host name': beside({ host: { name: first } })(ofFirst),
+    'a user name': beside({ fields: { userName: first } })(ofFirst),
+  }))
+    it(`names nothing as ${title}`, () => assertStreams(files, [null]));
+
+  it('beats the file’s name only if it differs between records', async () => {
+    const file = `logs/${first}.json`;
+    await assertStreams(beside({ index: 'hsm-investigation' }, file)(ofFirst), [first]);
+    await assertStreams(oneFile(file, ({ hsm, text }) => ({ from: hsm, text }))(events), [
+      first,
+      second,
+    ]);
+  });
+
+  it('gives way to --stream if it is only that of a folder', () =>
+    assertStreams(inFolder(ofFirst), [first], '--stream', first));
+
+  it('does not make a second HSM of a copy', () =>
+    assertStreams({ ...inFolder(ofFirst), ...beside({ logStream: first })(ofFirst) }, [
+      first,
+      null,
+    ]));
+
+  for (const name of ['000000.gz.6eA3bF1c', '.000000.gz.Xy12Zq', 'tmp81k.partial']) {
+    it(`makes a failed download of an empty ${name}, if that is all of its HSM`, async () => {
+      const audit = async (hsm: string) =>
+        (
+          await runCommand(['audit', 'logs'], {
+            ...formsWithIds.folders(ofFirst),
+            [`logs/${hsm}/${name}`]: '',
+          })
+        ).output;
+      assert.match(await audit(second), /failed download/);
+      if (!name.startsWith('0')) assert.doesNotMatch(await audit(first), /failed download/);
+    });
+  }
+});
+
+describe('what version 0.5.0 stored while HSMs had guessed names @slow', () => {
+  for (const [name, form] of Object.entries(formsWithIds)) {
+    const { hsms, ...saved } = stored[name] ?? assert.fail(name);
+    const run = (words: string[], some = events) =>
+      runCommand([...words, 'logs'], { ...form(some), ...saved });
+
+    it(`verifies the checkpoint of the form ${name}`, async () => {
+      const words = ['verify', '--against', 'checkpoint'];
+      const { code, output } = await run(words);
+      assert.equal(code, 0, output);
+      assert.equal((await run(words, events.toSpliced(3, 1))).code, 1);
+    });
+
+    it(`applies the reviews and the baseline of the form ${name}`, async () => {
+      const words = ['audit', '--fail-on', 'medium'];
+      assert.match((await run(words)).output, /\[not-audited\]/);
+      const reviewed = await run([...words, '--rules', 'rules']);
+      assert.match(reviewed.output, /Reviewed findings/);
+      assert.doesNotMatch(reviewed.output, /^high: .*\[not-audited\]/m);
+      const compared = [...words, '--baseline', 'baseline'];
+      const { code, output } = await run(compared);
+      // Where that version could not tell the HSMs apart at all, their gaps are news.
+      assert.equal(code, hsms.length > 1 ? 0 : 1, output);
+      assert.equal((await run(compared, events.toSpliced(3, 1))).code, 1);
+    });
+
+    it(`finds each HSM of the form ${name} by its former name`, async () => {
+      const found = [];
+      for (const hsm of hsms)
+        found.push(...(await decodeStreams(form(events), '--where', `hsm:${JSON.stringify(hsm)}`)));
+      assert.equal(found.length, events.length);
+    });
+  }
+
+  it('finds an HSM by its former name in the explorer', () => {
+    const model = listedExplorer(
+      Object.entries(formsWithIds.folders(events)).map(([fileName, text]) => ({
+        name: fileName.split('/')[1],
+        fileName,
+        log: AuditLog.of(text),
+      })),
+    );
+    atOnce(model.search(`hsm:"logs/${first}/2026/day.log"`));
+    assert.equal(model.overview.coverage.shown, ofFirst.length);
+  });
+});
+
+describe('a second copy without names @slow', () => {
+  const logs = new Map([
+    ['AWS’s documented events', guideEvents().map((text): SavedEvent => ({ hsm: first, text }))],
+    ['events with faults', events],
+  ]);
+  for (let seed = 1; seed <= caseCount(10); seed++) {
+    const cluster = smallCluster(seed, false);
+    work(cluster, 20);
+    const all = interleavedEvents(
+      cluster.hsms.map((hsm) => [hsm.name, hsm.events.map(({ text }) => text).join('\n')]),
+    );
+    logs.set(
+      `random cluster ${seed}`,
+      all.filter(() => seed % 2 === 0 || cluster.random.chance(0.9)),
+    );
+  }
+  const originals = {
+    mixed: oneFile('logs/mixed.log', ({ text }) => text),
+    unnamed: filePerHsm((_, at) => `logs/part${at}.log`),
+    named: oneFile('logs/named.json', ({ hsm, text }) => ({ logStream: hsm, message: text })),
+    folders: formsWithIds.folders,
+  };
+  const copies = (all: readonly SavedEvent[]): readonly Files[] => [
+    oneFile('logs/z.json', ({ text }) => ({ timestamp: 1, message: text }))(all),
+    oneFile('logs/z.csv', ({ text }) => `1,"${text}"`)(all.toReversed()),
+    {
+      'logs/excerpt.gz': gzipSync(
+        all
+          .slice(5, 15)
+          .map(({ text }) => text)
+          .join('\n'),
+      ),
+    },
+  ];
+  const answer = async (files: Files): Promise<string> =>
+    (await runCommand(['audit', 'logs'], files)).output +
+    (await runCommand(['count', 'logs', '--by=hsm'], files)).output;
+
+  for (const [title, all] of logs) {
+    for (const [name, form] of Object.entries(originals)) {
+      it(`leaves the counts, HSMs and verdict of ${title} in the form ${name}`, async () => {
+        const alone = await answer(form(all));
+        assert.match(alone, /Findings: /);
+        for (const copy of copies(all))
+          assert.equal(await answer({ ...form(all), ...copy }), alone, Object.keys(copy).join());
+      });
+    }
+  }
+});
