@@ -175,7 +175,6 @@ function checkCuts(
     );
   }
   const cuts = [...new Set([...cutEvents(log, kinds), ...others])].sort((a, b) => a - b);
-  const atEnd = (row: number): boolean => row === log.length - 1;
   const atStart = (row: number): boolean =>
     row === 0 && ((kinds.all.get(kinds.number(row))?.parts ?? 0) & Part.time) === 0;
   findings.addEach(
@@ -186,7 +185,7 @@ function checkCuts(
         ? l10n.t(
             'The first event here lacks its beginning. The text was cut or edited here: copy or export it again, from the event’s Time line.',
           )
-        : atEnd(row)
+        : row === log.length - 1
           ? l10n.t(
               'The last event here is incomplete. A copy or download may have ended early, or the log is still being written.',
             )

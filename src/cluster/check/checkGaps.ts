@@ -93,11 +93,8 @@ export function* checkGaps(
     if (at % rowsPerStep === 0) yield;
     const index = order[at] ?? 0;
     const previous = order[at - 1] ?? -1;
-    if (previous >= 0 && start.number(index) - start.number(previous) === 1) {
-      if (start.number(index) < Number.MAX_SAFE_INTEGER) {
-        continue;
-      }
-    }
+    const isNext = previous >= 0 && start.number(index) - start.number(previous) === 1;
+    if (isNext && start.number(index) < Number.MAX_SAFE_INTEGER) continue;
     const row = start.row(index);
     const before = previous < 0 ? undefined : start.row(previous);
     const edge = newestFirst ? table.length : -1;

@@ -6,8 +6,6 @@ import { eventKinds } from './eventKinds';
 import { Findings, type CheckOptions, type CheckFinding } from './findings';
 import { streamRows } from './streamRows';
 
-export type { CheckOptions } from './findings';
-
 /**
  * Checks a log's integrity: that its events are all present, unique, ordered, complete and
  * self-consistent. Sequence numbers are checked per log stream and boot (reboot counter), whatever

@@ -80,8 +80,7 @@ function commandNumbers(kinds: EventKinds): readonly (number | undefined)[] {
     const command = commandOf(facts);
     if (facts.isCertificate || command === undefined) continue;
     const key = `${parts & ~optionalParts} ${command}`;
-    const number = getOrAdd(known, key, () => known.size);
-    numbers[kind] = number;
+    numbers[kind] = getOrAdd(known, key, () => known.size);
   }
   return numbers;
 }

@@ -39,7 +39,7 @@ export class BootRows {
   private readonly rows: number[] = [];
   private readonly numbers: number[] = [];
   private nextRow = -1;
-  private count = 0;
+  length = 0;
   /** How often the sequence number rises or falls, in text order. */
   rises = 0;
   falls = 0;
@@ -53,13 +53,9 @@ export class BootRows {
     private readonly table: EventTable,
   ) {}
 
-  get length(): number {
-    return this.count;
-  }
-
   add(row: number, sequence: ExactNumber, time: number): void {
     const number = typeof sequence === 'number' ? sequence : Number(sequence);
-    const index = this.count++;
+    const index = this.length++;
     const isNext = number === this.next && number <= Number.MAX_SAFE_INTEGER;
     if (!isNext || row !== this.nextRow) {
       this.firsts.push(index);

@@ -5,6 +5,7 @@ import { lastNotAbove } from '../../log/ordering/binarySearch';
 import { day } from '../findings/series';
 import type { LoggedCluster } from './loggedCluster';
 import { creationOf } from '../record/actors';
+import type { RowViews } from '../record/tables/columns';
 import type { KeyLife } from '../record/tables/keys';
 import { exists } from '../record/tables/presence';
 
@@ -32,31 +33,18 @@ export function firstSeen({ marks }: KeyLife): number {
 export function compareKey(record: LoggedCluster, key: ListedKey, time: ListingTime): ComparedKey {
   const { handle, source, facts } = key;
   const lives = record.keys.withHandle(handle);
-  const startOf = (index: number): number =>
-    index < lives.length ? firstSeen(lives.at(index)) : Infinity;
   const compared = (
     inLog: ComparedKey['inLog'],
     life: KeyLife | undefined,
     from: number,
     to: number,
   ): ComparedKey => ({ handle, source, facts, inLog, life, from, to });
-  const latest = Math.max(0, lastNotAbove(lives.length, startOf, time.at));
-  const fits = (one: KeyLife): boolean =>
-    !hasOtherOwner(record, one, facts) && (one.kind !== 'session' || facts.isToken === false);
-  let index = latest;
-  // A handle can change hands on the listing's day, after the listing was made.
-  for (let at = latest; at >= 0 && latest > 0 && startOf(at + 1) >= time.from; at--) {
-    const one = lives.at(at);
-    if ((one.ended?.time ?? Infinity) < time.from) break;
-    if (!fits(one)) continue;
-    index = at;
-    break;
-  }
+  const index = findListedIndex(record, lives, facts, time);
   const life = lives.length === 0 ? undefined : lives.at(index);
   if (life === undefined || (life.made?.time ?? -Infinity) > time.at)
-    return compared('unseen', undefined, -Infinity, startOf(0));
-  const from = index === 0 ? (life.made?.time ?? -Infinity) : startOf(index);
-  const to = startOf(index + 1);
+    return compared('unseen', undefined, -Infinity, startOf(lives, 0));
+  const from = index === 0 ? (life.made?.time ?? -Infinity) : startOf(lives, index);
+  const to = startOf(lives, index + 1);
   const end = life.ended?.time ?? Infinity;
   // That a key ended with its connection is a guess, which a listing refutes.
   const hasSurvived = life.wentUnseen && source === 'list' && facts.isToken !== false;
@@ -70,6 +58,28 @@ export function compareKey(record: LoggedCluster, key: ListedKey, time: ListingT
   // After the end of the log, a new key may have been given the handle.
   const isLater = source === 'list' && endsEarly(record, time);
   return compared('deleted', life, isLater ? end + 1 : from, to);
+}
+
+function startOf(keys: RowViews<KeyLife>, index: number): number {
+  return index < keys.length ? firstSeen(keys.at(index)) : Infinity;
+}
+
+/** Chooses among the keys that had one handle. It may have been reused on the listing's day, after the listing. */
+function findListedIndex(
+  record: LoggedCluster,
+  keys: RowViews<KeyLife>,
+  facts: KeyFacts,
+  time: ListingTime,
+): number {
+  const latest = lastNotAbove(keys.length, (at) => startOf(keys, at), time.at);
+  if (latest <= 0) return 0;
+  for (let at = latest; at >= 0 && startOf(keys, at + 1) >= time.from; at--) {
+    const key = keys.at(at);
+    if ((key.ended?.time ?? Infinity) < time.from) break;
+    const fitsKind = key.kind !== 'session' || facts.isToken === false;
+    if (fitsKind && !hasOtherOwner(record, key, facts)) return at;
+  }
+  return latest;
 }
 
 /** A key belongs to its creator for life. One that was copied in has no creator in this log. */

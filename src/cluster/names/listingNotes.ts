@@ -101,13 +101,8 @@ function assumedMessage(at: number): string {
   );
 }
 
-function partialMessages({
-  keys,
-  total,
-  isWhole,
-  isFiltered,
-  isSplit,
-}: KeyList): readonly string[] {
+function partialMessages(list: KeyList): readonly string[] {
+  const { keys, total, isWhole, isFiltered, isSplit } = list;
   if (isWhole) return [];
   const command = listCommand(total);
   if (isFiltered)

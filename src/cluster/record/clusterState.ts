@@ -2,7 +2,7 @@ import { userTypeByName } from '../../log/reference/userTypes';
 import type { Certainty } from '../../log/event/who';
 import type { ClusterRecord } from './clusterRecord';
 import type { Gap, Hsm } from './tables/hsms';
-import type { KeyLife } from './tables/keys';
+import type { KeyLife, KeyOrigin } from './tables/keys';
 import { hsmsHolding, lastMomentWithHsm } from './tables/presence';
 import type { Place } from './recordLog';
 import type { UserLife } from './tables/users';
@@ -34,7 +34,7 @@ export interface UserState {
 export interface KeyState {
   readonly handle: string;
   readonly kind: 'token' | 'session' | null;
-  readonly origin: 'generated' | 'imported' | 'derived' | null;
+  readonly origin: KeyOrigin | null;
   readonly made: number | null;
   readonly madeBy: string | null;
   readonly on: readonly string[];

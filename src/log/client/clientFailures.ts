@@ -180,7 +180,8 @@ export class ClientFailures {
     }
   }
 
-  private countReport({ first, lead, lines, listed, rows, call, isOurs }: ErrorReport): void {
+  private countReport(report: ErrorReport): void {
+    const { first, lead, lines, listed, rows, isOurs } = report;
     const start = [lead, first].find(
       (seen) => isOurs && followsFrom(this.before.get(seen), lead, seen),
     );
@@ -190,21 +191,27 @@ export class ClientFailures {
       this.others++;
       return;
     }
-    const { line: sample, index, time, thread } = lead;
-    if (above === undefined && sample.function === undefined && sample.codes.length > 0)
-      lead.call = call ?? lines.find(({ line }) => line.function !== undefined)?.line.function;
-    const key = lead.call
-      ? failureKey({ ...sample, function: lead.call, isSample: false })
-      : lead.role.key;
-    const failure = above?.failure ?? this.failure(lead, key);
+    const failure = above?.failure ?? this.countLead(report);
     for (const seen of lines) if (above !== undefined || seen !== lead) this.quote(seen, failure);
     for (const { line, at } of listed) {
       const { related } = failure;
       if (related.length < maxQuoted && !related.some(({ key }) => key === line.message))
         related.push({ line, at, key: line.message });
     }
-    if (above === undefined && index > (this.latest?.index ?? -1))
+  }
+
+  /** Counts a report that follows from no earlier failure, under its lead line and the call that failed. */
+  private countLead({ lead, lines, call }: ErrorReport): Counted {
+    const { line: sample, index, time, thread } = lead;
+    if (sample.function === undefined && sample.codes.length > 0)
+      lead.call = call ?? lines.find(({ line }) => line.function !== undefined)?.line.function;
+    const key = lead.call
+      ? failureKey({ ...sample, function: lead.call, isSample: false })
+      : lead.role.key;
+    const failure = this.failure(lead, key);
+    if (index > (this.latest?.index ?? -1))
       this.latest = { sample, time, failure, row: -1, index, thread, lead: index };
+    return failure;
   }
 
   /** Quotes the lines of the first occurrence, and of later ones the failures that are new. */

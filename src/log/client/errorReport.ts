@@ -190,13 +190,10 @@ export class ErrorReport {
   }
 
   private takesTrace(seen: SeenLine): boolean {
-    const { last, lead } = this;
+    const { last } = this;
     const isPython = seen.role.is === 'traceback' || seen.line.message.includes('File "');
     if (isPython && this.part !== 'traceback') {
-      const isBelow =
-        (seen.index - last.index <= 1 && !this.isAfterBlank(seen)) ||
-        (last.role.isCause && !isFailure(last));
-      if (!isBelow || (this.part === 'exception' && !last.role.isCause)) return false;
+      if (!this.mayBeginTraceback(seen)) return false;
       if (this.pausesBefore(seen)) this.resumed = seen.index;
       this.part = 'traceback';
     } else if (formOfLine(seen.line) === 'indented') {
@@ -204,6 +201,21 @@ export class ErrorReport {
       if (seen.index - last.index > maxLines) return false;
     } else if (this.part === 'output') this.part = 'exception';
     if (seen.role.key !== '') this.call ??= seen.role.key;
+    this.addFrame(seen, isPython);
+    return true;
+  }
+
+  /** A Python traceback belongs to the log message right above it, or to the exception that it is chained to. */
+  private mayBeginTraceback(seen: SeenLine): boolean {
+    const { last } = this;
+    const isBelow =
+      (seen.index - last.index <= 1 && !this.isAfterBlank(seen)) ||
+      (last.role.isCause && !isFailure(last));
+    return isBelow && (this.part !== 'exception' || last.role.isCause);
+  }
+
+  private addFrame(seen: SeenLine, isPython: boolean): void {
+    const { last, lead } = this;
     // The last frame that names the HSM stands for a traceback whose exception is not recognised.
     const isQuoted = seen.role.is === 'trace' && (!this.isOurs || last === this.lines.at(-1));
     if (isQuoted && isPython && last.role.weight === Weight.frame) this.lines.pop();
@@ -212,19 +224,23 @@ export class ErrorReport {
       this.isOurs = true;
       this.add(seen);
     } else this.extend((this.last = seen));
-    return true;
   }
 
   private continuesWith(seen: SeenLine): boolean {
-    const { first, last, lead, part } = this;
-    const { line, role } = seen;
+    const { first, last } = this;
+    const { line } = seen;
     if (line.isEcho === true && seen.at === last.at) return true;
     if (isBareAnswer(last.line) && last === first)
       return line.kind === 'answer' && !hasErrorCode(line.message);
     const isNext = seen.index - last.index <= 1;
+    if (!isBareAnswer(line)) return this.continuesError(seen, isNext);
     // With sorted members, the text of an answer comes before its `error_code`.
-    if (isBareAnswer(line))
-      return isNext && last.line.kind === 'other' && answerText(last.line.message) !== undefined;
+    return isNext && last.line.kind === 'other' && answerText(last.line.message) !== undefined;
+  }
+
+  private continuesError(seen: SeenLine, isNext: boolean): boolean {
+    const { first, lead, part } = this;
+    const { line, role } = seen;
     const isSame = isFailure(seen) && isFailure(lead) && sameness(line) === sameness(lead.line);
     if (line.kind === 'node' && isSame) return true;
     // The trace below a tool's known failure may turn out to be another tool's.
@@ -235,10 +251,13 @@ export class ErrorReport {
     if (part === 'exception') return false;
     const isBelowMessage = isThrown(seen) || (role.isException && part === 'message');
     if (isBelowMessage && (isSame || (isNext && !this.differsFrom(seen)))) return true;
-    if (part === 'message' || !this.isInOutput(seen) || this.lines.length === maxQuoted)
-      return false;
+    return part !== 'message' && this.continuesOutput(seen);
+  }
+
+  private continuesOutput(seen: SeenLine): boolean {
+    if (!this.isInOutput(seen) || this.lines.length === maxQuoted) return false;
     if (!this.has(seen)) return !this.differsFrom(seen);
-    return explanationOf(line)?.fact.printedTwice?.test(line.message) === true;
+    return explanationOf(seen.line)?.fact.printedTwice?.test(seen.line.message) === true;
   }
 
   private isInOutput(seen: SeenLine): boolean {

@@ -91,12 +91,11 @@ export class CommandEvents {
 
   private onConnection(event: ReplayEvent): void {
     const { fields, start } = event;
-    const { facts } = event.fields;
-    const { command } = facts;
+    const { command, userType } = fields.facts;
     const { keys, approvals, users } = this.tables;
     const user = command === 'login' ? fields.user : undefined;
     if (user !== undefined)
-      users.seen(user, facts.userType, start.life, { time: event.time, event: event.place });
+      users.seen(user, userType, start.life, { time: event.time, event: event.place });
     const connection = this.tables.connectionOf(event);
     if (connection === undefined) return;
     if (command === 'close-session') {

@@ -151,14 +151,8 @@ export class Replay implements EventVisitor {
 
   /** Counts the facts that also change the sender of earlier commands. */
   private get lateFacts(): number {
-    const { userIds, logins, witnesses, names } = this.tables;
-    return (
-      userIds.learned +
-      logins.foundLate +
-      witnesses.size +
-      names.respelled +
-      this.tables.layout.changes
-    );
+    const { userIds, logins, witnesses, names, layout } = this.tables;
+    return userIds.learned + logins.foundLate + witnesses.size + names.respelled + layout.changes;
   }
 
   /** Preallocates the columns for a busy log, to avoid copying them as they grow. */

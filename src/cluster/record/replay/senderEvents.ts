@@ -43,12 +43,8 @@ export class SenderEvents {
     if (!changesLogin && !facts.isExecutedOnce && !this.followsSessions) return;
     const connection = this.tables.connectionOf(event);
     if (connection === undefined) return;
-    this.tables.layout.read(
-      command,
-      changesLogin ? event.fields.user : undefined,
-      connection,
-      event.time,
-    );
+    const user = changesLogin ? event.fields.user : undefined;
+    this.tables.layout.read(command, user, connection, event.time);
     if (changesLogin) this.onConnection(event, connection);
     else if (facts.isExecutedOnce) connection.worked = connection.last;
     if (this.followsSessions) this.onSession(event, connection);
@@ -84,11 +80,9 @@ export class SenderEvents {
   }
 
   private onConnection(event: ReplayEvent, connection: Connection): void {
-    const { fields } = event;
-    const { command } = event.fields.facts;
+    const { user, facts } = event.fields;
+    const { command, userType: type } = facts;
     const { logins, copies } = this.tables;
-    const user = fields.user;
-    const type = event.fields.facts.userType;
     connection.closeSessions();
     connection.user = command === 'login' ? user : undefined;
     // A login without a name still ends the previous one.

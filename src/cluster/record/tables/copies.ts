@@ -1,6 +1,7 @@
 import type { ExactNumber } from '../../../log/text/exactNumber';
-import { logOf, rowOf, type Place } from '../recordLog';
+import { logOf, rowOf, type Place, type TimedEvent } from '../recordLog';
 import { IntegerList, none, NumberList } from './columns';
+import type { HsmClock } from './loginColumns';
 
 /** A linked list, which is cheaper to allocate than an array. */
 interface HsmChain {
@@ -30,10 +31,8 @@ interface Action {
 }
 
 /** An event, and the HSM that recorded it. */
-interface HsmEvent {
-  readonly place: Place;
-  readonly time: number;
-  readonly start: { readonly hsmNumber: number; readonly ahead: number };
+interface HsmEvent extends TimedEvent {
+  readonly start: HsmClock;
 }
 
 /** Limits the search through a burst of identical commands. */

@@ -37,7 +37,7 @@ export interface HsmLogin {
 }
 
 /** The part of a `LoginStart` that places its events among those of other HSMs. */
-interface HsmClock {
+export interface HsmClock {
   readonly hsmNumber: number;
   readonly ahead: number;
 }

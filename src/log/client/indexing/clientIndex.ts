@@ -1,5 +1,6 @@
 import { lastNotAbove } from '../../ordering/binarySearch';
 import { looksLikeAuditLog } from '../../text/looksLikeAuditLog';
+import { widened } from '../../typedArrays';
 import { ClientFailures } from '../clientFailures';
 import { sourceOf } from '../lines/lineSource';
 import { looksLikeClientLog } from '../lines/looksLikeClientLog';
@@ -64,11 +65,8 @@ export class ClientIndex {
     const times = columns.times.slice();
     const kinds = piece.kinds.slice();
     const lines = columns.lines.slice();
-    if (this.toLead.length < this.length + piece.length) {
-      const longer = new Int32Array(2 * (this.length + piece.length));
-      longer.set(this.toLead);
-      this.toLead = longer;
-    }
+    if (this.toLead.length < this.length + piece.length)
+      this.toLead = widened(this.toLead, 2 * (this.length + piece.length));
     this.failures.addPiece(piece);
     this.mentions.addPiece(piece);
     this.columns.push({ times, kinds: this.kinds.of(piece, this.length) });

@@ -9,8 +9,25 @@ import type { PieceBytes } from './pieceBytes';
 import type { Decoded, DecodedRecord } from './recordRows';
 import { lineContent, stampOf, textOf, type FileForm } from './rowTexts';
 
-/** A megabyte. */
-const maxPieces = 64;
+/** Container runtimes split a long line into fragments of 16 KB, so this allows a megabyte. */
+const maxFragments = 64;
+
+/** Reads the fragments of the split line that begins at a row. */
+function readFragments(
+  first: string,
+  row: number,
+  rowCount: number,
+  textAt: (row: number) => string,
+): string[] {
+  const fragments = [first];
+  for (let at = row + 1; at < Math.min(rowCount, row + maxFragments); at++) {
+    const next = textAt(at);
+    if (joinedPieces([first, next]) === undefined) break;
+    fragments.push(next);
+    if (!isPiece(next)) break;
+  }
+  return fragments;
+}
 
 /** Decodes the lines that match no pattern, and those whose meaning the line above changes. */
 export class LineDecoder {
@@ -43,16 +60,7 @@ export class LineDecoder {
       const isUnmatched = unmatched[at] === row;
       if (!isUnmatched && patterns[kinds[row] ?? 0]?.sample === undefined) continue;
       const own = isUnmatched ? (texts[at++] ?? '') : textAt(row);
-      const pieces = [own];
-      while (
-        isPiece(pieces.at(-1) ?? '') &&
-        pieces.length < maxPieces &&
-        row + pieces.length < count
-      ) {
-        const next = textAt(row + pieces.length);
-        if (joinedPieces([own, next]) === undefined) break;
-        pieces.push(next);
-      }
+      const pieces = isPiece(own) ? readFragments(own, row, count, textAt) : [own];
       const text = pieces.length > 1 ? (joinedPieces(pieces) ?? own) : own;
       const lineNumber = firstLine + row;
       const previous = this.previous.lineNumber === lineNumber - 1 ? this.previous.text : '';

@@ -7,7 +7,7 @@ import { isContextual } from '../lines/lineContext';
 import { sourceName } from '../lines/lineSource';
 import type { Stamp } from '../lines/lineTimes';
 import { stampOf, textOf, type FileForm } from './rowTexts';
-import { isPiece, recordsIn } from '../lines/wrappedRecords';
+import { isPiece, recordsIn, type PrintedRecord } from '../lines/wrappedRecords';
 
 /** A byte range in a line. */
 export interface Span {
@@ -72,10 +72,8 @@ export function linePattern(
 ): LinePattern | undefined {
   if (line.length > maxPatternLength) return undefined;
   const whole = textOf(line);
-  const [record, other] = recordsIn(whole);
-  if (record === undefined || other !== undefined) return undefined;
-  if (withoutSecrets(record.text) !== record.text || mayContinue(whole)) return undefined;
-  if (isContextual(record.text) || isPiece(whole)) return undefined;
+  const record = findLearnableRecord(whole);
+  if (record === undefined) return undefined;
   const sample = decodeRecord(record, '');
   // Codes are deduplicated, so a trial that turns one into another of the line would go unnoticed.
   if (new Set(sample.codes.map(({ set }) => set)).size < sample.codes.length) return undefined;
@@ -90,10 +88,8 @@ export function linePattern(
   if (time === undefined && sample.printedTime !== undefined) return undefined;
   const found = varyingNumbers(bytes, sample, time, stamp?.printed.length ?? 0);
   if (found === undefined) return undefined;
-  const { varying } = found;
-  const changed = recordsIn(textOf(withOtherDigits(bytes, varying)))[0]?.text;
-  if (changed?.length !== record.text.length || changed.includes(anyDigit)) return undefined;
-  if (withoutSecrets(changed) !== changed) return undefined;
+  const text = maskVaryingDigits(record.text, withOtherDigits(bytes, found.varying));
+  if (text === undefined) return undefined;
   const name = sourceName(whole);
   const source =
     name === undefined ? name : { at: latin1.decode(bytes).indexOf(name), length: name.length };
@@ -102,14 +98,30 @@ export function linePattern(
     ...found,
     bytes,
     sample: isRow ? { ...sample, isSample: true } : undefined,
-    text: record.text.replace(/[\da-f]/g, (digit, at: number) =>
-      changed[at] === digit ? digit : anyDigit,
-    ),
+    text,
     isBare: record.text === whole,
     time: time ?? (stamp && 'unread'),
     zoneMs: stamp && time ? zoneOf(stamp, time) : 0,
     source,
   };
+}
+
+/** Returns a line's only record, unless it has a secret or depends on other lines. */
+function findLearnableRecord(line: string): PrintedRecord | undefined {
+  const [record, other] = recordsIn(line);
+  if (record === undefined || other !== undefined) return undefined;
+  if (withoutSecrets(record.text) !== record.text || mayContinue(line)) return undefined;
+  return isContextual(record.text) || isPiece(line) ? undefined : record;
+}
+
+/** Puts `anyDigit` where a trial line differs; undefined if the trial changes the length or looks like a secret. */
+function maskVaryingDigits(text: string, trial: Uint8Array): string | undefined {
+  const changed = recordsIn(textOf(trial))[0]?.text;
+  if (changed?.length !== text.length || changed.includes(anyDigit)) return undefined;
+  if (withoutSecrets(changed) !== changed) return undefined;
+  return text.replace(/[\da-f]/g, (digit, at: number) =>
+    changed[at] === digit ? digit : anyDigit,
+  );
 }
 
 const readableTime = /^(?:\d{13}$|20\d\d\D\d\d\D\d\d\D\d\d:\d\d:\d\d(?:[.,]\d{3,})?(?![.,\d]))/;

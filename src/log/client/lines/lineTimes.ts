@@ -1,5 +1,5 @@
 import { awsCliRow } from '../../containers/text/awsCliText';
-import { getOrAdd } from '../../maps';
+import { memoized } from '../../maps';
 import { zoneHours } from '../../time/ambiguousTimes';
 import { monthOf } from '../../time/calendarNames';
 import { minutesOf } from '../../time/typedDate';
@@ -107,8 +107,8 @@ function textStamp(text: string, logClock: LogClock): Stamp | undefined {
   return header && { printed: header[0], time: timeOf(header.groups ?? {}, logClock) };
 }
 
-/** By printed name. Filled on demand, because `monthOf` is slow. */
-const months = new Map<string, number>();
+/** Cached, because `monthOf` is slow. */
+const monthNumberOf = memoized((name: string) => monthOf(name) ?? NaN);
 
 function timeOf(parts: Readonly<Partial<Record<string, string>>>, logClock: LogClock): number {
   const { year, month, day, minute, second, fraction = '', zone, half } = parts;
@@ -119,7 +119,7 @@ function timeOf(parts: Readonly<Partial<Record<string, string>>>, logClock: LogC
   const ms = seconds * 1000 + Number(fraction.padEnd(3, '0').slice(0, 3));
   const ahead = zone === undefined ? logClock.zoneMs : offsetOf(zone);
   if (month === undefined) return (ms - ahead + logClock.zoneMs + 2 * dayMs) % dayMs;
-  const index = (Number(month) || getOrAdd(months, month, () => monthOf(month) ?? NaN)) - 1;
+  const index = (Number(month) || monthNumberOf(month)) - 1;
   const inYear = (number: number): number => {
     const midnight = Date.UTC(number, index, Number(day));
     const isDate = index >= 0 && Number(day) > 0 && midnight < Date.UTC(number, index + 1);

@@ -1,4 +1,4 @@
-import { getOrAdd } from '../../maps';
+import { memoized } from '../../maps';
 import { table } from '../../reference/table';
 import { spellingsOf } from './spellings';
 import { callMessages } from './callMessages';
@@ -68,13 +68,9 @@ const anyClue = new RegExp(
 );
 
 /** The indices of the wordings that may be where a clue was found. Filled on demand. */
-const candidates = new Map<string, readonly number[]>();
-
-function candidatesFor(found: string): readonly number[] {
-  return getOrAdd(candidates, found, () =>
-    wordings.flatMap(({ clue }, index) => (found.startsWith(clue) ? index : [])),
-  );
-}
+const candidatesFor = memoized((found: string) =>
+  wordings.flatMap(({ clue }, index) => (found.startsWith(clue) ? index : [])),
+);
 
 /** Finds a known message anywhere in a line. */
 export function messageIn(line: string): ClientMessage | undefined {

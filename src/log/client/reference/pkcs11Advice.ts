@@ -1,3 +1,4 @@
+import { groupedBy } from '../../maps';
 import { table } from '../../reference/table';
 import { gcmIv, readOnlySession, sessionCallback, weakHash } from './callMessages';
 import { documented, inferred, reported, type ClientFact } from './clientMessage';
@@ -389,9 +390,7 @@ const rows = [
 
 export const pkcs11Advice: readonly Pkcs11Advice[] = table(rows.flat());
 
-const byName = new Map(
-  pkcs11Advice.map(({ name }) => [name, pkcs11Advice.filter((one) => one.name === name)]),
-);
+const byName = groupedBy(pkcs11Advice, ({ name }) => name);
 const advisedCalls = new Set(pkcs11Advice.flatMap(({ calls = [] }) => calls));
 
 /** The PKCS #11 function behind a method of Go or Python, such as `login`, if there is advice for it. */
