@@ -38,10 +38,7 @@ const foreignToCommand: Readonly<Partial<Record<OpcodeCategory, number>>> = {
   user: keyParts,
 };
 
-/**
- * If at least this many events of a log type, and most of them, have such a field, assume different
- * firmware.
- */
+/** If at least this many events of a log type, and most of them, have such a field, assume different firmware. */
 const fewest = 3;
 
 /** About a millisecond of decoding. */

@@ -95,10 +95,7 @@ function reportRepeated({ start, repeated }: Numbering, findings: Findings): voi
   }
 }
 
-/**
- * An HSM never reuses a number, so many conflicts in an unnamed stream suggest logs from several
- * HSMs.
- */
+/** An HSM never reuses a number, so many conflicts in an unnamed stream suggest logs from several HSMs. */
 function looksMixed(numberings: readonly Numbering[]): boolean {
   return numberings.some(
     ({ start, conflicting }) => conflicting.size >= 3 && conflicting.size * 20 > start.length,

@@ -79,10 +79,7 @@ const documentedDetails: Readonly<Partial<Record<string, number>>> = {
   MGMT_USER_DETAILS_LOG: Part.user | Part.userType,
 };
 
-/**
- * Whether a successful key command names no key. Firmware versions differ only in the label they
- * use.
- */
+/** Whether a successful key command names no key. Firmware versions differ only in the label they use. */
 function lacksKey({ logType, ended }: EventKind['facts'], parts: number): boolean {
   const isOnKeys = logType === 'MGMT_KEY_DETAILS_LOG' && ended === OutcomeCode.success;
   return isOnKeys && (parts & (Part.privateKey | Part.publicKey | Part.key)) === 0;

@@ -46,10 +46,7 @@ class WholeNames {
   }
 }
 
-/**
- * Distinguishes names that were truncated or joined to the next line from names that never had a
- * number.
- */
+/** Distinguishes names that were truncated or joined to the next line from names that never had a number. */
 export class CutNames {
   private readonly names: readonly NamesOfField[];
 

@@ -26,7 +26,7 @@ export const Part = {
 /** The parts that every event has, in both generations of the format. */
 export const commonParts = 255;
 
-/** Only some firmware prints these, and it is not documented when. `shortEvents` checks them. */
+/** Only some firmware prints these, and it is not documented when. `findShortEvents` checks them. */
 export const optionalParts = Part.key | Part.targetUser;
 
 export const partCount = 14;
@@ -34,7 +34,7 @@ export const partCount = 14;
 /** Events that differ only in numbers and names, and so can be checked together. */
 export interface EventKind {
   readonly facts: ShapeFacts;
-  /** Bits of `Part`; 0 for certificate events. */
+  /** Bits of `EventPart`; 0 for certificate events. */
   readonly parts: number;
   readonly count: number;
   readonly firstRow: number;
@@ -51,7 +51,6 @@ export class EventKinds {
     readonly all: ReadonlyMap<number, EventKind>,
   ) {}
 
-  /** The number of a row's kind. */
   number(row: number): number {
     return this.numbers[row] ?? 0;
   }
@@ -79,7 +78,6 @@ export function commandOf({ opcode, logType, ended }: ShapeFacts): string | unde
   return `${ended === OutcomeCode.failure} ${logType}\n${opcode}`;
 }
 
-/** Groups a log's events by kind. */
 export function* eventKinds(table: EventTable): Generator<undefined, EventKinds, undefined> {
   // Each shape gets four numbers: with or without a time, and with or without a reboot counter.
   const numbers = new Uint32Array(table.length);

@@ -20,7 +20,7 @@ export interface CheckFinding {
 export interface CheckOptions {
   /** The log is part of a stream, so a missing beginning is expected. */
   readonly partial?: boolean;
-  /** Only notes what ordinary exports do: begin within a boot, and lose their order. */
+  /** Lowers to `information` what is normal in exports: a late beginning, and events out of order. */
   readonly lenient?: boolean;
   /** The log was filtered or queried, so gaps are expected. */
   readonly filtered?: boolean;
@@ -37,10 +37,7 @@ interface FindingDetails {
   readonly severity?: Severity;
 }
 
-/**
- * Findings of one kind are merged if there are more than four and they affect over one event in
- * ten.
- */
+/** Findings of one kind are merged if there are more than four and they affect over one event in ten. */
 const fewest = 4;
 const oneIn = 10;
 

@@ -31,10 +31,7 @@ export class TimeReversals {
 
 /** The events of one HSM boot: one reboot counter in one stream. */
 export class BootRows {
-  /**
-   * Run-length encoding: the first index, row and number of each consecutive run. Most boots are a
-   * single run.
-   */
+  /** Run-length encoding: the first index, row and number of each consecutive run. Most boots are a single run. */
   private readonly firsts: number[] = [];
   private readonly rows: number[] = [];
   private readonly numbers: number[] = [];

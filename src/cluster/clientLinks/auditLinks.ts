@@ -62,7 +62,7 @@ export class AuditLinks {
     return this.offsets.get(mentions);
   }
 
-  /** @param ahead how far the client's clock is ahead, in ms */
+  /** @param aheadMs how far the client's clock is ahead, in ms */
   atOffset({ addresses, keys, failedLogins }: ClientMentions, ahead: number): readonly AuditLink[] {
     const lives =
       keys.size === 0 ? [] : this.record.keys.filter(({ handle }) => keys.has(String(handle)));

@@ -17,7 +17,7 @@ export function describeAuditName(text: string): Description | undefined {
     commandTypes.find(({ name, code }) => name === word || formatHex(code) === text) ??
     logTypes.find(({ name }) => name === word);
   if (type !== undefined) return { title: type.name, facts: [], ...factSentences(type) };
-  // With these labels, the question is about the value, which no table has.
+  // With these labels the user is asking about the value, which no table has, so the label is not explained.
   const isOfValue = label?.form === 'time' || label?.form === 'response' || label?.form === 'named';
   const fact = label && (!isOfValue || label.id === 'operation') ? fieldFacts[label.id] : undefined;
   return fact && { title: fact.name, facts: [], ...factSentences(fact) };

@@ -27,7 +27,7 @@ import type { NamedField } from '../../log/event/auditEvent';
 import { formatHex } from '../../log/text/exactNumber';
 import { joinPhrases, type Phrase } from '../../log/text/phrase';
 
-/** @param wanted how much of its meaning and its note the reference gives */
+/** @param wanted whether to cite the opcode's meaning and note, only the note, or neither */
 export function describeOpcode(
   field: NamedField,
   wanted: 'all' | 'note' | 'none',

@@ -7,7 +7,7 @@ import type { Phrase } from '../../log/text/phrase';
 import { sequenceGap } from '../subjects/relations';
 import { linkRow, type EventContext } from './eventContext';
 
-/** What the log lacks before an event, by its sequence number. */
+/** Describes the events that are missing before a sequence number. */
 export function sequencePhrase(sequence: bigint, context: EventContext | undefined): Phrase {
   if (sequence === 0n) return prose('The first event since the HSM started.');
   if (context === undefined) return [];

@@ -31,7 +31,7 @@ export function lineLink(line: number): PhrasePart {
   return { text: l10n.t('on line {0}', line + 1), line };
 }
 
-/** Links words to an event, and adds where it is: `the login on line 12`. */
+/** Links text to an event, and adds where it is: `the login on line 12`. */
 export function linkEvent({ locate }: EventContext, words: string, event: Place): Phrase {
   const link = locate(logOf(event), rowOf(event));
   return [{ ...link, text: `${words} ${link?.text ?? l10n.t('outside this view')}` }];

@@ -65,7 +65,7 @@ export function handleHistory(handle: bigint, context: EventContext): Phrase {
   ]);
 }
 
-/** A handle may be reused: a creation begins another key if one was created or deleted before. */
+/** Drops the events of other keys with the handle. A creation begins a new key if one was created or deleted before. */
 function eventsOfSameKey(
   table: EventTable,
   events: readonly HandleEvent[],

@@ -12,7 +12,7 @@ export interface ClusterCall extends ClusterChange {
   readonly event: TrailEvent;
   /** Whether it is known to be about this cluster. */
   readonly isTied: boolean;
-  /** Whether it may have created this cluster, not another from its backup. */
+  /** Whether the call may have created this cluster, as opposed to restoring its backup into another. */
   readonly isCreation: boolean;
 }
 
@@ -25,7 +25,7 @@ export function hsmId({ name }: Pick<Hsm, 'name'>): string | undefined {
 export class ClusterCalls {
   /** In time order, each once. Those that are known to be about another cluster are left out. */
   readonly all: readonly ClusterCall[];
-  /** The saved calls that delete its log or set its retention, and whether the log is known to be its own. */
+  /** The calls that delete the cluster's log or set its retention. */
   readonly onLog: readonly Pick<ClusterCall, 'event' | 'isTied'>[];
   readonly sources: readonly (NamedListing & { readonly calls: CallListing })[];
   private readonly byHsm: ReadonlyMap<string, readonly ClusterCall[]>;

@@ -26,7 +26,7 @@ import { hasKmsUser } from './keyStorePairs';
 import { type ComparedKey, creatorOf, firstSeen } from './listedLives';
 import { type ListingNote, listingNotes } from './listingNotes';
 
-/** One life of a handle, with all that the listings say about it. Its text is untrusted. */
+/** One key, with all that the listings say about it. Its text is untrusted. */
 export interface NamedKey extends KeyFacts, Omit<ComparedKey, 'facts'> {
   /** `owner` if the listed owner also created the key in the log; `handle` if only the number agrees. */
   readonly match: 'handle' | 'owner';
@@ -50,7 +50,7 @@ interface Mention {
  * empty, so callers need no special case. Times are Unix µs.
  */
 export class ClusterNames {
-  /** As they were given, each held against the log. All CloudTrail files are one, the last. */
+  /** The listings in their given order, each compared with the log. All CloudTrail files form one, which comes last. */
   readonly listings: readonly ComparedListing[];
   /** What CloudTrail says about the keys of `kmsuser`; undefined without its events. */
   readonly keyStore: KeyStore | undefined;
@@ -74,7 +74,7 @@ export class ClusterNames {
     );
     const hasCalls = listings.some(({ calls }) => calls !== undefined);
     this.calls = hasCalls ? new ClusterCalls(record.hsms, listings) : undefined;
-    // Events that were saved for CloudHSM's calls need no word on a key store that is not there.
+    // Skip the key store and its note if the events were saved for CloudHSM's calls and nothing points to KMS.
     const isAside = hasCalls && !trails.some(namesKeys) && !hasKmsUser(record);
     this.keyStore = trails.length === 0 || isAside ? undefined : new KeyStore(record, trails);
     const isGiven = trails.some(({ lookUp }) => lookUp === undefined);
@@ -87,7 +87,7 @@ export class ClusterNames {
     }
     if (this.keyStore === undefined) return;
     const { listing } = this.keyStore;
-    // A listed label is surer than a pairing by time.
+    // A listed label is more reliable than a pairing by time.
     for (const key of listing.keys)
       if (this.label(key.handle, key.from) === undefined)
         addTo(this.mentions, key.handle, { key, listing });
@@ -225,7 +225,9 @@ function isWithin({ from, to }: ComparedKey, time: number): boolean {
   return from <= time && (time < to || to === Infinity);
 }
 
-/** Labels and attributes can change. The last listing before a time counts most, then the next after it. */
+/**
+ * Sorts listings by rising precedence, as facts can change. The last one before a time wins, else the next after it.
+ */
 function nearestLast<Item extends { readonly listing: ComparedListing }>(
   oldestFirst: readonly Item[],
   time: number,

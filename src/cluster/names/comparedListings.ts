@@ -18,11 +18,11 @@ export interface KeyList {
   readonly isFiltered: boolean;
   /** Whether a script has edited it, or its owner's other keys are in another list of its time. */
   readonly isSplit: boolean;
-  /** Whose keys it has all of if it is whole, as the record spells them. Empty if that is unknown. */
+  /** The users whose keys it lists completely if `isWhole`, as the record spells them. Empty if unknown. */
   readonly owners: readonly string[];
 }
 
-/** A listing, held against the log. */
+/** A listing, compared with the log. */
 export interface ComparedListing extends Omit<NamedListing, 'time' | 'keys'> {
   readonly time: ListingTime;
   readonly keys: readonly ComparedKey[];
@@ -76,7 +76,7 @@ export function compareListings(
       keys.filter(({ inLog }) => inLog === 'living').map(({ handle }) => handle),
     );
     const unlisted = living(time.at).filter(({ handle }) => !found.has(handle));
-    // A ceremony's transcript and a table are there to name keys that are gone.
+    // Transcripts of ceremonies and tables of labels are meant to name deleted keys too.
     const namesDeleted = keys.some(({ inLog, source }) => inLog === 'deleted' && source !== 'list');
     const contradicted = keys.filter(({ inLog }) => inLog === 'other').length;
     // Clusters give out the same handles, so some numbers agree by chance.
@@ -119,7 +119,7 @@ function keysByOwner(
   );
 }
 
-/** A page continues the unfinished list that has its time, its user and its total. */
+/** Groups pages into lists. A page continues the unfinished list with the same time, user and total. */
 function pageRuns(listings: readonly NamedListing[]): readonly PageRun[] {
   const runs: PageRun[] = [];
   const unfinished = new Map<string, PageRun>();
@@ -143,7 +143,7 @@ function pageRuns(listings: readonly NamedListing[]): readonly PageRun[] {
   return runs;
 }
 
-/** A crypto user sees the keys that they own, those shared with them, and all public keys. */
+/** Infers whose keys a list covers. A crypto user sees their own keys, those shared with them, and all public keys. */
 function ownersOf(
   record: LoggedCluster,
   { keys, user }: PageRun,

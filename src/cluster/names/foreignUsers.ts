@@ -4,7 +4,7 @@ import { userKey } from '../../log/event/who';
 import type { ListedUser, ListingTime } from '../../log/listings/listing';
 import type { LoggedCluster } from './loggedCluster';
 
-/** Most clusters have these, so they tie a list to none. */
+/** Most clusters have these users, so they do not identify one. */
 const usualNames: ReadonlySet<string> = new Set(['admin', 'app_user', 'kmsuser']);
 
 /** Whether the list and the log each have users of their own, and none in common. */

@@ -24,7 +24,7 @@ import {
 export interface Spread {
   /** The cluster's HSMs that are not known to have it; null if HSMs cannot be told apart. */
   readonly notOn: readonly string[] | null;
-  /** Whether the log of one of those goes on after its creation, and so could have shown it. */
+  /** Whether an HSM in `notOn` kept logging after the creation, and so could have shown the user or key. */
   readonly isMissing: boolean;
   /** What a listing says about its cluster coverage. */
   readonly coverage: 'full' | 'partial' | null;
@@ -39,7 +39,7 @@ export interface InventoryKey extends NamedKeyState, Spread {
   readonly inferredSharedWith: readonly string[] | null;
   readonly lastExport: number | null;
   readonly exportEvent: Place | undefined;
-  /** Whether that event names another key too, which may be the one that left. */
+  /** Whether that event names another key too, which may be the exported one. */
   readonly isExportUnsure: boolean;
   /** Whether the log has every event since its creation. */
   readonly isFullyLogged: boolean;
@@ -181,7 +181,7 @@ function* visitCommands(
   });
 }
 
-/** What names its handle before this time is about an earlier key. */
+/** When a key got its handle. Earlier events with that handle are about another key. */
 function beginOf(
   { record }: RecordFacts,
   { made, handle, event }: NamedKeyState,

@@ -8,7 +8,7 @@ import type { InventoryKey, InventoryUser } from './inventory';
 
 /** A cell as people read it. */
 export interface InventoryCell {
-  /** What sorts it and what rules test; null if there is none. */
+  /** The value for sorting and for rules; null if there is none. */
   readonly value: string | number | boolean | null;
   /** Printable. Missing for what is unknown, and for a time, which each view writes in its own way. */
   readonly text?: string;
@@ -22,11 +22,11 @@ export interface InventoryColumn<Row> {
   readonly form?: 'time' | 'term';
   /** The first `schemas/state-N` that has it. JSON and CSV of `state` lack the others. */
   readonly version?: 1 | 2;
-  /** Tables for people leave it out, mostly because another column tells it. */
+  /** Tables for people leave it out, mostly because another column covers it. */
   readonly isDetail?: boolean;
-  /** What the log suggests, where that is more than the row's own value says. */
+  /** Infers a cell from the log, if that says more than the row's own value. */
   infer?(row: Row): InventoryCell | undefined;
-  /** Words for a value that does not speak for itself. */
+  /** Formats a value that is not self-explanatory. */
   word?(row: Row): InventoryCell | undefined;
 }
 
@@ -184,7 +184,7 @@ function lockByPasswords({ locked, lockedOut }: InventoryUser): InventoryCell | 
   return { value: true, text: l10n.t('Yes'), look: 'inferred', why };
 }
 
-/** On how many HSMs it is. The log shows absence only for what it saw created. */
+/** How many HSMs hold a user or key. The log can show an absence only if it has the creation. */
 function spread({ on, notOn, isMissing, coverage }: Held): InventoryCell | undefined {
   const total = on.length + (notOn?.length ?? 0);
   const text = total === 1 ? l10n.t('1 HSM') : l10n.t('{0} of {1} HSMs', on.length, total);

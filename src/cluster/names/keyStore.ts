@@ -90,7 +90,7 @@ export class KeyStore {
   }
 }
 
-/** Drops what is known to be of other clusters. @param cluster its id, if it is known */
+/** Removes the parts of a listing that belong to other clusters. @param cluster its id, if it is known */
 export function ofCluster(listing: NamedListing, cluster: string | undefined): NamedListing {
   const { keyStoreCalls, clusters = [] } = listing;
   const otherCluster = cluster && clusters.find((one) => one !== cluster);
@@ -101,7 +101,7 @@ export function ofCluster(listing: NamedListing, cluster: string | undefined): N
     ...(keyStoreCalls && {
       keyStoreCalls: keyStoreCalls.filter((call) => call.cluster === cluster),
     }),
-    // Calls about other clusters show whose a backup is.
+    // Calls about other clusters stay, because they show which cluster a backup belongs to.
     ...(listing.calls && { calls: { ...listing.calls, cluster } }),
   };
 }

@@ -64,7 +64,7 @@ function byHandle(record: LoggedCluster, call: KeyStoreCall): KeyStorePair | und
   return isOver || (creator !== undefined && !isKmsUser(creator)) ? undefined : { call, life };
 }
 
-/** Pairs a call and an event of `kmsuser` if each is the other's only candidate. An unknown sender is a rival. */
+/** Pairs a call with an event of `kmsuser` if each is the other's only candidate, counting unknown senders' too. */
 function byTime(
   record: LoggedCluster,
   calls: readonly KeyStoreCall[],

@@ -29,7 +29,7 @@ export function firstSeen({ marks }: KeyLife): number {
   return marks[0]?.time ?? -Infinity;
 }
 
-/** Finds the life of a handle that a listing means. */
+/** Finds the key of the record that a listed handle refers to. */
 export function compareKey(record: LoggedCluster, key: ListedKey, time: ListingTime): ComparedKey {
   const { handle, source, facts } = key;
   const lives = record.keys.withHandle(handle);
@@ -90,7 +90,7 @@ function hasOtherOwner(record: LoggedCluster, life: KeyLife, { owner }: KeyFacts
   return creator !== undefined && !isSameUser(creator, owner);
 }
 
-/** A cluster is backed up at least every 24 hours, so a log that ends earlier was saved before the listing. */
+/** Whether the log was saved before the listing. A current log has a backup at least every 24 hours. */
 export function endsEarly({ last }: LoggedCluster, { from }: ListingTime): boolean {
   return last < from - day;
 }
@@ -112,7 +112,7 @@ export function lastSeen({ marks, made }: KeyLife): number {
   return marks.at(-1)?.time ?? made?.time ?? NaN;
 }
 
-/** Whether a life of a handle is the one that a label names. */
+/** Whether a key of the record is the one that a label names. */
 export function isLifeOf({ from, to }: LabelledKey, life: KeyLife): boolean {
   return from <= lastSeen(life) && lastSeen(life) < to;
 }

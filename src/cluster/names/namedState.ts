@@ -46,7 +46,7 @@ export interface NamedState extends ClusterState {
   readonly listings: readonly ListingState[];
 }
 
-/** Like `stateAt`, and with the keys and users that only a listing has. @param at Unix µs, inclusive */
+/** Like `buildClusterState`, and with the keys and users that only a listing has. @param at Unix µs, inclusive */
 export function namedStateAt(record: ClusterRecord, at: number): NamedState {
   const { names } = record;
   const state = stateAt(record, at);
@@ -89,7 +89,7 @@ export function namedStateAt(record: ClusterRecord, at: number): NamedState {
   };
 }
 
-/** A listed lock says nothing about a time from which a login separates it. */
+/** Whether a user is locked at a time; null if a login lies between that time and the listed lock. */
 function lockAt(
   user: NamedUser | undefined,
   logins: NumberList | undefined,
@@ -103,7 +103,7 @@ function lockAt(
   return last >= 0 && logins.at(last) > from ? null : true;
 }
 
-/** Whether a key that the log does not have at a time exists then all the same. */
+/** Whether a listing shows that a key exists at a time, although the log does not. */
 function isThere(record: ClusterRecord, key: NamedKey, at: number): boolean {
   if (key.source !== 'list' || key.inLog === 'deleted') return false;
   if (key.life !== undefined) return key.life.wentUnseen && key.isToken !== false;
@@ -118,7 +118,7 @@ function isUnseen(record: ClusterRecord, { name, listing }: NamedUser, at: numbe
   return !isKnown && mayBeOlder(record, listing, at);
 }
 
-/** What is listed but in no event counts as older than the log, unless the log has the cluster's beginning. */
+/** A listed user or key without events is taken to predate the log, unless the log begins with the cluster. */
 function mayBeOlder(record: ClusterRecord, { time }: ComparedListing, at: number): boolean {
   return !record.isFromStart || at >= Math.min(time.from, record.last);
 }

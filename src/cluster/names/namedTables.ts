@@ -97,7 +97,7 @@ const firstColumns: Readonly<Record<string, readonly string[]>> = {
   listings: [],
 };
 
-/** One of the `inventoryTables` as people read it. What is inferred fills the gaps, and says so. */
+/** Formats an inventory table for people. Inferred values fill empty cells, and are marked. */
 export function withInferences(table: RecordTable): RecordTable {
   const all = Object.entries(columnsOf(table.name) ?? {}).filter(([, one]) => !one.isDetail);
   const filled = new Set<string>();
@@ -116,7 +116,7 @@ export function withInferences(table: RecordTable): RecordTable {
   return { ...read, columns: { ...ordered, ...Object.fromEntries(added) } };
 }
 
-/** Orders the columns of users, keys or listings for people, and words their flags and labels. */
+/** Orders the columns of users, keys or listings for people, and formats their flags and labels. */
 export function forReading(table: RecordTable): RecordTable {
   const first = firstColumns[table.name];
   if (first === undefined) return table;

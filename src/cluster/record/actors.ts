@@ -46,8 +46,8 @@ function isOfService({ facts, sequence }: EventReader, start: LoginStart | undef
 }
 
 /**
- * What tells apart senders without a name: the user id, or else the connection. The service copies keys
- * too, and only successful work on keys and users shows that someone is logged in on a connection.
+ * Identifies a sender whose name is unknown, by its user id or else its connection. The service copies keys too, so
+ * only successful work on keys and users shows that someone is logged in on a connection.
  */
 export function traceOf(
   event: EventReader,
@@ -95,8 +95,7 @@ export function actorOf(
   const login = hsmLogins && unlessNaN(hsmLogins.event.at(hsmLogin));
   if (name !== undefined)
     return { name, sure: 'recorded', login: user === name ? login : undefined };
-  // No source says which user a quorum command prints. As far as is known, it is the logged-in
-  // user.
+  // No source says which user a quorum command prints. As far as is known, it is the logged-in user.
   const likely = event.facts.isUserUnstated ? event.user : undefined;
   const isKnown = user !== undefined && start?.isDoubtful(hsmLogin, event.sequence) === false;
   if (isKnown) {
@@ -124,11 +123,11 @@ interface NameLife {
 
 /** Maps the `User id` of newer firmware to names, learned from events that print both. */
 export class UserIds {
-  /** By `LoginStart.hsmNumber`. */
+  /** By `BootConnections.hsmNumber`. */
   private readonly hsms: (Map<string, Timeline<NameLife>> | undefined)[] = [];
   /** The users that have had each id on any HSM. */
   private readonly everywhere = new Map<string, Set<NameLife>>();
-  /** The latest of each name. */
+  /** The latest user with each name. */
   private readonly lives = new Map<string, NameLife>();
   /** Counts learned names. Each also applies to earlier events. */
   learned = 0;

@@ -26,7 +26,7 @@ import type { EventTable } from '../../log/table/eventTable';
 import { tallyOf } from '../../log/table/pieceTally';
 import { hsmOf } from './replay/startEvents';
 
-/** The start is undefined if the log mixes several HSMs. */
+/** The boot is undefined if the log mixes several HSMs. */
 type LogReader = StartReader<ReplayStart | undefined>;
 
 /**
@@ -40,9 +40,7 @@ export class ClusterRecord {
   private knownFormerNames: FormerNames | undefined;
   /** By log number. */
   private readonly readers: (LogReader | undefined)[] = [];
-  /**
-   * Keeps its identity as the logs grow, unless new events change the sender of earlier commands.
-   */
+  /** A token for caches. It is replaced only when new events change the sender of earlier commands. */
   readonly answers: object;
   readonly logins: LoginList;
   readonly keys: KeyLives;
@@ -165,14 +163,14 @@ export class ClusterRecord {
     return name === undefined ? own : { name, sure: 'inferred', login: undefined };
   }
 
-  /** For a command whose sender has no name: its user id or its connection, if either can be relied on. */
+  /** Identifies an unnamed sender by its user id or its connection, if either is reliable. */
   traceOf(event: Place): string | ConnectionSession | undefined {
     const { fields, start } = this.eventAt(logOf(event), rowOf(event));
     const trace = traceOf(fields, start);
     return typeof trace === 'object' && this.layout.isOther ? undefined : trace;
   }
 
-  /** How well the session handles fit what inferred senders rest on. */
+  /** How well the session handles fit the layout that is assumed for inferring senders. */
   get layout(): SessionLayout {
     return this.tables.layout;
   }
@@ -192,10 +190,7 @@ export class ClusterRecord {
     return this.by(logOf(event), rowOf(event));
   }
 
-  /**
-   * The events that identify a command's sender: a login, a logout, or the same command on another
-   * HSM.
-   */
+  /** The events that identify a command's sender: a login, a logout, or the same command on another HSM. */
   actorEvidence(event: Place): readonly Place[] {
     const onHsm = (command: Place): readonly Place[] => {
       const hsmLogin = this.hsmLoginOf(command);
@@ -286,7 +281,6 @@ export class ClusterRecord {
     return this.tables.copies.originalOf(placeOf(log, row));
   }
 
-  /** Calls `visit` with each copy and its original. */
   visitCopies(visit: (copy: Place, original: Place) => void): void {
     this.tables.copies.visit(visit);
   }
@@ -306,7 +300,7 @@ export class ClusterRecord {
   }
 
   /**
-   * Includes the beginning of a log that has expired: see `Gap.isBeginning`. If the record
+   * Includes the beginning of a log that has expired: see `HsmGap.isBeginning`. If the record
    * `isMixed`, only HSMs that are known by name have gaps.
    */
   get gaps(): readonly Gap[] {
@@ -342,10 +336,7 @@ function* replayOf(logs: readonly RecordLog[], scope: ReplayScope, before?: Repl
   return replay;
 }
 
-/**
- * The time of an HSM's last event at or before `time`, Unix µs, or -Infinity. Skips pieces by their
- * time range.
- */
+/** The time of an HSM's last event at or before `time`, Unix µs, or -Infinity. Skips pieces by their time range. */
 function lastEventTime(logs: readonly RecordLog[], hsm: string, time: number): number {
   const pieces: { log: RecordLog; from: number; to: number; latest: number }[] = [];
   for (const log of logs) {

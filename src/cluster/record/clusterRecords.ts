@@ -47,7 +47,7 @@ export class ClusterRecords {
     );
   }
 
-  /** See `ClusterRecord.by`. */
+  /** See `ClusterRecord.senderAt`. */
   by(log: number, row: number, needsLogin = true): Actor {
     const { part, log: own } = this.placeOf(log);
     const actor = part.record.by(own, row, needsLogin);
@@ -62,7 +62,7 @@ export class ClusterRecords {
     return this.parts.reduce((spelled, { record }) => record.userName(spelled), name);
   }
 
-  /** See `ClusterRecord.copyOf`. */
+  /** See `ClusterRecord.originalOf`. */
   copyOf(log: number, row: number): Place | undefined {
     const { part, log: own } = this.placeOf(log);
     const original = part.record.copyOf(own, row);
@@ -77,7 +77,6 @@ export class ClusterRecords {
     return named;
   }
 
-  /** Calls `visit` with each copy and its original. */
   visitCopies(visit: (copy: Place, original: Place) => void): void {
     for (const part of this.parts) {
       part.record.visitCopies((copy, original) => visit(among(part, copy), among(part, original)));
@@ -95,10 +94,7 @@ function among({ logs }: Part, event: Place): Place {
   return placeOf(logs[logOf(event)] ?? 0, rowOf(event));
 }
 
-/**
- * Groups log numbers by cluster. Logs without one join the only known cluster, or else form their
- * own group.
- */
+/** Groups log numbers by cluster. Logs without one join the only known cluster, or else form their own group. */
 function byCluster(logs: readonly RecordLog[]): readonly (readonly number[])[] {
   const known = new Set(logs.flatMap(({ cluster }) => cluster ?? []));
   const [only] = known.size === 1 ? known : [];

@@ -7,9 +7,7 @@ import { Has, type Shape, type ShapeFacts } from '../../log/scan/shape';
 import type { EventTable } from '../../log/table/eventTable';
 import type { ExactNumber } from '../../log/text/exactNumber';
 
-/**
- * Newer firmware adds a version suffix to some opcodes: `CN_WRAP_KEY2`, `CN_ENCRYPT_SESSION_V2`.
- */
+/** Newer firmware adds a version suffix to some opcodes: `CN_WRAP_KEY2`, `CN_ENCRYPT_SESSION_V2`. */
 const variant = /(?:_V)?\d+$/;
 
 /** The name that AWS documents: `CN_WRAP_KEY` for `CN_WRAP_KEY2`. */
@@ -121,10 +119,10 @@ export function commandFacts(shape: Shape): CommandFacts {
   };
 }
 
-/** Where the key lines differ, the dashboard of AWS's SIEM sample goes by `Key Handle` for these. */
+/** For these verbs, `Key Handle` wins over the other key lines, as in the dashboard of AWS's SIEM sample. */
 const byKeyHandle: ReadonlySet<Verb | undefined> = new Set(['delete', 'share']);
 
-/** The keys that a command was run on, unless it was `otherKeyOf`. */
+/** The keys that a command most likely ran on. `readOtherKey` gives the alternative, if there is one. */
 export function keysOf(table: EventTable, row: number): readonly ExactNumber[] {
   const secret = table.exactHandle(row, 'privateKey');
   const publicKey = table.exactHandle(row, 'publicKey');
@@ -136,7 +134,7 @@ export function keysOf(table: EventTable, row: number): readonly ExactNumber[] {
   return older === 0 ? [] : [older];
 }
 
-/** Newer firmware may print a `Key Handle` that differs from the older lines. No source says which is meant. */
+/** The less likely key, if `Key Handle` differs from the older key lines. No source says which is meant. */
 export function otherKeyOf(table: EventTable, row: number): ExactNumber | undefined {
   if (table.exactHandle(row, 'key') === 0) return undefined;
   const keys = keysOf(table, row);

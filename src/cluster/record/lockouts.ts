@@ -14,7 +14,7 @@ export const lockoutThreshold = 5;
 interface Attempts {
   /** By HSM, the wrong passwords in a row. */
   readonly inRow: Map<string, number>;
-  /** The places of those that may have locked the user, and that nothing has confirmed or refuted. */
+  /** The failed logins that may have locked the user, and that no later event has confirmed or refuted. */
   locks: number[];
 }
 
@@ -27,7 +27,7 @@ interface UserEvent {
 
 /** Counts wrong passwords per user and HSM, in events that come in time order. */
 export class Lockouts {
-  /** The places of the events that most likely locked a user. */
+  /** The events that most likely locked a user. */
   readonly locked = new Set<number>();
   /** By `userKey`. */
   private readonly users = new Map<string, Attempts>();

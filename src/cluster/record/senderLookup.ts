@@ -9,7 +9,6 @@ export interface SenderLog extends Pick<RecordLog, 'table'> {
   readonly stream?: string | undefined;
 }
 
-/** The cache size. */
 const maxRemembered = 4096;
 
 /** Looks up senders in bulk. Nearby events with the same result share one object. */
@@ -31,7 +30,7 @@ export class SenderLookup {
     return copyOf === undefined ? who : { ...who, copyOf: this.nameOf(copyOf) };
   }
 
-  /** Like `of`, but much faster because it omits `login` and `copyOf`. */
+  /** Like `find`, but much faster because it omits `login` and `copyOf`. */
   withoutEvidence(log: number, row: number): Who {
     const { name, sure } = this.records.by(log, row, false);
     return name === undefined ? nobody : this.who(name, sure, undefined);

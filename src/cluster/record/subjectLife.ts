@@ -26,7 +26,7 @@ export type LifeSubject =
 /**
  * All events that involve a key or a user (as sender or target), in time order.
  * @param subject undefined for all of `distinct`
- * @param distinct the rows of each log that are no duplicates. Defaults to all.
+ * @param distinct the rows of each log that are not duplicates. Defaults to all.
  */
 export function lifeOf(
   record: ClusterRecord,

@@ -33,7 +33,7 @@ export function areOfOneStart(
   );
 }
 
-/** In µs. An HSM's clock gets adjusted, but hardly ever this far back. */
+/** An HSM's clock gets adjusted, but hardly ever this far back. */
 export const maxClockSetbackUsecs = 60_000_000;
 
 /** In a shorter run, numbers from two HSMs could be consecutive by chance. */
@@ -74,7 +74,6 @@ interface RowTest {
   fits(event: EventReader): boolean;
 }
 
-/** So many rows are tested between two steps. */
 const rowsPerStep = 16_384;
 
 function* allFit(table: EventTable, rows: Uint32Array, test: RowTest): Steps<boolean> {
@@ -97,14 +96,14 @@ function* allFit(table: EventTable, rows: Uint32Array, test: RowTest): Steps<boo
 class Numbering implements RowTest {
   /** Whether no number is left out between the first and the last. */
   isWhole = true;
-  /** With the one before the first number. */
+  /** The number of gaps, including one before the first event. */
   gaps = 0;
   private next = Infinity;
   private partition = 0;
   /** How often the partition changes, and how often it does so from one number to the next. */
   private changes = 0;
   private turns = 0;
-  /** Of the last event that has a time. */
+  /** The sequence number and time of the last event that has a time. */
   private number: ExactNumber | undefined;
   private latest = -Infinity;
 
@@ -113,7 +112,7 @@ class Numbering implements RowTest {
     return this.changes === 0;
   }
 
-  /** Whether partitions share one run of numbers, so that the first byte means something else. */
+  /** Whether partitions share one run of numbers, so that a session handle's first byte is not the HSM. */
   get takesTurns(): boolean {
     return this.turns >= minConsecutive;
   }

@@ -3,12 +3,12 @@ import type { Steps } from '../../log/slices';
 import { ClusterRecord } from '../record/clusterRecord';
 import type { AuditLog } from '../../log/table/auditLog';
 
-/** Who did what, based on this log alone. For a long log, run `ownRecordSteps` first. */
+/** Who did what, based on this log alone. For a long log, run `prepareSingleLogRecord` first. */
 export function ownRecord({ table, lookups }: AuditLog): ClusterRecord {
   return lookups.once('record', () => new ClusterRecord([{ table, name: '' }]));
 }
 
-/** Builds the record of `ownRecord` in steps of about 1 ms. */
+/** Builds the record of `getSingleLogRecord` in steps of about 1 ms. */
 export function* ownRecordSteps({ table, lookups }: AuditLog): Steps<void> {
   if (lookups.has('record')) return;
   const { length } = table;

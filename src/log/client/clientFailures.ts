@@ -25,7 +25,9 @@ export interface ClientFailure {
   readonly count: number;
   /** The call that failed as a result, if a later line reports it. */
   readonly result?: PlacedLine | undefined;
-  /** Its other lines: what a tool prints around it, the log message above an exception, the frame that names the HSM. */
+  /**
+   * Its other lines: what a tool prints around it, the log message above an exception, the frame that names the HSM.
+   */
   readonly related: readonly PlacedLine[];
   /** After repeated connection attempts, the line that reports success. */
   readonly connected?: PlacedLine | undefined;
@@ -52,9 +54,9 @@ interface Counted {
 
 /** Attempts of one process to connect to one HSM. */
 interface Attempts {
-  /** The first, until a retry makes it count. */
+  /** The first attempt, which is counted only once a retry follows. */
   uncounted: SeenLine | undefined;
-  /** Of the latest, in Unix ms; NaN if it has none. */
+  /** The time of the latest attempt, Unix ms; NaN if it has none. */
   time: number;
 }
 
@@ -62,11 +64,11 @@ interface FailedLine {
   readonly sample: ClientLine;
   readonly time: number;
   readonly failure: Counted;
-  /** In the current piece; -1 if it is before. */
+  /** Its row in the current piece; -1 if it is in an earlier one. */
   row: number;
   readonly index: number;
   readonly thread: number;
-  /** The `index` of the line that stands for it. */
+  /** The `index` of the failure's lead line. */
   readonly lead: number;
 }
 
@@ -87,15 +89,15 @@ export class ClientFailures {
 
   private readonly chains: ErrorChains;
   private latest: FailedLine | undefined;
-  /** What `latest` was at a line of an open report, which is counted only when its source goes on. */
+  /** The value of `latest` when each line was read. Its report is counted later, once the next one begins. */
   private readonly before = new WeakMap<SeenLine, FailedLine>();
   /** The number of rows in earlier pieces. */
   private rowsBefore = 0;
   private others = 0;
 
   /**
-   * @param isAllOurs whether every error counts, as in a text that somebody asks about
-   * @param join receives the rows of each error, counted through all pieces, and the one that stands for them
+   * @param isAllAboutHsm whether every error counts, as in a text that somebody asks about
+   * @param join receives the rows of each error, numbered across all pieces, and its lead row
    */
   constructor(
     isAllOurs = false,
@@ -108,7 +110,7 @@ export class ClientFailures {
   addPiece(piece: ClientPiece, wanted?: Uint8Array): void {
     this.addRows(piece, piece.samples.map(roleOf), wanted);
     this.forgetFollowed(piece.columns.threads);
-    // A line that is not decoded would keep its piece in memory.
+    // Decode the lines that are kept, or they would hold their piece in memory.
     for (const { uncounted } of this.tries.values())
       if (uncounted?.piece !== undefined) placed(uncounted);
     this.chains.endPiece();
@@ -214,7 +216,7 @@ export class ClientFailures {
     return failure;
   }
 
-  /** Quotes the lines of the first occurrence, and of later ones the failures that are new. */
+  /** Adds a line to `related`: any line of the first occurrence, and only new failures of later ones. */
   private quote(seen: SeenLine, { count, related }: Counted): void {
     const { key } = seen.role;
     const isNew = isFailure(seen) && !related.some((one) => one.key === key);
@@ -267,7 +269,7 @@ export class ClientFailures {
     }
   }
 
-  /** @returns whether the line tells of that failure too */
+  /** Joins a line to the failure above if it is its return code or a repetition. @returns whether it did */
   private addTo(above: FailedLine, seen: SeenLine): boolean {
     const { line, time, role } = seen;
     if (isReturn(line) && !isReturn(above.sample)) {
@@ -295,7 +297,7 @@ export class ClientFailures {
     const known = this.found.get(key);
     if (known !== undefined) {
       known.count++;
-      // An error is counted when its source goes on, which may be after a later one of another source.
+      // Reports of different sources may close out of order.
       if (seen.at < known.first.at) known.first = placed(seen);
       if (seen.at < known.last.at) return known;
       known.last.at = seen.at;
@@ -353,7 +355,7 @@ function followsFrom(above: FailedLine | undefined, seen: SeenLine, start = seen
   const isNext = start.index - above.index <= reach.call && !(Math.abs(ms) > 1000);
   if (!isNext || line.thread !== undefined || sample.thread === undefined) return false;
   if ((line.function ?? sample.function) !== (sample.function ?? line.function)) return false;
-  // A vague line is no news after a call that has failed.
+  // A vague line adds nothing after a call that has failed.
   if (isReturn(sample) && role.weight === Weight.vague) return true;
   return [sample, cause].some((one) => sameness(one) === sameness(line));
 }

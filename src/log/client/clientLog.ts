@@ -11,7 +11,7 @@ export type MixedValues = Readonly<
 export interface ClientLog extends ClientRows {
   /** Unix µs by row; NaN for a line without a time. */
   readonly times: Float64Array;
-  /** By row, how far on the line is that stands for its error; 0 for that line and for any other. */
+  /** By row, the distance to the lead line of its error; 0 for a lead line and for lines outside errors. */
   readonly toLead: Int32Array;
   readonly mixedValues: MixedValues;
   readonly failures: readonly ClientFailure[];

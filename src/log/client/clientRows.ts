@@ -9,10 +9,7 @@ export interface ClientRows {
    * mixed they also have the same HSM address, key and codes, and explained messages differ only in other numbers.
    */
   readonly kinds: Uint32Array;
-  /**
-   * One line per kind. In a whole log it is the first, with address and key removed if the kind is
-   * mixed.
-   */
+  /** One line per kind. In a whole log it is the first, with address and key removed if the kind is mixed. */
   readonly samples: readonly ClientLine[];
   /**
    * Whether rows of this kind differ in address, key or codes, so that `line` is needed. This

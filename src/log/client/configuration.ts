@@ -61,10 +61,7 @@ function settingAt(parent: Node | undefined, ...path: string[]): Setting | undef
     : undefined;
 }
 
-/**
- * Warns about addresses that match no HSM in the cluster. A cluster without an id is identified by
- * its addresses.
- */
+/** Warns about addresses that match no HSM in the cluster. A cluster without an id is identified by its addresses. */
 export function addressWarnings(
   { id, addresses }: ConfiguredCluster,
   listed: readonly ListedCluster[],

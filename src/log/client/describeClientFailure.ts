@@ -51,7 +51,7 @@ export function failureTitle(failure: ClientFailure, iso?: IsoTime): string {
 
 /** A message may end with its own remedy, so only a very long one is cut. */
 const maxTitleLength = 900;
-/** A longer line loses its packages, and one of twice this length what it has long before its known message. */
+/** Above this length, package names are dropped. Above twice this, so is the text far before the known message. */
 const usualLength = 160;
 /** How much of a long line to keep before its known message or code. */
 const leadLength = 60;

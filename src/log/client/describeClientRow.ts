@@ -64,7 +64,7 @@ export function describeClientRow(
   };
 }
 
-/** Links to the line that tells the cause, and quotes it unless the title does. */
+/** Links to the line that gives the cause, and quotes it unless the title does. */
 function causePhrase(cause: ClientLine, titleValue: string, line: number | undefined): Phrase {
   const words = failureWords(cause);
   const where =

@@ -1,10 +1,10 @@
-/** Divides the errors of a log into reports, where no thread of the SDK does. */
+/** Groups error lines into reports, for lines that have no thread id of the SDK to group them by. */
 import { claim, ErrorReport, type LinePlace, type SeenLine } from './errorReport';
 import type { ClientPiece } from './indexing/clientPiece';
 import { lineShape } from './lines/errorForms';
 import { sourceOf } from './lines/lineSource';
 
-/** Where the errors of all sources are counted. */
+/** Receives the finished reports of all sources. */
 export interface Tally {
   count(report: ErrorReport): void;
   /** Given if the rows of each error are wanted, which takes longer. */
@@ -19,14 +19,14 @@ const maxSources = 900;
  * names the HSM, or if a tool ends with it.
  */
 export class ErrorChains {
-  /** By `sourceKey`. */
+  /** By source key. */
   private readonly reports = new Map<number, ErrorReport>();
-  /** Those of them that follow the ordinary lines below. */
+  /** The open reports that also need to see the ordinary lines below them. */
   private readonly following = new Map<number, ErrorReport>();
   /** The last source that a line has named. The later lines of a message do not repeat it. */
   private source = 0;
 
-  /** @param isAllOurs whether every error is a failure */
+  /** @param isAllAboutHsm whether every error is a failure */
   constructor(
     private readonly tally: Tally,
     private readonly isAllOurs: boolean,
@@ -65,7 +65,7 @@ export class ErrorChains {
     if (shape === 'command' && report.isOutput) this.close(source, true);
   }
 
-  /** A line that is not decoded would keep its piece in memory. */
+  /** Call after each piece, so that it can be freed. */
   endPiece(): void {
     for (const report of this.reports.values()) report.releasePiece();
   }

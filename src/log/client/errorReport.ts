@@ -23,7 +23,7 @@ export interface LinePlace {
 
 /** A line that is decoded only if it is kept: most are only counted. */
 export interface SeenLine extends LinePlace {
-  /** While `piece` is set, only a line with the same meaning. */
+  /** While `piece` is set, this is only a sample with the same meaning. */
   line: ClientLine;
   role: Role;
   piece: ClientPiece | undefined;
@@ -42,7 +42,7 @@ export function placed(seen: SeenLine): PlacedLine {
 
 /** The lines of one answer, or of one stack trace, are at most this far apart. */
 const maxTraceLines = 200;
-/** And those of a message that goes on in indented lines. */
+/** The lines of a message that continues with indentation are at most this far apart. */
 const maxIndentedLines = 5;
 /** How many ordinary lines may stand between two lines of an error. */
 const maxGap = 3;
@@ -50,7 +50,8 @@ export const maxQuoted = 12;
 
 /**
  * The lines in which one source reports one error: a log message with its exception, frames and causes, an `error_code`
- * with its `data`, or all that a tool prints about one fault.
+ * with its `data`, or all that a tool prints about one fault. Each process or container has its own report, because
+ * their lines interleave.
  */
 export class ErrorReport {
   /** The most specific line. */
@@ -61,11 +62,10 @@ export class ErrorReport {
   readonly listed: PlacedLine[] = [];
   /** The `index` of each of its lines, as far as they were followed. */
   readonly rows: number[];
-  /** Whether it is about the HSM. */
   isOurs: boolean;
   /** The PKCS #11 function that a frame names. */
   call: string | undefined;
-  /** What its next line can belong to. */
+  /** The part of the error that is being read, which decides what the next line can be. */
   private part: 'output' | 'message' | 'traceback' | 'exception' | 'caution';
   private last: SeenLine;
   /** Its last line of any kind, and the ordinary lines below that. */
@@ -74,7 +74,7 @@ export class ErrorReport {
   private isOver = false;
   /** The `index` of its first line after the latest pause. */
   private resumed = 0;
-  /** Its lead as long as it was a tool's output. */
+  /** The lead line at the time when `part` was last `output`. */
   private printed: SeenLine | undefined;
 
   constructor(readonly first: SeenLine) {
@@ -98,7 +98,7 @@ export class ErrorReport {
     return !this.isOver && index - this.end.index <= maxTraceLines;
   }
 
-  /** Whether it tells of no error: a caution, the warnings of a command that went on, or frames alone. */
+  /** Whether it reports no error: a caution, the warnings of a command that went on, or frames alone. */
   get isHarmless(): boolean {
     if (this.part === 'caution' || (this.lead.role.weight === Weight.frame && !this.isOurs))
       return true;
@@ -109,12 +109,12 @@ export class ErrorReport {
     );
   }
 
-  /** A line that is not decoded would keep its piece in memory. */
+  /** Decodes the lines that are kept, or they would hold their piece in memory. */
   releasePiece(): void {
     for (const seen of [this.first, this.last, ...this.lines]) placed(seen);
   }
 
-  /** Takes note of a line that is no error. */
+  /** Handles a line that is not an error: it may extend the report or end it. */
   follow(place: LinePlace, shape: LineShape, decoded: () => ClientLine): void {
     if (shape === 'indented' && this.lists(place))
       this.listed.push({ line: decoded(), at: place.at });
@@ -125,7 +125,7 @@ export class ErrorReport {
     else this.isOver = this.gap.push(place.index) > maxGap;
   }
 
-  /** @returns whether the line belongs to it */
+  /** Adds a line if it belongs to this error. @returns whether it did */
   takes(seen: SeenLine): boolean {
     const { role } = seen;
     if (this.part === 'output') this.printed = this.lead;
@@ -166,7 +166,7 @@ export class ErrorReport {
     this.isOver = false;
   }
 
-  /** Whether an indented line at this place is one of `listed`. */
+  /** Whether an indented line belongs in `listed`. */
   private lists(place: LinePlace): boolean {
     const isBelow = this.gap.length === 0 && !this.isOver && !this.isAfterBlank(place);
     if (this.part !== 'output' || !isBelow || this.listed.length === maxIndentedLines) return false;
@@ -178,7 +178,7 @@ export class ErrorReport {
     return this.part === 'caution' && !this.isOver && !this.isAfterBlank(place);
   }
 
-  /** In an export, the lines of the file that have no row are JSON. */
+  /** Whether a blank line precedes a line. Not tested for dated lines: in an export, the skipped lines are JSON. */
   private isAfterBlank({ at, index, time }: LinePlace): boolean {
     return Number.isNaN(time) && at - this.end.at > index - this.end.index;
   }
@@ -245,7 +245,7 @@ export class ErrorReport {
     if (line.kind === 'node' && isSame) return true;
     // The trace below a tool's known failure may turn out to be another tool's.
     if (part !== 'output' && lead === this.printed && this.differsFrom(seen)) return false;
-    // Without its exception, as `grep` leaves it, a cause is a failure each time.
+    // If `grep` has removed the exceptions, each repetition of a cause is a separate failure.
     if (role.isCause) return !(first.role.isCause && this.has(seen));
     if (part === 'traceback') return isFailure(seen) || formOfLine(line) === 'exception';
     if (part === 'exception') return false;
@@ -266,7 +266,7 @@ export class ErrorReport {
     return (seen.role.isOutput || isPassedOn) && !this.isOver && !this.isAfterBlank(seen);
   }
 
-  /** Whether it has this line already. Lines that differ may tell the same vague thing. */
+  /** Whether the report already has a line. Vague lines are compared by text, as different ones may share a key. */
   private has({ line, role }: SeenLine): boolean {
     const isExact =
       role.is === 'error' || (role.weight >= Weight.vague && role.weight < Weight.message);
@@ -280,7 +280,6 @@ export class ErrorReport {
     return this.gap.length > 0 || (isQueued(this.last) && !isQueued(seen));
   }
 
-  /** Whether a line has a cause of its own. */
   private differsFrom(seen: SeenLine): boolean {
     const { lead } = this;
     const { line, role, index } = seen;
@@ -309,7 +308,9 @@ function mayBeLateCause(seen: SeenLine): boolean {
   return isException || isCause || isGuess || weight === Weight.loader || isQueued(seen);
 }
 
-/** Of two equals the first leads, unless the second is the exception or the cause that it only announces. */
+/**
+ * Whether a line replaces the lead. On equal weight the lead stays, unless it only announces this exception or cause.
+ */
 function outweighs({ line, role }: SeenLine, lead: SeenLine): boolean {
   if (role.weight !== lead.role.weight) return role.weight > lead.role.weight;
   if (role.weight === Weight.frame) return true;
@@ -317,7 +318,7 @@ function outweighs({ line, role }: SeenLine, lead: SeenLine): boolean {
   return (role.isException || role.isCause) && sameness(line) !== sameness(lead.line);
 }
 
-/** A tool begins with a bare `Error: ` too. */
+/** Whether a line begins a real exception. Tools print a bare `Error: ` too. */
 function isThrown({ line, role }: SeenLine): boolean {
   return role.isException && !(role.isOutput && formOfLine(line) === 'printed');
 }
@@ -331,7 +332,7 @@ export function isFailure({ role }: SeenLine): boolean {
   return role.is === 'failure';
 }
 
-/** Makes a line a failure of the client, although its own words do not show it. */
+/** Makes a line a failure of the client, although its own text does not show it. */
 export function claim(seen: SeenLine): void {
   if (isFailure(seen)) return;
   seen.line = asOurs(seen.piece?.worded(seen.row) ?? seen.line);

@@ -1,4 +1,4 @@
-/** The rows of an indexed log that are one error, and their one explanation. */
+/** Finds the rows of an indexed log that form one error, and explains them together. */
 import type { Description } from '../reference/description';
 import type { ClientLog } from './clientLog';
 import { causeOf, textsAbove } from './failureCauses';
@@ -9,7 +9,7 @@ import { describeClientLine } from './lines/describeClientLine';
 /** How far from a row its cause and its other lines are looked for, in rows. */
 export const maxDistance = 500;
 
-/** The rows that a row stands for, in the order of the file. */
+/** All rows of the error that has this lead row, in file order. */
 export function errorRows({ toLead, length }: ClientLog, lead: number): readonly number[] {
   const rows = [lead];
   for (const step of [-1, 1]) {
@@ -24,7 +24,7 @@ export function errorRows({ toLead, length }: ClientLog, lead: number): readonly
   return rows.sort((one, other) => one - other);
 }
 
-/** What a row means together with the rows that it stands for, and the line that tells its cause. */
+/** Explains a lead row together with the other rows of its error, and finds the line that gives the cause. */
 export function explainRow(
   log: ClientLog,
   row: number,

@@ -1,4 +1,4 @@
-/** Which line of a failure tells its cause. */
+/** Weighs the lines of a failure, to find the one that best gives its cause. */
 import type { ClientLine } from './lines/clientLine';
 import { isFailed, type Explanation } from './lines/describeClientLine';
 

@@ -20,7 +20,7 @@ interface Earlier {
   readonly ms: number;
 }
 
-/** Whether an earlier failure gives the cause that the advice on a line only guesses at. */
+/** Whether an earlier failure explains a line whose own advice only guesses at the cause. */
 export function givesCause({ cause, result, lines, ms }: Earlier, line: ClientLine): boolean {
   const { guessesAt: trouble, name } = explanationOf(line)?.fact ?? {};
   if (trouble === undefined || lines > reach.connection || Math.abs(ms) > maxDelayMs) return false;
@@ -59,7 +59,7 @@ export function causeOf(line: ClientLine, above: Iterable<string>): ClientLine |
   return undefined;
 }
 
-/** The remedy that the cause above a line puts in place of a guess, if there is one. */
+/** For a line whose advice is a guess, the remedy of the earlier error that caused it, if any. */
 export function remedyFromAbove(
   line: ClientLine,
   log: ClientRows,

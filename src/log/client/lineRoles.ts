@@ -19,14 +19,14 @@ export interface Role {
    */
   readonly is: 'connecting' | 'connected' | 'failure' | 'error' | 'trace' | 'traceback' | 'caution';
   readonly key: string;
-  /** See `Weight`. */
+  /** See `CauseWeight`. */
   readonly weight: number;
-  /** Whether it begins a stack trace, whose log message may have told the same. */
+  /** Whether it begins a stack trace, whose log message may have reported the same error. */
   readonly isException: boolean;
   readonly isCause: boolean;
   /** Whether a tool may have printed it. */
   readonly isOutput: boolean;
-  /** Whether it is a tool's warning in unknown words. */
+  /** Whether it is a tool's warning that no table explains. */
   readonly isWarning: boolean;
   /** Whether its advice only guesses at the cause. */
   readonly isGuess: boolean;
@@ -82,7 +82,7 @@ export function isGuess(line: ClientLine): boolean {
   return explanationOf(line)?.fact.guessesAt !== undefined;
 }
 
-/** Java names the call that returned a code only below it, in the stack trace. */
+/** The PKCS #11 function in a Java stack frame. The exception above it has only the code. */
 export function callInFrame({ message }: ClientLine): string | undefined {
   return /\bPKCS11\.(C_\w+)\(/.exec(message)?.[1];
 }
@@ -102,13 +102,13 @@ export function errorKey(line: ClientLine): string | undefined {
 /** As Java, Python, Node.js and .NET print it. */
 const exceptionStart = /^\s*(?:[\w.$]{0,200}(?:Exception|Error)|pkcs11\.exceptions\.\w+)(?::|$)/;
 
-/** Equal for the lines that tell of one error, whichever call or HSM they name. */
+/** A key that is equal for all lines about the same error, whichever call or HSM they name. */
 export const sameness = perSample(
   (line) =>
     explanationOf(line)?.fact.name ?? String(line.codes.find(isFailed)?.code ?? failureKey(line)),
 );
 
-/** The name of a line's error code, which is quick to find, or else its `sameness` if it is a failure. */
+/** The name of a line's error code, which is quick to find, or else its `errorIdOf` if it is a failure. */
 export function failureIn(line: ClientLine): string | undefined {
   const name = line.codes.find(isFailed)?.name;
   if (name !== undefined && reportsFailure(line)) return name;

@@ -9,20 +9,20 @@ import { isSameSource } from './lines/lineSource';
 interface Failed {
   readonly cause: ClientLine;
   result: ClientLine | undefined;
-  /** Of its last line, in the current piece; negative in an earlier one. */
+  /** The row of its last line in the current piece; negative if that is in an earlier one. */
   row: number;
   readonly time: number;
   readonly thread: number;
 }
 
-/** By cause, then by line: wording a remedy takes longer than printing a line. */
+/** Cached by cause, then by line, because formatting a remedy takes longer than printing a line. */
 const remedies = perSample((cause) => perSample((line) => remedyBelow(line, cause)));
 
-/** `remedyFromAbove` for a log that is streamed, without decoding its lines. */
+/** `findRemedyFromCause` for a log that is streamed, without decoding its lines. */
 export class NearbyRemedies {
   /** The latest failures, oldest first. */
   private readonly recent: Failed[] = [];
-  /** Of the last rows before the current piece. */
+  /** The thread keys of the last rows before the current piece. */
   private threadsBefore: readonly number[] = [];
 
   /** The remedies of a log's next piece, by row. Most rows have none. */

@@ -8,10 +8,10 @@ import type { UserNames } from '../tables/userNames';
 
 /** About a millisecond of work. */
 const eventsPerStep = 2048;
-/** A shorter jump ahead may be a pause, read on a host whose own clock is behind. In µs. */
+/** Only a longer jump ahead is redated. A shorter one may be a real pause, read on a host whose clock is behind. */
 const maxAhead = 30 * 86_400e6;
 
-/** Points at the next event of one start. */
+/** Points at the next event of one boot. */
 class Cursor implements ReplayEvent {
   place = NaN;
   time = NaN;
@@ -64,8 +64,9 @@ class Cursor implements ReplayEvent {
   }
 
   /**
-   * A jump into the future, or one that the next event takes back, would become the end of
-   * the log. It follows the event before it instead. A run of them keeps its pace.
+   * Moves an event that is dated far ahead to just after the previous one, or it would become the end of the log. This
+   * applies if its time is in the future, or if the next event goes back. A run of such events keeps its intervals. It
+   * is the only case in which the record replaces a printed time: see `ClusterRecord.timeOf`.
    */
   private redate(before: number, step: number): void {
     const { following, time } = this;
@@ -105,7 +106,7 @@ export interface EventVisitor {
 }
 
 /**
- * Merges the events of all starts by time, in steps. Within a start, sequence numbers decide the
+ * Merges the events of all boots by time, in steps. Within a boot, sequence numbers decide the
  * order; across HSMs it is only as accurate as the estimate of their clocks.
  * @param before the time of the last event already visited, Unix µs
  * @returns the time of the last event
@@ -129,7 +130,7 @@ export function* visitInOrder(
   return last.usecs;
 }
 
-/** An event that was cut before its reboot counter is a start of its own. It takes the first time of its HSM. */
+/** An event that was cut before its reboot counter is a boot of its own. It takes the first time of its HSM. */
 function lendFirstTimes(cursors: readonly Cursor[]): void {
   const firsts = new Map<ReplayStart['life'], number>();
   for (const { start, time } of cursors) {
@@ -144,7 +145,7 @@ function lendFirstTimes(cursors: readonly Cursor[]): void {
 function visitSome(heap: MergeHeap<Cursor>, last: { usecs: number }, visitor: EventVisitor): void {
   let { least: cursor, second } = heap;
   for (let visited = 0; visited < eventsPerStep && cursor !== undefined; visited++) {
-    // The first event of a start has none before it.
+    // The first event of a boot has none before it.
     const isAhead =
       cursor.time > cursor.now && last.usecs > 0 && cursor.time > last.usecs + maxAhead;
     if (Number.isNaN(cursor.time) || isAhead) cursor.time = last.usecs;

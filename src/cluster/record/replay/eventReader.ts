@@ -89,7 +89,7 @@ export class EventReader {
 
   get user(): string | undefined {
     const { user, target } = this.facts.shape;
-    // Beside a masked target, the sender would be taken for the target.
+    // If the target is masked, hide the sender too, or callers would take it for the target.
     return target >= 0 && this.userName(target) === undefined ? undefined : this.userName(user);
   }
 
@@ -116,14 +116,14 @@ export class EventReader {
     return type === 'CN_CRYPTO_USER' ? (this.targetType ?? type) : type;
   }
 
-  /** The first of `keysOf`, or 0. */
+  /** The first of `readCommandKeys`, or 0. */
   get key(): ExactNumber {
     const { privateKey, publicKey, key, wideKeys } = this.facts.shape;
     if (wideKeys || this.hasBothKeyForms) return keysOf(this.table, this.row)[0] ?? 0;
     return this.extra(privateKey) || this.extra(publicKey) || this.extra(key);
   }
 
-  /** `otherKeyOf`, or 0. */
+  /** `readOtherKey`, or 0. */
   get otherKey(): ExactNumber {
     return this.hasBothKeyForms ? (otherKeyOf(this.table, this.row) ?? 0) : 0;
   }
@@ -139,7 +139,7 @@ export class EventReader {
     return wideKeys || this.extra(publicKey) !== 0 ? (keysOf(this.table, this.row)[1] ?? 0) : 0;
   }
 
-  /** Tells `names` how this event spells its users, as reading either of them does. */
+  /** Registers the spelling of this event's users with `names`. Reading `user` or `targetUser` does so too. */
   learnNames(): void {
     this.userName(this.facts.shape.user);
     this.userName(this.facts.shape.target);

@@ -9,12 +9,12 @@ import { StartLogins } from './startLogins';
 
 /** The largest difference between two clocks that is looked for. */
 const maxOffset = 300_000_000;
-/** The largest that is believed when fewer than `minMatches` logins show it. */
+/** The largest offset that is accepted on the evidence of fewer than `minMatches` logins. */
 const maxWeakOffset = 5_000_000;
 const minMatches = 3;
 /** Logins whose differences are this close show the same offset. */
 const tolerance = 200_000;
-/** Another HSM usually records a login after `usualDelay`, and hardly ever after `longDelay`. */
+/** Another HSM usually records a login after `usualDelayUsecs`, and hardly ever after `longDelayUsecs`. */
 const usualDelay = 40_000;
 const longDelay = 500_000;
 
@@ -27,17 +27,17 @@ const maxPeers = 32;
 interface Pair {
   readonly own: number;
   readonly other: number;
-  /** The own time minus the other. */
+  /** This HSM's time minus the other's. */
   readonly difference: number;
 }
 
 /**
- * Estimates how far each HSM's clock is ahead, from the logins that several HSMs record. The
- * estimate only helps to pair the copies of a command. It is never shown, and it changes no time:
- * an HSM that is slow to log in looks the same as one whose clock is ahead.
+ * Estimates how far each HSM's clock is ahead, from the logins that several HSMs record. The estimate only helps to
+ * pair the copies of a command. It changes no time and no finding reports it, because schedules, short overlaps and
+ * slow logins all look like a wrong clock.
  */
 export class HsmClocks {
-  /** By `startId`. */
+  /** By `bootId`. */
   private readonly logins = new Map<string, StartLogins>();
   private readonly offsets = new Map<string, number>();
   /** The number of logins that the last estimate rests on. */
@@ -45,12 +45,12 @@ export class HsmClocks {
   /** Whether the copies of a login are seconds apart, by an amount that varies too much for an offset. */
   areLoginsSlow = false;
 
-  /** How far a start's clock is ahead of the first HSM's; 0 if nothing shows a difference. */
+  /** How far a boot's clock is ahead of the first HSM's; 0 if nothing shows a difference. */
   aheadOf(start: string): number {
     return this.offsets.get(start) ?? 0;
   }
 
-  /** How wrong the difference between two clocks may be: all of it may be the time that logins take. */
+  /** The largest possible error of the offsets. Slow logins alone could account for all of an offset. */
   get maxError(): number {
     const all = Float64Array.from(this.offsets.values()).sort();
     return this.areLoginsSlow ? copyDelay : (all.at(-1) ?? 0) - (all[0] ?? 0);
@@ -89,7 +89,7 @@ export class HsmClocks {
   }
 }
 
-/** Compares each start with the earlier one whose logins go on the longest. */
+/** Compares each boot with the earlier one whose logins go on the longest. */
 function* estimates(
   starts: readonly StartLogins[],
 ): Steps<{ readonly offsets: ReadonlyMap<StartLogins, number>; readonly areSlow: boolean }> {
@@ -167,7 +167,7 @@ function offsetWithin(least: number | undefined, most: number | undefined, centr
   return Math.abs(centre) < longDelay ? 0 : centre - Math.sign(centre) * usualDelay;
 }
 
-/** For logins spread over the time that both logs cover, the logins that may be their copies. */
+/** Samples logins evenly over the time that both logs cover, and lists the possible copies of each. */
 function sampledPairs(own: StartLogins, other: StartLogins): readonly (readonly Pair[])[] {
   const from = own.indexFrom(other.times.at(0) - maxWeakOffset);
   const count = own.indexFrom(other.times.at(other.length - 1) + maxWeakOffset) - from;

@@ -4,11 +4,11 @@ import type { HsmLife, Backup, Turn } from '../tables/hsms';
 import type { RecordTables } from '../tables/recordTables';
 import type { ReplayEvent, ReplayStart } from './replayEvent';
 
-/** Only the latest HSMs are asked about a gap. A cluster has at most 28 at a time, but a file may name any number. */
+/** How many of the latest HSMs are consulted about a gap. A cluster has at most 28, but a file may name any number. */
 const maxWitnesses = 256;
-/** An HSM may number two events in another order than it timed them. In µs. */
+/** A smaller step back in time is not a clock change: an HSM may number and time two events in different orders. */
 const maxDisorder = 1_000_000;
-/** An HSM replaces another only if it joins within a day of the other's end. In µs. */
+/** An HSM replaces another only if it joins within a day of the other's end. */
 const maxVacancy = 86_400e6;
 
 /** Tracks each HSM's restarts, gaps, backups and end of log. */
@@ -51,7 +51,7 @@ export class HsmEvents {
     const { life } = start;
     const before = this.current.get(life);
     if (before !== undefined) {
-      // Events of an earlier start arrive late if the clock was set back.
+      // Events of an earlier boot arrive late if the clock was set back.
       if ((start.rebootCounter ?? 0n) < (before.rebootCounter ?? 0n)) return;
       before.isCurrent = false;
       this.stop(before, event);
@@ -84,7 +84,7 @@ export class HsmEvents {
   private join(life: HsmLife, time: number): void {
     const { name, ended = -Infinity } = this.vacancies.pop() ?? {};
     if (time - ended < maxVacancy) life.replaces = name;
-    // The HSMs of the first day make up the cluster, and succeed none.
+    // HSMs that join on the first day are the original members, not replacements.
     else if (time - (this.tables.hsms[0]?.first ?? time) >= maxVacancy) this.additions.push(time);
   }
 
@@ -102,7 +102,7 @@ export class HsmEvents {
     for (const one of this.tables.hsms) if (one.replaces === life.name) one.replaces = undefined;
   }
 
-  /** Whether a new HSM goes on with the numbers of the one whose backup it has. It then lacks no beginning. */
+  /** Whether a new HSM continues the sequence numbers of its backup's source, so that no events are missing. */
   private inheritsNumbers({ start, sequence, fields }: ReplayEvent): boolean {
     const others = this.tables.keys.isFromStart ? [...this.current.values()] : [];
     const isRestore = fields.facts.command === 'restore-begin';
@@ -113,7 +113,7 @@ export class HsmEvents {
     return alike.some((one) => isRestore || Math.abs(one.sequence - sequence) <= 2);
   }
 
-  /** @param previous the start that has the event before it */
+  /** @param previous the boot that has the event before it */
   private addTurn(what: Turn['what'], event: ReplayEvent, previous?: ReplayStart): void {
     const { start, place, time } = event;
     const before = previous && { place: previous.before, time: previous.time };
@@ -143,7 +143,7 @@ export class HsmEvents {
       if (sequence === start.sequence && Number.isSafeInteger(sequence))
         start.life.renumbered.push({ place, time });
       if (missing > 0) {
-        // A gap at the beginning of a start is bounded by the previous start's last event.
+        // A gap at the beginning of a boot is bounded by the previous boot's last event.
         const earlier = start.life.last < time ? start.life.last : -Infinity;
         const from = Number.isNaN(start.time) ? earlier : start.time;
         const last = BigInt(own) - 1n;
@@ -166,10 +166,7 @@ export class HsmEvents {
     }
   }
 
-  /**
-   * Whether a gap could hide a login. Every HSM records each login, so another complete log can
-   * rule that out.
-   */
+  /** Whether a gap could hide a login. Every HSM records each login, so another complete log can rule that out. */
   private mayHideLogin(start: ReplayStart, since: number): boolean {
     const hasWitness = this.tables.hsms
       .slice(-maxWitnesses)
@@ -226,7 +223,7 @@ export class HsmEvents {
     }
   }
 
-  /** Closes all connections of a start. */
+  /** Closes all connections of a boot. */
   private stop(start: ReplayStart, event: ReplayEvent): void {
     this.tables.logins.stop(start, event);
     for (const connection of start.connections.values()) {

@@ -58,7 +58,7 @@ export class Replay implements EventVisitor {
   private readonly lives = new Map<string, HsmLife>();
   /** The HSMs that are known by their log stream or id, not only by the name of a file. */
   private readonly identified = new Set<string>();
-  /** How many events each log has of each start, by `partId`. */
+  /** How many events each log has of each boot, by `partId`. */
   private readonly counts = new Map<string, number>();
   /** By `startId`: the log that the events of a copy count for. */
   private readonly originalLogs = new Map<string, number | undefined>();
@@ -133,7 +133,7 @@ export class Replay implements EventVisitor {
     }
   }
 
-  /** Where HSMs cannot be told apart, only those that are identified have gaps. */
+  /** Marks the gaps that look filtered or are guessed. If HSMs are mixed, keeps only the gaps of identified ones. */
   private certainGaps(): readonly Gap[] {
     const { isMixed, identified } = this;
     const parts = [...groupedBy(this.tables.gaps, (gap) => this.partId(logOf(gap.before), gap))];
@@ -174,7 +174,7 @@ export class Replay implements EventVisitor {
     });
   }
 
-  /** Whether a start's new events come after those already replayed. */
+  /** Whether a boot's new events come after those already replayed. */
   private follows(events: StartEvents): boolean {
     const { hsm, rebootCounter, rows, isNamed, isOneHsm, since } = events;
     const start = this.starts.get(startId(hsm, rebootCounter));
@@ -184,7 +184,7 @@ export class Replay implements EventVisitor {
     if (time < this.time - maxLate) return false;
     // Copies are not tracked for a single HSM, so a second one needs a new replay.
     if (start === undefined) return this.lives.size !== 1 || this.lives.has(hsm);
-    // Nothing is inferred from a mixed start, so new events cannot invalidate it.
+    // Nothing is inferred from a mixed boot, so new events cannot invalidate it.
     if (!start.isOneHsm) return true;
     const next = Number(table?.exactSequence(rows.firsts.at(0)));
     return isOneHsm && (isNamed ? next > start.sequence : next === start.sequence + 1);
@@ -224,7 +224,7 @@ export class Replay implements EventVisitor {
     return [...this.starts.values()].some(({ isOneHsm }) => !isOneHsm);
   }
 
-  /** The HSM start that an event belongs to; undefined if the log mixes several HSMs. */
+  /** The HSM boot that an event belongs to; undefined if the log mixes several HSMs. */
   startOf(log: RecordLog, row: number): ReplayStart | undefined {
     const start = this.starts.get(startId(hsmOf(log, row), log.table.rebootCounter(row)));
     return start?.isOneHsm === true ? start : undefined;

@@ -4,9 +4,9 @@ import type { HsmLife } from '../tables/hsms';
 import type { HsmLoginColumns } from '../tables/loginColumns';
 import type { Place } from '../recordLog';
 
-/** The state of one HSM start during the replay. */
+/** The state of one HSM boot during the replay. */
 export class ReplayStart extends LoginStart {
-  /** Whether it is the latest start of its HSM so far. */
+  /** Whether it is the latest boot of its HSM so far. */
   isCurrent = false;
   /** The previous event, or NaN. */
   before: Place = NaN;
@@ -20,7 +20,7 @@ export class ReplayStart extends LoginStart {
   constructor(
     readonly life: HsmLife,
     readonly rebootCounter: bigint | undefined,
-    /** See `StartEvents.isOneHsm`. */
+    /** See `BootEvents.isOneHsm`. */
     readonly isOneHsm: boolean,
     hsmLogins: HsmLoginColumns,
   ) {

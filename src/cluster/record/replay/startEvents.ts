@@ -7,7 +7,7 @@ import { logOf, rowOf, type RecordLog } from '../recordLog';
 import { RowRuns } from './rowRuns';
 import { StartReader } from './startReader';
 
-/** The events of one start of an HSM (from one boot to the next), in the order written. */
+/** The events of one boot of an HSM, in the order written. */
 export interface StartEvents {
   readonly hsm: string;
   readonly rebootCounter: bigint | undefined;
@@ -27,9 +27,7 @@ export interface StartEvents {
 /** The increment for an event without a sequence number. */
 const noNumber = 2 ** -20;
 
-/**
- * An event's sort position: its sequence number, or just after the previous event if that is NaN.
- */
+/** An event's sort position: its sequence number, or just after the previous event if that is NaN. */
 export function sequenceAfter(before: number, own: number): number {
   return Number.isNaN(own) ? before + noNumber : own;
 }
@@ -73,7 +71,7 @@ export function hsmOf({ table, name, streamOf }: RecordLog, row: number): string
 }
 
 /**
- * Groups events by HSM start, in steps. Drops duplicates from overlapping logs, and certificate
+ * Groups events by HSM boot, in steps. Drops duplicates from overlapping logs, and certificate
  * storage events, which no HSM writes.
  * @param from the first row to read in each log
  */
@@ -195,7 +193,7 @@ function* inOrder(start: Start, logs: readonly RecordLog[]): Steps<readonly Star
   });
 }
 
-/** With more, the numbers are more likely those of several HSMs. */
+/** More restarts of the numbering than this suggest several HSMs. */
 const maxRuns = 8;
 
 /**
@@ -216,7 +214,7 @@ function numberingRuns(order: Uint32Array, sequences: Float64Array): readonly Ui
 }
 
 /**
- * Whether one HSM wrote all events of a start. This is certain if they carry their stream. A log
+ * Whether one HSM wrote all events of a boot. This is certain if they carry their stream. A log
  * named after an HSM is trusted unless its events contradict that.
  */
 function* isOfOneHsm(start: Start, all: RowRuns, logs: readonly RecordLog[]): Steps<boolean> {

@@ -8,10 +8,10 @@ import { EventReader } from './eventReader';
 import { RowRuns } from './rowRuns';
 
 const rowsPerStep = 32_768;
-/** How many events after a login its end is looked for. */
+/** How many events after a login are searched for its logout. */
 const maxLookAhead = 256;
 
-/** The successful logins of one start of an HSM, in the order of its log. A login is its index. */
+/** The successful logins of one boot of an HSM, in the order of its log. A login is its index. */
 export class StartLogins {
   /** Unix µs, by the HSM's own clock. */
   readonly times = new NumberList();

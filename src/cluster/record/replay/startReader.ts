@@ -1,20 +1,20 @@
 import { EventReader } from './eventReader';
 import type { RecordLog } from '../recordLog';
 
-/** A start, and the one that follows it from a time on because the sequence numbers restart. */
+/** A boot whose sequence numbers restart at `since`. Its later events count as a separate boot. */
 interface Renumbered<Start> {
   readonly renumbered: { readonly since: number; readonly start: Start } | undefined;
 }
 
-/** Reads events together with their HSM start, caching the lookup of each start. */
+/** Reads events together with their HSM boot, caching the lookup of each boot. */
 export class StartReader<Start extends Renumbered<Start> | undefined> {
-  /** By the container's stream, then by `startKey`. */
+  /** By the container's stream, then by `bootKey`. */
   private readonly known = new Map<string | undefined, Map<string, Start>>();
   private last: Start | undefined;
   private lastKey: string | undefined;
   private lastStream: string | undefined;
 
-  /** @param find called once per start, with the first row requested */
+  /** @param find called once per boot, with the first row requested */
   constructor(
     private readonly log: RecordLog,
     private readonly find: (row: number) => Start,

@@ -67,10 +67,7 @@ export function reserveRows(table: object, rows: number): void {
   }
 }
 
-/**
- * Values that each apply from a time or sequence number onward. Sequential lookups avoid the binary
- * search.
- */
+/** Values that each apply from a time or sequence number onward. Sequential lookups avoid the binary search. */
 export class Timeline<Value> {
   private beginnings: number[] = [];
   values: Value[] = [];
@@ -85,7 +82,7 @@ export class Timeline<Value> {
       this.values.push(value);
       return;
     }
-    // Many have one value only, and a push would reserve room for 17.
+    // Many instances hold one value only, and a push would reserve room for 17.
     this.beginnings = [this.latest];
     this.values = [value];
   }

@@ -5,7 +5,7 @@ import { none, Timeline } from './columns';
 /** Bounds the sessions that are remembered for a connection. */
 const maxSessions = 64;
 
-/** A client connection within one start of an HSM. */
+/** A client connection within one boot of an HSM. */
 export class Connection {
   /** Its HSM logins, by first sequence number. */
   readonly hsmLogins = new Timeline<number>();
@@ -78,7 +78,7 @@ export interface ConnectionSession {
   readonly isOver: boolean;
 }
 
-/** The connections and gaps of one start of an HSM. */
+/** The connections and gaps of one boot of an HSM. */
 export class LoginStart {
   readonly connections = new Map<ExactNumber, Connection>();
   /**

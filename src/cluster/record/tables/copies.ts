@@ -21,7 +21,7 @@ interface Action {
   /** The sender, if known. */
   readonly by: string | undefined;
   readonly event: Place;
-  /** By the cluster's clock: see `LoginStart.ahead`. */
+  /** By the cluster's clock: see `BootConnections.aheadUsecs`. */
   readonly time: number;
   /** The HSMs that have recorded it. */
   hsms: HsmChain;
@@ -56,7 +56,7 @@ class Recent {
   /** Usually the only pending action, so the maps stay empty. */
   private newest: Action | undefined;
   private others = new Map<CommandTarget, Action>();
-  /** What `others` held before `renewed`. Dropping a whole map is cheaper than deleting its entries. */
+  /** The previous generation of `others`. Dropping a whole map is cheaper than deleting its entries. */
   private older = new Map<CommandTarget, Action>();
   private renewed = -Infinity;
 
@@ -95,10 +95,7 @@ class Recent {
   }
 }
 
-/**
- * Pairs the events that several HSMs record for one command. The first is the original, the rest
- * are copies.
- */
+/** Pairs the events that several HSMs record for one command. The first is the original, the rest are copies. */
 export class Copies {
   private readonly copies = new NumberList();
   private readonly originals = new NumberList();
@@ -106,7 +103,7 @@ export class Copies {
   private readonly indexes: (IntegerList | undefined)[] = [];
   private readonly commands = new Map<string, Recent>();
   private readonly extractions = new Recent(copyDelay);
-  /** Those that no extraction has explained so far. */
+  /** The insertions that have no matching extraction yet. */
   private readonly insertions = new Recent(copyDelay);
   /** See `HsmClocks.maxError`. */
   clockError = 0;
@@ -154,7 +151,7 @@ export class Copies {
     return original;
   }
 
-  /** Records that a key was extracted. By a clock that is behind, its insertion may have come first. */
+  /** Records that a key was extracted. Its insertion may seem earlier, if that HSM's clock is behind. */
   keyOut(handle: ExactNumber, event: HsmEvent): void {
     const insertion = this.insertions.find(handle, event, undefined);
     if (insertion !== undefined) {
@@ -176,7 +173,6 @@ export class Copies {
     return index === none ? undefined : this.originals.at(index);
   }
 
-  /** Calls `visit` with each copy and its original. */
   visit(visit: (copy: Place, original: Place) => void): void {
     const originals = this.originals.values();
     this.copies.values().forEach((copy, index) => visit(copy, originals[index] ?? 0));

@@ -32,7 +32,7 @@ export interface Hsm {
 /** An event at which an HSM restarted, set its clock back, began a restore or ended. */
 export interface Turn extends TimedEvent {
   readonly what: 'restart' | 'setback' | 'restore' | 'end';
-  /** For a restart or a setback, the event before it. An event that is dated far ahead is its own. */
+  /** For a restart or a setback, the previous event. For a redated event, that event with its printed time. */
   readonly before?: TimedEvent | undefined;
 }
 
@@ -73,18 +73,18 @@ export class HsmLife implements Hsm {
   readonly pauses: Hsm['pauses'][number][] = [];
   /** Its previous event, and how many logins the cluster had then. */
   private readonly previous = { place: NaN, time: NaN, logins: 0 };
-  /** `LoginStart.ahead` of its current start. */
+  /** `BootConnections.aheadUsecs` of its current boot. */
   ahead = 0;
   /** The end of its last gap, Unix µs. */
   gapEnd = -Infinity;
   /** The start time of the backup in progress. */
   backupBegan: number | undefined;
-  /** How many user changes `Users.check` has processed for it. */
+  /** How many user changes `UserTracker.check` has processed for it. */
   changesChecked = 0;
 
   constructor(readonly name: string) {}
 
-  /** @param logins how many the cluster has had so far */
+  /** @param logins the number of logins in the cluster so far */
   saw({ place, time }: TimedEvent, logins: number): void {
     if (!Number.isFinite(time)) return;
     if (!(time >= this.first)) this.first = time;
@@ -101,17 +101,17 @@ export class HsmLife implements Hsm {
   }
 }
 
-/** A range of sequence numbers missing from one start of an HSM. */
+/** A range of sequence numbers missing from one boot of an HSM. */
 export interface Gap {
   readonly hsm: string;
   readonly rebootCounter: bigint | undefined;
   /** The first and the last missing number. */
   readonly first: bigint;
   readonly last: bigint;
-  /** The events on either side. `after` is undefined at the beginning of a start. */
+  /** The events on either side. `after` is undefined at the beginning of a boot. */
   readonly after: Place | undefined;
   readonly before: Place;
-  /** Whether they precede the HSM's log, as when they have expired. `from` is then -Infinity. */
+  /** Whether the missing events precede the HSM's log, as when they have expired. `from` is then -Infinity. */
   readonly isBeginning: boolean;
   /** The times of those events, Unix µs. */
   readonly from: number;

@@ -30,7 +30,7 @@ export const KeyIs = {
   replaced: 2048,
 } as const;
 
-/** All keys of a cluster as columns. A key is its index; times are Unix µs. */
+/** All keys of a cluster in typed arrays, which the garbage collector skips. A key is its index; times are Unix µs. */
 export class KeyColumns {
   readonly handles = new HandleNumbers();
   /** Numbers of `handles`. */
@@ -41,7 +41,7 @@ export class KeyColumns {
   readonly endTime = new NumberList();
   /** When it was first seen on an HSM. */
   readonly since = new NumberList();
-  /** Who created it, as an index of `sessionLeads`; `none` if the creation is not in the log. */
+  /** Who created it, as an index of `sessionKeyBalances`; `none` if the creation is not in the log. */
   private readonly maker = new IntegerList();
   /** For each creator, its keys that are `destroyed` minus its other keys. */
   private readonly sessionLeads: number[] = [];
@@ -89,7 +89,7 @@ export class KeyColumns {
     this.setBits(key, KeyIs.ended | bits);
   }
 
-  /** @param maker numbered from 0 */
+  /** @param creator numbered from 0 */
   setMaker(key: number, maker: number): void {
     this.maker.set(key, maker);
     this.sessionLeads[maker] = (this.sessionLeads[maker] ?? 0) - 1;

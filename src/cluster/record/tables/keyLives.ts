@@ -41,10 +41,7 @@ export class KeyLives extends RowViews<KeyLife> {
     return keys[from + Math.max(0, index)] ?? 0;
   }
 
-  /**
-   * The keys that may exist at a time, Unix µs. Excludes those created later or permanently
-   * deleted.
-   */
+  /** The keys that may exist at a time, Unix µs. Excludes those created later or permanently deleted. */
   candidatesAt(time: number): RowViews<KeyLife> {
     const { columns } = this;
     const restored = columns.hsms.reduce(

@@ -12,7 +12,7 @@ import type { ReplayEvent } from '../replay/replayEvent';
 
 export type KeyOrigin = 'generated' | 'imported' | 'derived';
 
-/** A key from creation to deletion. */
+/** A key from creation to deletion. HSMs reuse handles, so a handle alone does not identify a key. */
 export interface KeyLife extends Life {
   readonly handle: ExactNumber;
   /**
@@ -37,9 +37,7 @@ export class Keys {
   isFromStart = false;
   /** The latest key, by handle number. */
   private readonly latest = new IntegerList();
-  /**
-   * Possible session keys, as a linked list per connection: its head, and each key's predecessor.
-   */
+  /** Possible session keys, as a linked list per connection: its head, and each key's predecessor. */
   private readonly lastLoose = new IntegerList();
   private readonly looseBefore = new IntegerList();
   /** The session that created each key, within its connection. */
@@ -82,7 +80,7 @@ export class Keys {
     const number = all.handles.numberOf(handle);
     const known = this.latest.at(number);
     if (known !== none && !this.isDeleted(known)) {
-      // By a clock that is behind, a copy arrives before its key is made.
+      // If the receiving HSM's clock is behind, a copy seems to arrive before its key is created.
       const isEarlyCopy = all.is(known, KeyIs.token) && !all.isFirstOn(known, hsm);
       const isRecent = event.time - all.beginTime.at(known) < copyDelay;
       if (all.is(known, KeyIs.appeared) && (isEarlyCopy || isRecent)) {
@@ -123,7 +121,7 @@ export class Keys {
     this.all.addMark(key, hsm, this.all.beginTime.at(key));
   }
 
-  /** Whether an event is about a key whose handle another HSM has since given to a key that it has not copied. */
+  /** Whether an event is about an older key on its own HSM, whose handle another HSM has reused for a local key. */
   isDisplaced(handle: ExactNumber, event: ReplayEvent): boolean {
     const { all, displaced } = this;
     if (displaced.size === 0) return false;
@@ -164,7 +162,7 @@ export class Keys {
     return this.all.is(key, KeyIs.ended) && !this.all.is(key, KeyIs.disconnected);
   }
 
-  /** Of two handles that an event prints, the first, unless only the other belongs to a key. */
+  /** Chooses between two handles of an event: the first, unless only the other belongs to an existing key. */
   likelier(handle: ExactNumber, other: ExactNumber): ExactNumber {
     const isThere = (one: ExactNumber): boolean => {
       const key = this.latest.at(this.all.handles.find(one));
@@ -178,9 +176,7 @@ export class Keys {
     this.all.setBits(this.seen(handle, event, isEntering), KeyIs.token);
   }
 
-  /**
-   * New keys that reached other HSMs during an HSM's gap are assumed to have been created on it.
-   */
+  /** New keys that reached other HSMs during an HSM's gap are assumed to have been created on it. */
   addGap(hsm: HsmLife, from: number): void {
     if (!this.isFromStart || !Number.isFinite(from)) return;
     const before = this.arrived.findLastIndex((key) => this.all.since.at(key) <= from);
@@ -200,7 +196,7 @@ export class Keys {
     if (!all.is(key, KeyIs.token) && this.isOwn(key, event)) all.setDestroyed(key);
   }
 
-  /** Ends a connection for its keys that were neither copied nor deleted. */
+  /** Marks the keys of a closed connection as `disconnected`, unless they were copied or deleted. */
   disconnect(connection: Connection, event: TimedEvent): void {
     for (let key = this.takeLoose(connection); key !== none; key = this.looseBefore.at(key))
       this.release(key, event);

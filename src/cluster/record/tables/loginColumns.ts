@@ -36,13 +36,13 @@ export interface HsmLogin {
   readonly logout: Place | undefined;
 }
 
-/** The part of a `LoginStart` that places its events among those of other HSMs. */
+/** The part of a `BootConnections` that places its events among those of other HSMs. */
 export interface HsmClock {
   readonly hsmNumber: number;
   readonly ahead: number;
 }
 
-/** The members of `Login` as columns, with NaN for undefined. A login is its index. */
+/** `Login` in typed arrays, which the garbage collector skips. NaN means undefined. A login is its index. */
 export class LoginColumns {
   /** Indexes of `accounts`. */
   readonly account = new IntegerList();
@@ -56,7 +56,7 @@ export class LoginColumns {
   /** Infinity while it is open. */
   readonly until = new NumberList();
   readonly left = new NumberList();
-  /** `known` and `until` by the cluster's clock: see `LoginStart.ahead`. */
+  /** `known` and `until` by the cluster's clock: see `BootConnections.aheadUsecs`. */
   readonly clusterKnown = new NumberList();
   readonly clusterUntil = new NumberList();
   /** The head of its list of HSM logins: the one recorded first. */

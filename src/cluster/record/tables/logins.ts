@@ -26,14 +26,11 @@ export class Logins {
   areSlow = false;
   private readonly connections: Connection[] = [];
   private readonly twins = new TwinLogins(this.hsmLogins, this.connections);
-  /** The ends of a login that were seen on two HSMs. As a rule only one records them. */
+  /** Whether a logout, or a close, has ever been recorded by two HSMs. As a rule only one records it. */
   private readonly copiedEnds = { logout: false, close: false };
   /** By user type and name. */
   private readonly accounts = new Map<string | undefined, Map<string, number>>();
-  /**
-   * A linked list of logins per account, for matching copies: its head, and each login's
-   * predecessor.
-   */
+  /** A linked list of logins per account, for matching copies: its head, and each login's predecessor. */
   private readonly latest = new IntegerList();
   private readonly before = new IntegerList();
 
@@ -165,7 +162,7 @@ export class Logins {
     return Math.abs(time - ahead - this.all.clusterUntil.at(login)) <= maxDelay;
   }
 
-  /** A connection that was in doubt has logged out, so its login ends, or else a twin of it. */
+  /** Handles the logout of a connection whose pairing was in doubt: ends its login, or else an idle twin. */
   private endTwin(own: number, start: LoginStart, { time }: TimedEvent): void {
     const login = this.all.isOpen(own) ? own : this.twins.idleOf(own);
     if (login === none) return;

@@ -1,17 +1,17 @@
-/** Something is not the rule until it has happened on this many days. One day can be one incident. */
+/** An assumption fails only after misses on this many days, because those of one day can be a single incident. */
 const independentDays = 3;
-/** If it has never held, as many occasions suffice that span more than this many days. */
+/** An assumption that has never held also fails if `independentDays` misses span more than this many days. */
 const incidentDays = 7;
 
 const day = 86_400e6;
 
-/** Counts how often something that the replay assumes could have held, and how often it did. */
+/** Counts how often an assumption about the log was tested, and how often it held. */
 export class Occasions {
   count = 0;
   held = 0;
   private readonly missed = new Set<number>();
 
-  /** @param leastShare of the occasions, on which it must hold */
+  /** @param minShare the fraction of tests in which the assumption must hold */
   constructor(private readonly leastShare: number) {}
 
   /** @param time Unix µs */

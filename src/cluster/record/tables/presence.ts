@@ -89,14 +89,14 @@ function isAlive(life: Life, time: number): boolean {
   return life.ended === undefined || life.ended.time > time;
 }
 
-/** That time, or the last moment of the last HSM if none is left by then. Its backup keeps the users and keys. */
+/** Returns `time`, or the last HSM's final moment if none is left by then. Its backup keeps the users and keys. */
 export function lastMomentWithHsm(hsms: readonly Hsm[], time: number): number {
   let last = -Infinity;
   for (const { first, ended = Infinity } of hsms) if (first <= time) last = Math.max(last, ended);
   return last === -Infinity || last > time ? time : last - 1;
 }
 
-/** Whether a user or key exists at a time. Quicker than `hsmsHolding`. */
+/** Whether a user or key exists at a time. Quicker than `findHoldingHsms`. */
 export function exists(life: Life, hsms: readonly Hsm[], time: number): boolean {
   return isAlive(life, time) || hsmsHolding(life, hsms, time) !== undefined;
 }

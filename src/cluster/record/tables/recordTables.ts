@@ -24,10 +24,7 @@ export class RecordTables {
   readonly approvals = new Approvals();
   readonly copies = new Copies();
   readonly events = new EventLists();
-  /**
-   * Maps a command whose sender is hidden by a gap to the same command on an HSM that knows the
-   * sender.
-   */
+  /** Maps a command whose sender is hidden by a gap to the same command on an HSM that knows the sender. */
   readonly witnesses = new Map<Place, Place>();
   readonly userIds = new UserIds();
   readonly layout = new SessionLayout();
@@ -37,7 +34,7 @@ export class RecordTables {
   /** The commands that set how many approvals are needed. */
   readonly quorums: Change[] = [];
 
-  /** Each event's connection is asked for several times. */
+  /** Caches the last result of `connectionOf`, which is called several times for each event. */
   private lastPlace: Place = NaN;
   private lastConnection: Connection | undefined;
 

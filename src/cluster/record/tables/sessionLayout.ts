@@ -3,16 +3,16 @@ import type { Connection } from './connections';
 import { Occasions } from './occasions';
 
 /**
- * Tests whether a session handle names its connection as the replay assumes. AWS does not document
- * that, and every inferred sender rests on it.
+ * Tests whether a session handle names its connection as the replay assumes. AWS does not document that, and every
+ * inferred sender rests on it. If the test fails, no sender is inferred: a wrong name is worse than none.
  */
 export class SessionLayout {
   /** Logouts and commands on keys, which need a login on their connection. */
   readonly commands = new Occasions(0.9);
-  /** Logouts, which name the user who logged in on their connection. Any other means wrong names. */
+  /** Logouts, which must name the user who logged in on their connection. Otherwise inferred senders are wrong. */
   readonly logouts = new Occasions(0.9995);
 
-  /** Whether either fails, and how often that has changed. Each change affects earlier events. */
+  /** Whether either test fails, and how often that has changed. Each change affects earlier events. */
   isOther = false;
   changes = 0;
 

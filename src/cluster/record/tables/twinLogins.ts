@@ -115,7 +115,7 @@ export class TwinLogins {
     }
   }
 
-  /** From now on the copy names nobody, unless its own logout follows. */
+  /** Ends a copy that may belong to either twin. Its later commands have no sender, unless its own logout follows. */
   private doubt(copy: number): void {
     const connection = this.connectionOf(copy);
     if (connection?.open !== copy) return;

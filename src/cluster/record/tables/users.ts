@@ -6,12 +6,9 @@ import type { Place } from '../recordLog';
 /** A user from creation to deletion. */
 export interface UserLife extends Life {
   readonly name: string;
-  /**
-   * As last printed: `CN_CRYPTO_USER`. Undefined if the user only appears as a target, in newer
-   * firmware.
-   */
+  /** As last printed: `CN_CRYPTO_USER`. Undefined if the user only appears as a target, in newer firmware. */
   readonly type: string | undefined;
-  /** Whether initialisation created it. If so, `made` is that event. */
+  /** Whether initialisation created it. If so, `created` is that event. */
   readonly isFirst: boolean;
   /** When its first password made it a crypto officer. */
   readonly activated: Change | undefined;

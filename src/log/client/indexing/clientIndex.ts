@@ -153,9 +153,7 @@ function hasRow({ firstRow, lines }: Part, row: number): boolean {
   return row >= firstRow && row < firstRow + lines.length;
 }
 
-/**
- * Whether a text has audit events in any format. A user name in one could imitate a client line.
- */
+/** Whether a text has audit events in any format. A user name in one could imitate a client line. */
 export function hasEvents(text: string): boolean {
   // A client's own message may name an opcode too.
   return (

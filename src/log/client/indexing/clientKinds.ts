@@ -5,10 +5,7 @@ import { perSample, type ClientLine } from '../lines/clientLine';
 import type { ClientPiece } from './clientPiece';
 import { explanationOf } from '../lines/describeClientLine';
 
-/**
- * Limits on kinds, in total and per group (level, outcome and explanation). Further lines share a
- * mixed kind.
- */
+/** Limits on kinds, in total and per group (level, outcome and explanation). Further lines share a mixed kind. */
 const maxKinds = 8192;
 const maxOfGroup = 512;
 

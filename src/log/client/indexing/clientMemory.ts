@@ -73,7 +73,7 @@ export class ClientMemory {
     this.exports.forgetPatterns();
   }
 
-  /** One per page. Overwrites `source`, unless the bytes are its start. */
+  /** Computes a checksum for each page. Overwrites `source`, unless the bytes already are at its start. */
   checksums(bytes: Uint8Array): Int32Array {
     const { source } = this;
     const sums = new Int32Array(Math.ceil(bytes.length / pageSize));

@@ -7,10 +7,7 @@ import type { PieceBytes } from './pieceBytes';
 import type { PieceColumns } from './pieceColumns';
 import { RowTexts, dated, textOf, type FileForm, type RowContexts } from './rowTexts';
 
-/**
- * An indexed chunk of complete lines. Kinds are local to the piece: one per pattern and one per
- * unmatched line.
- */
+/** An indexed chunk of complete lines. Kinds are local to the piece: one per pattern and one per unmatched line. */
 export class ClientPiece implements ClientRows {
   readonly length: number;
   readonly kinds: Uint32Array;
@@ -59,24 +56,24 @@ export class ClientPiece implements ClientRows {
     return sample;
   }
 
-  /** The same, but with the row's own words if it is a plain line, whose sample has none. */
+  /** Like `sample`, but decodes a plain line, whose sample has no real text. */
   withWords(row: number): ClientLine {
     return this.pattern(row)?.text === undefined ? this.line(row) : this.sample(row);
   }
 
-  /** The same, but only for an error. */
+  /** Like `sampleWithText`, but decodes only errors. */
   worded(row: number): ClientLine {
     const sample = this.sample(row);
     return isError(sample) ? this.withWords(row) : sample;
   }
 
-  /** Whether its line begins with a tab, which is quicker to tell than anything else. */
+  /** Whether its line begins with a tab, the cheapest test for a stack frame. */
   isIndented(row: number): boolean {
     const start = this.columns.starts[row] ?? 0;
     return !this.form.isExport && this.bytes.read(start, start + 1)[0] === 0x09;
   }
 
-  /** The `sourceKey` of a row, even of a plain line. */
+  /** The source key of a row, even of a plain line. */
   namedSource(row: number): number {
     return sourceOf(this.source(row)) || sourceKey(sourceName(this.texts.wholeLine(row)));
   }

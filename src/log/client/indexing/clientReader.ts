@@ -13,8 +13,8 @@ const maxLineLength = 1 << 21;
 const noBytes = new Uint8Array(0);
 
 /**
- * Indexes the UTF-8 bytes of a client log as they arrive. Memory does not grow with the log. A line is decoded unless it
- * matches a pattern that was learned from earlier ones.
+ * Indexes the UTF-8 bytes of a client log as they arrive. Memory does not grow with the log. A line is decoded unless
+ * it matches a pattern that was learned from earlier ones.
  */
 export class ClientReader {
   readonly form: FileForm;
@@ -116,9 +116,7 @@ function lastMessageStart(bytes: Uint8Array, end: number): number {
   return message < 0 || end - message > maxLineLength ? end : text.lastIndexOf('\n', message) + 1;
 }
 
-/**
- * Where to split an overlong line: before its last JSON object or timestamp, or else at its end.
- */
+/** Where to split an overlong line: before its last JSON object or timestamp, or else at its end. */
 function lastRecordStart(bytes: Uint8Array): number {
   const text = new TextDecoder('latin1').decode(bytes);
   const before = /^\s*[[{]/.test(text) ? /^.+(?=\{\s*"\w)/s : /^.+(?=\d{4}-\d\d-\d\dT)/s;

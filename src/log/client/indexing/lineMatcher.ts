@@ -6,7 +6,7 @@ import { pieceColumns, type PieceColumns } from './pieceColumns';
 import { clueSets, plainPattern } from './plainLines';
 import { lineContent, stampOf, textOf, type FileForm } from './rowTexts';
 
-/** A row for each line. It depends on no other lines, so any thread can compute it. */
+/** The result of matching, with a row for each line. It depends on no other lines, so any thread can compute it. */
 export interface MatchedLines {
   readonly columns: PieceColumns;
   /** By kind. */
@@ -21,7 +21,7 @@ interface EncodedPattern {
   readonly bucket: number;
 }
 
-/** The thread's only memory for reading (see `instantiateWasm`), and the patterns that it holds. */
+/** The thread's one WebAssembly instance for reading (see `instantiateWasm`), and the patterns that it holds. */
 let shared: ClientMemory | undefined;
 let loaded: readonly EncodedPattern[] | undefined;
 

@@ -24,7 +24,7 @@ export interface Varying {
 
 /** Lines of equal length that differ only in digits that do not affect their meaning. */
 export interface LinePattern {
-  /** The line it was learned from; empty if its lines are no copies of one. */
+  /** The line it was learned from; empty if its lines have no common form. */
   readonly bytes: Uint8Array;
   /** That line decoded; undefined for skipped lines, such as the brackets of a JSON document. */
   readonly sample: ClientLine | undefined;
@@ -35,7 +35,7 @@ export interface LinePattern {
   readonly isBare: boolean;
   /**
    * Unix ms in 13 digits, or a time like ISO 8601 without its zone, which is `zoneMs` ahead of UTC.
-   * `unread` for any other form, which `stampOf` reads from each line.
+   * `unread` for any other form, which `readTimestamp` reads from each line.
    */
   readonly time: Span | 'unread' | undefined;
   readonly zoneMs: number;

@@ -37,7 +37,7 @@ const encoder = new TextEncoder();
  * The time is a second input behind the line, because it may come from another line or zone.
  *
  * @param zoneMs how far the printed times are ahead of UTC; undefined for rows without a time
- * @returns the template for assembly/client.ts; undefined if the output is no copy
+ * @returns the template for assembly/client.ts; undefined if the output is not made of copied bytes
  */
 export function lineTemplate(
   pattern: LinePattern,
@@ -94,9 +94,7 @@ function trial(input: Uint8Array, varying: readonly number[], bit: number): Uint
   return changed;
 }
 
-/**
- * Takes the last match: the source is printed after the message, which could contain a sentinel.
- */
+/** Takes the last match: the source is printed after the message, which could contain a sentinel. */
 function markHoles(output: Uint8Array): readonly Hole[] {
   const text = new TextDecoder('latin1').decode(output);
   return (['line', 'offset'] as const).flatMap((name) => {

@@ -8,7 +8,7 @@ export interface PieceColumns {
   readonly lines: Uint32Array;
   /** Unix ms; NaN for none. */
   readonly times: Float64Array<ArrayBuffer>;
-  /** See `threadKey` and `sourceKey`. */
+  /** See `threadKey` and `hashSourceName`. */
   readonly threads: Float64Array;
 }
 

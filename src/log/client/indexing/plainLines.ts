@@ -8,15 +8,15 @@ import type { LinePattern } from './linePattern';
 import { textOf } from './rowTexts';
 
 /**
- * A _plain_ line has none of these in any case, no unusual space and no `user:…@`. It has no quote,
- * backslash or colour, or else is simple JSON. It is application output whatever its words are, so it is indexed without being decoded.
+ * A _plain_ line is application output that can be indexed without decoding. It has none of these clues in any case, no
+ * unusual space and no `user:…@`. It has no quote, backslash or colour either, unless it is simple JSON.
  */
 const clues = [
   ...recordClues,
   ...messageClues,
   ...secretClues,
   ...contextClues,
-  // What `looksLikeClientLog` and `recordsIn` also look for, a CSV header, an audit event and a piece of a line.
+  // What `looksLikeClientLog` and `unwrapRecords` also look for, a CSV header, an audit event and a piece of a line.
   ...['-coverage', 'EVENTS\t', 'timestamp,', 'Opcode', 'CN_', 'stdout P ', 'stderr P '],
 ];
 
@@ -24,7 +24,7 @@ const levels = ['warn', 'erro', ' err]', ' ftl]', 'fatal', 'severe', 'crit', 'em
 const traceClues = ['at ', '.go:', ':in ', 'traceback ', 'raise ', 'throw ', '--- End'];
 
 /**
- * It has none of `formClues` either, unless its level is INFO or lower and it has none of these:
+ * A plain line has none of `formClues` either, unless its level is INFO or lower and it has none of these:
  * another level, an exception, a frame, or a library beside which a password is masked.
  */
 const despiteLevel = [
@@ -32,7 +32,7 @@ const despiteLevel = [
   ...['kcs', 'hsm1', 'cavium', '.so', '.dll', '.dylib'],
 ];
 
-/** Unless it has one of these, an error or an exception is plain too. It is only counted. */
+/** An error or exception without these clues is plain too. Most errors of an application are only counted. */
 const inError = [...traceClues, ...causeMarks, ...nameClues, 'ProviderException', '+0x'];
 /** An exception may have no level, and an error no exception. */
 const ofLevel = [...levels, 'trace', 'debu', 'info', ' inf]', 'notice'];

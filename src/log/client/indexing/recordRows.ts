@@ -15,9 +15,9 @@ export interface Decoded {
 export interface DecodedRecord {
   readonly line: ClientLine;
   readonly context: LineContext | undefined;
-  /** Its `sourceKey`; 0 if it has the one that the columns give its line. */
+  /** Its source key; 0 to use that of its line. */
   readonly source: number;
-  /** As in `Stamp`; undefined if the record has the time that the columns give its line. */
+  /** As in `LineTimestamp`; undefined to use the time of its line. */
   readonly time: number | undefined;
 }
 

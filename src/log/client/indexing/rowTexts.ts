@@ -31,11 +31,11 @@ export interface FileForm {
   readonly lineEnd: string;
   /** An indented JSON document of CloudWatch Logs. */
   readonly isExport: boolean;
-  /** Where that document has the time of an event, seen from its message. */
+  /** Whether that document has an event's time before or after its message. */
   readonly timeLine: 'before' | 'after' | undefined;
   readonly isCsv: boolean;
   readonly clock: LogClock;
-  /** As the consoles and Logs Insights list a log. */
+  /** The consoles and Logs Insights list a log in this order. */
   readonly isNewestFirst: boolean;
 }
 
@@ -69,13 +69,13 @@ export function stampOf(
   return member === undefined ? undefined : jsonStamp(member, clock);
 }
 
-/** Gives a line that the SDK did not date the time of its row, in Unix ms. */
+/** Sets a line's time to that of its row (Unix ms), unless the SDK printed one. */
 export function dated(line: ClientLine, time: number, { clock }: FileForm): ClientLine {
   if (line.time !== undefined || Number.isNaN(time)) return line;
   return { ...line, time, printedTime: printedOn(clock, time) };
 }
 
-/** A line, ready for `recordsIn`; empty if it belongs only to the JSON or CSV around the log. */
+/** A line, ready for `unwrapRecords`; empty if it belongs only to the JSON or CSV around the log. */
 export function lineContent({ isExport, isCsv }: FileForm, line: string, previous = ''): string {
   if (isExport) return exportedLine(line, previous);
   return isCsv && isCsvStructure(line) ? '' : line;
@@ -87,7 +87,7 @@ export interface RowPlaces {
   readonly lengths: Uint32Array;
 }
 
-/** By row, for the few that have one. */
+/** The contexts by row. Few rows have one. */
 export type RowContexts = ReadonlyMap<number, LineContext>;
 
 const utf8 = new TextDecoder('utf-8', { ignoreBOM: true });

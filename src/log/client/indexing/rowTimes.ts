@@ -9,7 +9,7 @@ import type { FileForm } from './rowTexts';
 export class RowTimes {
   /** In an indented document, the time of the current event. */
   private event = NaN;
-  /** And the `sourceKey` of its log stream. */
+  /** The source key of that event's log stream. */
   private stream = 0;
   /** The last time of any row. */
   private latest: number;
@@ -24,7 +24,7 @@ export class RowTimes {
   addEventTimes({ columns: { times, kinds, threads }, patterns, unmatched }: MatchedLines): void {
     const { timeLine } = this.form;
     if (timeLine === undefined) return;
-    // A record of the SDK has a time too, but only as a pattern: decoded ones get theirs later.
+    // Matched records of the SDK already have their own time, which is not the event's. Decoded ones get it later.
     const isRecord = Uint8Array.from(patterns, ({ sample }) => Number(sample?.kind === 'record'));
     const isDecoded = new Uint8Array(times.length);
     for (const row of unmatched) isDecoded[row] = 1;
@@ -46,8 +46,8 @@ export class RowTimes {
   }
 
   /**
-   * Dates the times of day, and gives a line without a time, as in a stack trace, that of the
-   * application's line above. A record of the SDK has one line, so its time is not passed on.
+   * Adds the date to times that lack one. A line without any time, as in a stack trace, inherits it from the
+   * application's line above. A record of the SDK is a single line, so its time is not inherited.
    */
   complete({ times, kinds }: PieceColumns, samples: readonly ClientLine[]): void {
     const isRecord = (row: number): boolean => samples[kinds[row] ?? 0]?.kind === 'record';

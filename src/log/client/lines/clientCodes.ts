@@ -28,10 +28,7 @@ const opensslNumber = /\berror:[\dA-F]{5}([\dA-F]{3}):(?:PKCS#11 module:|pkcs11:
 const pythonName = /\bpkcs11\.exceptions\.([A-Z][A-Za-z]{1,40})(?::|\s*$)/g;
 const pkcs11Name = /\b(CKR_[A-Z\d_]+)(?:[\s:(]{1,4}(0x[\da-f]{1,16})\b)?/gi;
 
-/**
- * An HSM code: a prefix that distinguishes it from PKCS #11, the number, and optional response
- * text.
- */
+/** An HSM code: a prefix that distinguishes it from PKCS #11, the number, and optional response text. */
 const response =
   /(?:\bResponse Code:|\bResponse ?:(?= ?\d+:HSM )|\bInternal error code:|\bCfm\w{1,64}(?:\(\))? returned:?|\bNode id \d+ (?:and err state|status:)|\bCFM2Exception\b.{0,80}?\b[sS]tatus(?: of)?\b[^\w\n]{1,3}) ?(0x[\da-f]{1,16}|\d{1,10})\b(?:[ :]{1,4}(?:[A-Z]+ )+(?:Return|Error|ERROR): (.*)$)?/gi;
 const responseText = /\bHSM (?:Error|CLUSTER ERROR): (\D.{0,255})/;
@@ -74,14 +71,17 @@ const responseWordings = responses.flatMap((response) =>
   spellingsOf(response.name).map((text) => ({ response, text: text.toLowerCase() })),
 );
 
-/** The response whose text the words begin with, in any spelling. */
+/** Finds the response that a text begins with, in any spelling. */
 function responseNamed(words: string | undefined): HsmResponse | undefined {
   if (words === undefined) return undefined;
   const lower = words.toLowerCase();
   return responseWordings.find(({ text }) => lower.startsWith(text))?.response;
 }
 
-/** An application may be “returning 0x10” bytes, and HTTP has a “Response Code” too. */
+/**
+ * Wordings that prove an error. A code alone does not: an application may be “returning 0x10” bytes, and HTTP has a
+ * “Response Code” too.
+ */
 const failureWords =
   /\bCKR_(?!OK\b)[A-Z]|\bC_\w+ failed, returning 0x|(?:pkcs11|PKCS11Exception): 0x(?!0+\b)|\bpkcs11\.exceptions\.[A-Z]\w+(?::|\s*$)|:PKCS#11 module:|:pkcs11:p11prov|from Server\. Response Code: [1-9]|Internal error code: 0x0*[1-9A-F]|(?<!\d:|maps to )HSM (?:Error|CLUSTER ERROR): |(?<!\d:HSM Error: )\bRET_(?!OK\b)[A-Z]+_[A-Z_]*(?:FAIL|INVALID)|\bfailed: RET_|\brv ?= ?0x0*[1-9a-fA-F][\da-fA-F]{0,2}\b/;
 

@@ -53,8 +53,8 @@ export interface ClientLine {
   /** A key handle in decimal, as the audit log prints it. */
   readonly key?: string | undefined;
   /**
-   * Text of the reference tables that the message needs for its explanation: a member from the lines
-   * above, or a known message that was masked as a password.
+   * Extra text for looking up the explanation: a JSON member from the lines above, or a known message that was masked
+   * as a password. It always comes from the reference tables.
    */
   readonly hint?: string | undefined;
   /** For JSON and CSV: replaces the remedy of its explanation, because an earlier line gives the cause. */
@@ -63,7 +63,7 @@ export interface ClientLine {
   readonly isEcho?: boolean;
   /** The level that its JSON record has beside the message. */
   readonly recordLevel?: string;
-  /** Whether it is a failure of the client although its own words do not show it. */
+  /** Whether it is a failure of the client although its own text does not show it. */
   readonly isOurs?: boolean;
   /** Whether it represents all lines of a pattern or kind. */
   readonly isSample?: boolean;
@@ -88,7 +88,7 @@ export function threadKey(process = 0, thread = -1): number {
   return (thread + 1) * processIds + process;
 }
 
-/** With the `sourceKey`, if the key has one. */
+/** Extracts the process id from a `threadKey`. It keeps the fraction that identifies the source. */
 export function processOf(threadKey: number): number {
   return threadKey - Math.floor(threadKey / processIds) * processIds;
 }

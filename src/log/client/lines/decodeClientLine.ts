@@ -49,13 +49,13 @@ export function mayContinue(line: string): boolean {
   return decodeClientLines(line, 'message').at(-1)?.lines === 2;
 }
 
-/** Decodes one of the records that `recordsIn` finds. */
+/** Decodes one of the records that `unwrapRecords` finds. */
 export function decodeRecord(
   { text, level }: PrintedRecord,
   next: string,
   context?: LineContext,
 ): ClientLine {
-  // Passwords go first, so that nothing built from a `ClientLine` can show one.
+  // Mask passwords first, so that nothing built from a `ClientLine` can show one.
   const plain = withoutSecrets(text, context?.above);
   const own = maskedRecord(plain, next);
   const line = level === undefined ? own : { ...own, recordLevel: level };

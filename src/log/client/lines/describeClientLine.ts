@@ -52,7 +52,7 @@ function callOf({ function: name, module, message }: ClientLine): string | undef
   return named ?? callWords.find(([, words]) => words.test(message))?.[0];
 }
 
-/** What explains a line once the error that caused it is known: advice that only guesses gives way. */
+/** Explains a line whose cause is known. Advice that only guesses is replaced by a pointer to that cause. */
 export function explanationBelow(line: ClientLine, cause: ClientLine): Explanation | undefined {
   const own = explanationOf(line);
   const above = explanationOf(cause)?.fact.name;
@@ -83,7 +83,7 @@ export function saysMore(result: ClientLine, cause: ClientLine): boolean {
   return isVague && name !== undefined && name !== 'CKR_FUNCTION_FAILED';
 }
 
-/** What to do, after the cause that it refers to; undefined if the row has no remedy. */
+/** The usual cause followed by the remedy; undefined if the entry has no remedy. */
 export function remedyOf(fact: ClientFact): string | undefined {
   const [cause, remedy] = adviceFacts(fact);
   if (cause === undefined || fact.whatToDo === undefined) return undefined;
@@ -255,14 +255,14 @@ export function isFailedRecord({ kind, level = '' }: ClientLine): boolean {
   return kind === 'record' && /^(?:ERR|WARN|WRN|CRI|FAT)/.test(level);
 }
 
-/** Whether a line without a level of the SDK says that something failed there, in known words or not. */
+/** Whether a line without a log level of the SDK reports a failure of the client, even in unknown wording. */
 export const reportsFailure = perSample((line): boolean => {
   const { kind, level, message, codes } = line;
   if (level !== undefined || kind === 'command') return false;
   if (kind === 'server' && /\bfailed\b/.test(message)) return true;
   if (kind === 'result' || kind === 'node') return codes.some(isFailed);
   if (kind === 'answer' || line.isOurs === true || reportsError(message)) return true;
-  // An audit event's response is no line of a client.
+  // An audit event's response is not a client's line.
   return isError(line) && namesHsm(line) && !/\d:HSM Error: /.test(message);
 });
 
@@ -273,7 +273,7 @@ const components = [
   [/^answer |cloudhsm[-_]cli/, 'the CloudHSM CLI', 'cloudhsm-cli.log'],
 ] as const;
 
-/** What to do about an unknown failure, by what shows how far it came. The first that matches applies. */
+/** Advice for an unknown failure, by the text that shows where it arose. The first match applies. */
 const nextSteps = [
   [/^record /, 'Read the lines before it. For more, configure the SDK with --log-level debug.'],
   [
@@ -295,7 +295,7 @@ const nextSteps = [
 ] as const;
 
 /**
- * What can be said of a failure that no source explains.
+ * Describes a failure that no source explains.
  * @param related other lines of the error, which may name the component
  */
 export function unexplained(

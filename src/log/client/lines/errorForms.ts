@@ -1,10 +1,10 @@
-/** Tells an error by its form, whatever its words are, and whether it is about the HSM. */
+/** Recognises an error by its form, whatever its wording, and whether it is about the HSM. Tables only explain it. */
 import { perSample, type ClientLine } from './clientLine';
 import { afterTime, hasOwnTime } from './headerTime';
 
 /**
- * An error is `logged` with a level, begins an `exception`, or is `printed` without a level, as tools do.
- * A `frame` or another `indented` line may continue the error above it. A heading announces a `traceback` or a `caution`.
+ * An error is `logged` with a level, begins an `exception`, or is `printed` without a level, as tools do. A `frame` or
+ * another `indented` line may continue the error above it. A heading announces a `traceback` or a `caution`.
  */
 export type ErrorForm =
   | 'logged'
@@ -15,7 +15,7 @@ export type ErrorForm =
   | 'traceback'
   | 'caution';
 
-/** What a line that is no error means for the error above it. */
+/** The shape of an ordinary line, which decides whether it continues the error above it. */
 export type LineShape = 'frame' | 'indented' | 'command' | 'logged' | 'text';
 
 const errorWords = [
@@ -58,24 +58,24 @@ const frame =
   /(?<!\S)(?:at (?:new |async )?[^\s(]{1,256}(?:\.[^\s(]{1,128} ?\(|:\d+:\d+$)|File "[^"]{1,256}", line \d|from \S{1,256}:\d+:in |\[\S{1,256}\.(?:so|dll)\+0x)|\S\.go:\d+ \+0x|^\s+(?:raise|throw) |--- End of inner exc|\.\.\. \d+ (?:more|common frames omitted)$/;
 const exception =
   /(?:Exception|\wError)(?:: (?!(?:0x)?0+\s*$)|'?\s*$)|\.(?:exceptions|errors)\.\w+(?::|\s*$)|\w\.error: |`Err` value: /;
-/** With its package, it counts at any level: servers log standard output as INFO. */
+/** An exception with its package name counts at any level, because servers log standard output as INFO. */
 const javaException = /[a-z]\.[A-Z]\w{0,128}(?:Exception|Error)(?::|\s*$)/;
 const level =
   /\b(TRACE|DEBUG?|INFO|NOTICE|WARN(?:ING)?|ERROR?|FATAL|SEVERE|CRIT(?:ICAL)?|PANIC)\b|(?:\[(?:\w+:)?|\b(?:level|severity)"?[=:] ?"?|\t|^(?=crit: ))(trace|debug|info|notice|warn|error|fatal|crit|emerg|panic)| (INF|ERR|FTL)\]|^([IWEF])\d{4} |"level": ?([1-6]0)\b/;
-/** Also the numbers of pino and Bunyan. */
+/** The levels that mean an error, including the numeric ones of pino and Bunyan. */
 const errorLevel = /^(?:E|F|SEV|CRI|PAN|[56]0$)/i;
-/** What makes an error word a heading or the name of a field, and the values that mean none. */
+/** Suffixes that make an error word harmless: a heading such as “error count”, or a value such as `=0`. */
 const counter = String.raw`(?: (?:status|state|codes?|counts?|counter|attempts|logins))`;
 const nothing = String.raw`"?\s*[=:] *(?:0(?![.:]\d)|0x0+|null|nil|none|false|"")\b`;
 const errorWord = String.raw`(?:${errorWords.join('|')})(?:k?ed|s|ure|ion)?(?![\w/-]|\.\w|${counter}?${nothing}|(?<!invalid)${counter}:?\s*$)`;
 const anyWord = new RegExp(String.raw`(?<![\w./-]|\b(?:no|0|without) )${errorWord}`, 'i');
-/** Prose has such words anywhere. A tool begins with one, puts a colon next to it, or joins its reasons with colons. */
+/** An error word as tools print it: at the start, next to a colon, or in a chain of reasons. Prose has it anywhere. */
 const toolWord = new RegExp(
   String.raw`(?:^\s*|: |"(?:msg|error)": ?")${errorWord}|\b${errorWord}(?::|(?: [a-z]+){1,4}: \S+: )`,
   'i',
 );
 const lastError = new RegExp(String.raw`\n(?:[a-z][\w.-]{0,32}: )?${errorWord}(?:[: ].*)?$`, 'i');
-/** Too common to make an error of a line that does not name the HSM. */
+/** These words are so common that they mean an error only in a line that names the HSM. */
 const ownTrouble =
   /\bnot (?:supported|available|present)|\bun(?:supported|available)|\btimed out|\bErr\b|^warning:/i;
 
@@ -83,7 +83,7 @@ const ownTrouble =
 const command =
   /^(?:\$|(?:\[[^\]\s]{1,64}@[^\]]{1,128}\]|[\w.-]{1,64}@[\w.-]{1,64}:\S{0,128}|(?:ba)?sh-[\d.]{1,8}) ?[$#]) |^(?:PS )?[A-Z]:\\[^>]{0,200}>|^\s*(?:aws-cloudhsm ?>|Command: )/;
 const question = /[([]y(?:es)?\/no?[)\]]/i;
-/** What may have any words: a name that somebody chose, an option in a tool's help, the answer of `Error2String`. */
+/** Text in which error words mean nothing: a chosen name, an option in a tool's help, the answer of `Error2String`. */
 const freeText =
   /^\s+(?:"?(?:label|username|subject)"?: |(?:-\w, )?--[a-z][\w-]*(?: <\S+>)? {2})|\bCode \w+ maps to /i;
 const caution = /^[\s*=#-]*(?:caution|warning)[\s*=#:!-]*$/i;
@@ -116,7 +116,7 @@ function hasTrouble(text: string): boolean {
   return anyWord.test(text) || (ownTrouble.test(text) && text.search(ownName) >= 0);
 }
 
-/** Without the name of the container or the log stream, which says nothing about the line. */
+/** The message without a leading container or log stream name, which says nothing about the line. */
 export const ownText = perSample(({ message }) =>
   message.replace(
     /^[\w.-]{1,128} +\| |^\[pod\/\S{1,256}\] |^\S{26}\+00:00 \S{0,128}\/\S{1,256} /,
@@ -164,7 +164,9 @@ export function namesHsm(line: ClientLine): boolean {
   );
 }
 
-/** Whether a text names PKCS #11, the provider, the SDK or an HSM in an error, in a frame, or above a tool's last error. */
+/**
+ * Whether a text names PKCS #11, the provider, the SDK or an HSM in an error, in a frame, or above a tool's last error.
+ */
 export function hasOwnError(text: string): boolean {
   let end = -1;
   for (const { index } of text.matchAll(ownName)) {

@@ -10,7 +10,9 @@ const zone = String.raw`(?: ?(?:(?:UTC|GMT)(?=[+-])|[[(](?=(?:${zoneName})[\])])
 const iso = String.raw`(?<year>\d{4})[-/](?<month>\d\d)[-/](?<day>\d\d)[T ]${clock}${zone}`;
 const monthName = String.raw`(?<month>\p{L}{3,5})\.?`;
 
-/** What may precede the time: a level, a bracket, a weekday, a table's border, or the container's or log stream's name. */
+/**
+ * What may precede the time: a level, a bracket, a weekday, a table's border, or the container's or log stream's name.
+ */
 const prefix =
   /(?:(?:\[[^\]:]{1,120}\]|(?:level=\w+|TRACE|DEBUG|INFO|WARN(?:ING)?|ERROR|FATAL|SEVERE|[DIWEF],):?|(?:[\w.-]{1,64} +)?\||[A-Z][a-z]{2}(?= \d{4}-)|\/\S{1,256} \S{1,256}(?= \d))\s+){0,3}(?:\[|"|(?:time|ts|timestamp)="?)?/y;
 
@@ -46,14 +48,14 @@ export function headerTime(text: string): RegExpExecArray | undefined {
 /** What a header has after its time: a bracket, a runtime's stream, Ruby's process, or klog's thread and position. */
 const headerRest = /^["\]]?\s*(?:std\w{3} [FP] |(?:#\d+|\d+ \S{1,128}:\d+)\] )?/;
 
-/** A line from after the time in its header. */
+/** Removes a line's header up to and including its time. */
 export function afterTime(text: string): string {
   const header = headerTime(text);
   if (header === undefined) return text;
   return text.slice(header.index + header[0].length).replace(headerRest, '');
 }
 
-/** Whether a line begins with a time, unless it is that of a runtime or a build server, which print nanoseconds or nearly. */
+/** Whether a line begins with the application's own time. Runtimes and build servers print 7 or more decimals. */
 export function hasOwnTime(text: string): boolean {
   const header = headerTime(text);
   return header !== undefined && (header.groups?.fraction?.length ?? 0) < 7;

@@ -9,7 +9,9 @@ export interface LineContext {
   readonly above?: string | undefined;
   /** Whether the line above has the `error_code` of a failed answer. */
   readonly isFailed?: boolean;
-  /** The member that tells whether the listed object is a user, a key or a trust anchor; or `kmsuser` below its login. */
+  /**
+   * The member that tells whether the listed object is a user, a key or a trust anchor; or `kmsuser` below its login.
+   */
   readonly listed?: string | undefined;
   /** For an error of PyKCS11: the function that its traceback ends in. */
   readonly call?: string | undefined;
@@ -32,7 +34,10 @@ export function isContextual(text: string): boolean {
   return clue.test(text) || announcesSecret(text);
 }
 
-/** Follows the records of a log in order. Those that are neither contextual nor awaited may be left out. */
+/**
+ * Tracks context through a log's records, in order. A record may be skipped unless it `isContextual` or the tracker
+ * `isAwaiting`.
+ */
 export class LineContexts {
   private above: string | undefined;
   private isFailed = false;

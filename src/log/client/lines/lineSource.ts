@@ -51,7 +51,7 @@ export function sourceKey(name: string | undefined): number {
   return ((hash >>> 14) | 1) / 2 ** 18;
 }
 
-/** The `sourceKey` in a thread's key. */
+/** The source key in a thread's key. */
 export const sourceOf = (key: number): number => key - Math.floor(key);
 
 /** Whether two keys may be of one source: most lines do not name theirs. */

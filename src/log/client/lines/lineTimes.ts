@@ -9,7 +9,7 @@ import { isoForm, headerTime } from './headerTime';
 
 export const dayMs = 86_400_000;
 
-/** What completes a time that is printed without a zone, a year or a date. */
+/** The defaults for a time that is printed without a zone, a year or a date. */
 export interface LogClock {
   /** How far the machine's clock is ahead of UTC. */
   readonly zoneMs: number;
@@ -129,7 +129,7 @@ function timeOf(parts: Readonly<Partial<Record<string, string>>>, logClock: LogC
   return lastBefore(logClock.latest, inYear);
 }
 
-/** The last time that a date without a year came round. Leap years are at most eight apart. */
+/** The most recent occurrence of a date without a year. Leap years are at most eight apart. */
 function lastBefore(latest: number, inYear: (year: number) => number): number {
   const last = new Date(latest).getUTCFullYear();
   for (let year = last; year >= last - 8; year--) if (inYear(year) <= latest) return inYear(year);

@@ -20,7 +20,7 @@ const linesPerStep = 200;
 /** The heading of an entry in a changelog, which may have a time as a log's line does. */
 const changelogHeading = /^(?:Version|Release) v?\d|\d{4} {2}\S[^<]* <[^\s@]+@[^\s>]+>$/;
 
-/** A level that no statement of a program begins with, so the line may end as one does. */
+/** A leading log level. No source code begins like this, so the line is output even if it ends like a statement. */
 const leadingLevel =
   /^(?:\[[^\]]*\] +)*\[?(?:DEBUG|INFO|WARN|ERROR|FATAL)\]? +[\w[]|^(?:debug|dbug|info|warn|fail|crit): /;
 
@@ -84,7 +84,7 @@ function classifyLine(line: string): Origin {
   if (sourceCodeLine.test(line)) return 'written';
   if (isStackFrame(line)) return 'printed';
   const proseAt = line.search(proseWord);
-  // An error may go on as a sentence, but a sentence that leads to one quotes it.
+  // The form must precede any prose: an error may continue as a sentence, but a sentence before it is quoting it.
   const isPrinted = [...loggedForms, ...toolForms, ownFailure].some((form) => {
     const at = line.search(form);
     return at >= 0 && (proseAt < 0 || at <= proseAt);

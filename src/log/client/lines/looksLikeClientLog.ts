@@ -30,7 +30,7 @@ const marks = new RegExp(
 /** No-break and typographic spaces. Characters without width stay: they can be part of a word. */
 const webSpaces = /[\u00a0\u2000-\u200a\u202f\u205f]/g;
 
-/** Without colours, and with plain spaces for those of a web page. */
+/** Removes colours, and replaces the special spaces of web pages with plain ones. */
 export function withoutDecoration(text: string): string {
   return withoutColours(text).replace(webSpaces, ' ');
 }
@@ -46,7 +46,7 @@ export function looksLikeClientLog(text: string): boolean {
   return hasError && !isTrail(plain) && !auditWords.test(plain);
 }
 
-/** The same, but only for the lines and failures whose words are known. */
+/** Like `looksLikeClientLog`, but accepts only known wordings. */
 export function hasClientMark(plain: string): boolean {
   if (marks.test(plain)) return true;
   const hasFailure =

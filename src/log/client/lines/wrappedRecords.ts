@@ -1,3 +1,8 @@
+/**
+ * Unwraps a client log one line at a time. The readers of `containers/` rebuild text, but a client's row must stay a
+ * range of the file: it is matched as bytes, reread on demand and hovered. So only their parsers for CSV and the AWS
+ * CLI's rows are used, and JSON is scanned for string members, which works on a part of a document.
+ */
 import { isHeader } from '../../containers/csv/columns';
 import { csvRows } from '../../containers/csv/csvRecord';
 import { leafText, parsed } from '../../containers/json/parsedJson';
@@ -12,7 +17,7 @@ export interface PrintedRecord {
   readonly level?: string | undefined;
 }
 
-/** With its columns in the line of the file. */
+/** A record with its column range in the line of the file. */
 export interface WrappedRecord extends PrintedRecord {
   readonly start: number;
   readonly end: number;
@@ -71,13 +76,13 @@ export function recordsIn(line: string): readonly WrappedRecord[] {
   return records;
 }
 
-/** Whether a container's line goes on in the next. */
+/** Whether a container runtime has split a line, so that it continues in the next. */
 export function isPiece(line: string): boolean {
   if (line.length > 1 << 14 && line.startsWith('{"log":"')) return !line.includes('\\n","stream":');
   return /^\S+\sstd\w{3}\sP\s/.test(line);
 }
 
-/** Joins such lines, if they are of one stream. */
+/** Joins the fragments of a split line; undefined unless all are from one stream. */
 export function joinedPieces(lines: readonly string[]): string | undefined {
   const streams = new Set(
     lines.map((line) => /^\S+\s(std\w{3})\s[PF]\s|"stream":"(\w+)"/.exec(line)?.slice(1).join()),
@@ -154,7 +159,7 @@ export function isCsvExport(head: string): boolean {
   return csvStart.test(head) || isCsvHeader(head.slice(0, 1024));
 }
 
-/** Whether a line of such a file has no message. */
+/** Whether a line of a CSV export has no message. */
 export function isCsvStructure(line: string): boolean {
   return csvRowEnd.test(line) || isCsvHeader(line);
 }
@@ -172,20 +177,20 @@ export function isIndentedExport(head: string): boolean {
   return exportStart.test(head) && /"(?:events|logEvents|ingestionTime|@message)"/.test(head);
 }
 
-/** A line of such a document, ready for `recordsIn`; empty if it has only brackets, times or ids. */
+/** A line of an indented export, ready for `unwrapRecords`; empty if it has only brackets, times or ids. */
 export function exportedLine(line: string, previous: string): string {
   if (previous.trimEnd().endsWith('"@message",')) return exportedMessage(line);
   const isStructure = /^\s*(?:[[\]{},]+\s*$|"(?!@?message"|log")[^"]*":)/.test(line);
   return isStructure && !looksLikeClientLog(line) ? '' : line;
 }
 
-/** A line of such a document as a member, if it has the time of an event. */
+/** A line of an indented export as a member, if it has the time of an event. */
 export function exportedTime(line: string, previous: string): string | undefined {
   if (previous.trimEnd().endsWith('"@timestamp",')) return line.replace('"value"', '"@timestamp"');
   return /^\s*"@?timestamp":/i.test(line) ? line : undefined;
 }
 
-/** Whether such a document has the time of an event before or after its message. */
+/** Whether an indented export has the time of an event before or after its message. */
 export function exportOrder(head: string): 'before' | 'after' | undefined {
   const time = head.search(/^\s*(?:"field": *)?"@?timestamp"/im);
   if (time < 0) return undefined;

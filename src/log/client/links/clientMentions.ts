@@ -25,7 +25,7 @@ export class ClientMentions {
   readonly addresses = new Map<string, Mention>();
   /** The last failure with each key handle. */
   readonly keys = new Map<string, Mention>();
-  /** As the SDK logged them, and as the application did, which is a little later. */
+  /** The failed logins as the SDK logged them, and as the application did a little later. */
   private readonly logins: Record<'sdk' | 'application', (Mention & { readonly time: number })[]> =
     { sdk: [], application: [] };
 
@@ -83,10 +83,7 @@ export function isLinkable(line: ClientLine): boolean {
 /** Unknown user, wrong password, wrong role. */
 const refusals: readonly (number | undefined)[] = [157, 163, 206];
 
-/**
- * Whether an HSM refused a login. One that fails in the library, such as a repeated login, leaves
- * no audit event.
- */
+/** Whether an HSM refused a login. One that fails in the library, such as a repeated login, leaves no audit event. */
 const isFailedLogin = perSample((line) => clientOutcome(line) === 'failure' && isRefusal(line));
 
 function isRefusal({ message, codes }: ClientLine): boolean {

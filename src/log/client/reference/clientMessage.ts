@@ -1,12 +1,12 @@
 import type { Fact } from '../../reference/fact';
 import { userGuide } from '../../reference/userGuide';
 
-/** What went wrong: the way to the HSMs, or one call. */
+/** What went wrong: the connection to the HSMs, or one call. */
 type Trouble = 'connection' | 'call';
 
 /** A reference entry for a client code or message. */
 export interface ClientFact extends Fact {
-  /** Stands without `meaning`. Several causes come likeliest first, and `whatToDo` tells them apart. */
+  /** Must make sense without `meaning`. The likeliest cause comes first, and `whatToDo` tells them apart. */
   readonly usualCause?: string;
   /** Always shown after the cause, or else after `meaning`. */
   readonly whatToDo?: string;
@@ -14,14 +14,14 @@ export interface ClientFact extends Fact {
   readonly guessesAt?: Trouble;
   readonly explains?: Trouble;
   /**
-   * How much it says beside the other lines of a failure, if not as much as most. An `attempt` may be harmless, a `vague`
-   * line says only that something failed, and a `symptom` has several causes. So has a `verdict`, with which a tool
-   * ends. `loader`: a library did not load.
+   * Its weight among the lines of a failure, if not the default. An `attempt` may be harmless, a `vague` line says only
+   * that something failed, and a `symptom` has several causes. A `verdict` is a symptom with which a tool ends.
+   * `loader` means that a library did not load.
    */
   readonly evidence?: 'attempt' | 'vague' | 'symptom' | 'verdict' | 'loader';
   /** The wording that a tool prints twice for one fault. */
   readonly printedTwice?: RegExp;
-  /** How a failure of the client says this in words of its own, which no source lists. */
+  /** Matches paraphrases that no source lists. Applied only to lines that are known to be failures. */
   readonly words?: RegExp;
 }
 
@@ -32,7 +32,7 @@ export interface ClientFact extends Fact {
 export interface ClientMessage extends ClientFact {
   /** The same message in the words of other tools or versions. */
   readonly also?: readonly string[];
-  /** What the line must match too. */
+  /** A further pattern that the line must match. */
   readonly only?: RegExp;
   /**
    * Omitted for a failure. `common`: a wording so common that it does not flag application lines.

@@ -32,7 +32,7 @@ function clusterError(name: string, meaning: string, whatToDo: string): ClientMe
   return { name, meaning, whatToDo, ...keyStorePage, link };
 }
 
-/** A refused login of this user. `LineContexts` supplies the name from the command above. */
+/** A refused login of this user. `ContextTracker` supplies the name from the command above. */
 export const kmsUser: ClientMessage = {
   name: 'Refused login of kmsuser',
   also: [

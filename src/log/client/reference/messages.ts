@@ -58,7 +58,7 @@ function escaped(text: string): string {
 /** The longest fixed part of each wording. */
 export const messageClues = [...new Set(wordings.map(({ clue }) => clue))];
 
-/** Of the clues that begin at one place, it finds the longest. */
+/** Matches any clue, and the longest if several begin at the same position. */
 const anyClue = new RegExp(
   messageClues
     .toSorted((one, other) => other.length - one.length)
@@ -67,7 +67,7 @@ const anyClue = new RegExp(
   'g',
 );
 
-/** The indices of the wordings that may be where a clue was found. Filled on demand. */
+/** The indexes of the wordings that a matched clue may belong to. */
 const candidatesFor = memoized((found: string) =>
   wordings.flatMap(({ clue }, index) => (found.startsWith(clue) ? index : [])),
 );
@@ -110,7 +110,7 @@ function holdsInOrder(line: string, parts: readonly string[]): boolean {
   });
 }
 
-/** The words of these codes are everyday ones, or mean something else in another order. */
+/** Codes that get no paraphrase: their words are everyday ones, or mean something else in another order. */
 const vagueCode = /_(?:ERROR|FAILED|MEMORY|COUNT|ACTIVE)$|^CKR_(?:DATA|SIGNATURE|ATTRIBUTE_SENS)/;
 
 /** A code's name as words: `TemplateIncomplete`, `the PIN is incorrect`, `invalid session handle`. */
@@ -130,13 +130,13 @@ const worded = [
     .map((fact): ClientMessage => ({ words: spoken(fact.name), ...fact, tells: 'common' })),
 ];
 
-/** The entry whose cause a failure of the client tells in other words. */
+/** Finds the entry that a failure paraphrases. */
 export function messageByWords(line: string): ClientMessage | undefined {
   const head = line.slice(0, 1024);
   return worded.find(({ words }) => words?.test(head));
 }
 
-/** The entry whose name ends with a text, such as `USER_NOT_FOUND`, or whose words are all of it. */
+/** The entry whose name ends with a text, such as `USER_NOT_FOUND`, or whose paraphrase matches all of it. */
 export function messageNamed(text: string): ClientMessage | undefined {
   const ending = clientMessages.find(({ name }) => name.endsWith(`…${text}`));
   return ending ?? worded.find(({ words }) => words?.exec(text)?.[0] === text);

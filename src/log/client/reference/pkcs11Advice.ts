@@ -29,7 +29,7 @@ function advice(
 
 type Cause = Pick<ClientFact, 'usualCause' | 'whatToDo'>;
 
-/** The advice on a code that has several causes, from each one’s own entry. */
+/** Combines the entries of several possible causes into numbered advice. */
 function candidates(check: string, ...causes: readonly Cause[]): Cause & { guessesAt: 'call' } {
   const numbered = (part: keyof Cause): string =>
     causes.map((cause, at) => `(${at + 1}) ${cause[part]}`).join(' ');
