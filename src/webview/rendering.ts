@@ -20,6 +20,17 @@ export function button(
   return made;
 }
 
+/** Returns a function that schedules one `paint` for the next frame, however often it is called. */
+export function oncePerFrame(paint: () => void): () => void {
+  let frame: number | undefined;
+  return () => {
+    frame ??= requestAnimationFrame(() => {
+      frame = undefined;
+      paint();
+    });
+  };
+}
+
 /** Applies style sheets. The page's policy allows no style elements. */
 export function adoptStyle(...texts: readonly string[]): void {
   const sheet = new CSSStyleSheet();

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import type { Steps } from '../../log/slices';
 import type { ClusterRecords } from '../../cluster/record/clusterRecords';
 import { logOf, placeOf, rowOf, type Place } from '../../cluster/record/recordLog';
 import { addTo } from '../../log/maps';
@@ -23,7 +24,7 @@ const stepLength = 8192;
 export function* copyCells(
   order: EventOrder,
   { tables, records, hsmOf }: CopySource,
-): Generator<undefined, ReadonlyMap<number, string>, undefined> {
+): Steps<ReadonlyMap<number, string>> {
   const originals = new Map<Place, Place>();
   const copiesOf = new Map<Place, string[]>();
   records.visitCopies((copy, original) => {

@@ -6,23 +6,15 @@ import type { NamedLog, ShownEvent } from '../namedLog';
 import type { LogSet } from '../logSet';
 import type { ClusterNames } from '../../cluster/names/clusterNames';
 
-/** Built by `decodedSteps`. */
-export interface DecodedParts {
-  readonly text: string;
+/** What a decoded view lists. An _entry_ is an index into `order`. */
+export interface DecodedContent {
   readonly logs: readonly NamedLog[];
   /** The next view of these logs continues its replay. */
   readonly set: LogSet;
   readonly search: string;
   readonly columns: readonly DecodedColumn[];
-  readonly widths: readonly number[];
   /** The matching events, in display order. */
   readonly order: EventOrder;
-  /** The start offset of each line. */
-  readonly lineStarts: Uint32Array;
-  /** Each line's index into `order`; -1 for the header and notes. */
-  readonly entryOfLine: Int32Array;
-  /** The line of each displayed entry. */
-  readonly lineOfEntry: Int32Array;
   /** The `copies` cells, by entry. */
   readonly copies: ReadonlyMap<number, string>;
   /** Who did what. Undefined unless a column or the search needs it. */
@@ -33,6 +25,17 @@ export interface DecodedParts {
   readonly names: ClusterNames | undefined;
   /** Changes whenever a label does. */
   readonly labels: string;
+}
+
+export interface DecodedParts extends DecodedContent {
+  readonly text: string;
+  readonly widths: readonly number[];
+  /** The start offset of each line. */
+  readonly lineStarts: Uint32Array;
+  /** Each line's index into `order`; -1 for the header and notes. */
+  readonly entryOfLine: Int32Array;
+  /** The line of each displayed entry. */
+  readonly lineOfEntry: Int32Array;
 }
 
 /** The decoded view of one or more logs: a header, one line per event, and notes. */

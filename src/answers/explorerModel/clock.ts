@@ -97,9 +97,7 @@ export class Clock {
     const name = { text: this.day(usecs), look: 'strong' } as const;
     const days = this.daysAgo(usecs);
     if (days === 0) return [name, { text: l10n.t('today'), look: 'quiet' }];
-    if (days === 1) {
-      return [name, { text: l10n.t('yesterday'), look: 'quiet' }];
-    }
+    if (days === 1) return [name, { text: l10n.t('yesterday'), look: 'quiet' }];
     return [name];
   }
 

@@ -1,3 +1,4 @@
+import type { Steps } from '../../log/slices';
 import { ClientFolds } from './client/clientFolds';
 import { type FoundClientRows, findClientRows, clientValues } from './client/clientSelection';
 import { EventFolds, type FoldOptions } from './table/eventFolds';
@@ -41,7 +42,7 @@ export function* selectionOf(
   options: FoldOptions,
   earlier: readonly Selection[],
   top?: TableTop,
-): Generator<undefined, Selection, undefined> {
+): Steps<Selection> {
   const { logs, events, clients, clock, counts: all } = explored;
   const fingerprint = fingerprintOf(search, events, all.kinds);
   const same = earlier.find((one) => one.fingerprint === fingerprint);
@@ -109,7 +110,7 @@ export function* foldedWhole(
   selection: Selection,
   explored: Explored,
   options: FoldOptions,
-): Generator<undefined, Selection, undefined> {
+): Steps<Selection> {
   const { clients, clock } = explored;
   const { found, clientRows } = selection;
   return {

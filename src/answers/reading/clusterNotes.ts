@@ -75,7 +75,6 @@ export type Searched = 'no terms' | 'not yet' | 'capped' | 'all';
 
 /** Lists the unread ranges of a search and offers to read them. */
 export function unreadNotes(unread: readonly TimeRange[], searched: Searched): readonly Note[] {
-  if (unread.length === 0) return [];
   const more = readMore();
   const notRead = warning(unreadSentence(unread), more);
   switch (searched) {

@@ -1,6 +1,6 @@
 import type { Coverage, Note } from '../../answers/explorerModel/shown';
 import { element } from '../rendering';
-import { actionButton, renderWords, type LinkHost } from './wording';
+import { renderNote, type LinkHost } from './wording';
 
 /** Says what the views cover: a summary beside the tabs, and longer remarks below them. */
 export class CoverageLine {
@@ -20,16 +20,12 @@ export class CoverageLine {
     );
   }
 
-  private note({ words, isWarning, isOnFindings, title, action }: Note): HTMLElement {
-    return element(
-      'span',
-      {
-        ...(isWarning && { class: 'isWarning' }),
-        ...(isOnFindings && { 'data-findings': '' }),
-        ...(title !== undefined && { title }),
-      },
-      ...renderWords(words, this.host),
-      ...(action === undefined ? [] : [' ', actionButton(action, this.host)]),
-    );
+  private note(note: Note): HTMLElement {
+    const attributes = {
+      ...(note.isWarning && { class: 'isWarning' }),
+      ...(note.isOnFindings && { 'data-findings': '' }),
+      ...(note.title !== undefined && { title: note.title }),
+    };
+    return element('span', attributes, ...renderNote(note, this.host));
   }
 }

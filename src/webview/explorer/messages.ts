@@ -50,6 +50,17 @@ export interface HoverRequest {
   readonly field: number;
 }
 
+export interface LinesRequest {
+  readonly type: 'lines';
+  readonly version: number;
+  readonly first: number;
+  readonly count: number;
+}
+
+export interface LinesResponse<Content> extends Omit<LinesRequest, 'count'> {
+  readonly lines: readonly Content[];
+}
+
 export type ToPage =
   | { readonly type: 'echo' }
   /**
@@ -64,12 +75,7 @@ export type ToPage =
       /** The line of the selected event, if it is still listed. */
       readonly selected: number | undefined;
     }
-  | {
-      readonly type: 'lines';
-      readonly version: number;
-      readonly first: number;
-      readonly lines: readonly Line[];
-    }
+  | LinesResponse<Line>
   | { readonly type: 'details'; readonly details: Details | undefined }
   | (HoverRequest & { readonly hover: HoverDescription })
   | {
@@ -144,12 +150,7 @@ export type FromPage =
   | { readonly type: 'time'; readonly term: string }
   /** A range selected in the chart, in Unix ms. */
   | { readonly type: 'range'; readonly from: number; readonly to: number }
-  | {
-      readonly type: 'lines';
-      readonly version: number;
-      readonly first: number;
-      readonly count: number;
-    }
+  | LinesRequest
   /** The top visible line; undefined if the table is not scrolled. */
   | { readonly type: 'top'; readonly version: number; readonly line: number | undefined }
   | { readonly type: 'select'; readonly version: number; readonly line: number }

@@ -1,4 +1,4 @@
-import type { Action, Words } from '../../answers/explorerModel/shown';
+import type { Action, Words, Note } from '../../answers/explorerModel/shown';
 import { button, element } from '../rendering';
 
 /** Handles clicks on links in a sentence. */
@@ -58,4 +58,10 @@ export function renderParagraph(words: Words, host: LinkHost): readonly Node[] {
 /** A link that runs an action. */
 export function actionButton({ id, label }: Action, host: LinkHost): HTMLButtonElement {
   return button(label, () => host.act(id), { class: 'link' });
+}
+
+/** Renders a note's sentence, followed by its action. */
+export function renderNote({ words, action }: Note, host: LinkHost): readonly (Node | string)[] {
+  const link = action === undefined ? [] : [' ', actionButton(action, host)];
+  return [...renderWords(words, host), ...link];
 }

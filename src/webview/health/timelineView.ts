@@ -1,6 +1,6 @@
 import { firstAtLeast } from '../../log/ordering/binarySearch';
 import { nearestRow, zoomed } from './bins';
-import { element, countText, makeSlider, placeTip, setSlider } from '../rendering';
+import { countText, element, makeSlider, oncePerFrame, placeTip, setSlider } from '../rendering';
 import type { Timeline } from './messages';
 import type { PlotContext } from './plotContext';
 import { timelineHeight, TimelinePainting, type TimelineMarks } from './timelinePainting';
@@ -32,7 +32,7 @@ export class TimelineView implements TimelineMarks {
   private drag:
     | { readonly x: number; readonly moves: boolean; readonly range: TimeRange }
     | undefined;
-  private frame: number | undefined;
+  readonly draw = oncePerFrame(() => this.paint());
 
   constructor(
     private readonly timeline: Timeline,
@@ -80,15 +80,6 @@ export class TimelineView implements TimelineMarks {
     if (isShown) this.pointer.style.transform = `translateX(${this.scale.xOf(time)}px)`;
   }
 
-  /** Schedules one paint for the next frame. */
-  draw(): void {
-    this.frame ??= requestAnimationFrame(() => {
-      this.frame = undefined;
-      this.paint();
-    });
-  }
-
-  /** Draws now. */
   paint(): void {
     const { canvas, timeline, scale } = this;
     const { width } = scale;

@@ -1,3 +1,4 @@
+import type { Steps } from '../../../log/slices';
 import { lastAtOrBefore } from '../../../log/ordering/binarySearch';
 import { inBatches } from '../../../log/batches';
 import { clientOutcome } from '../../../log/client/lineRoles';
@@ -31,7 +32,7 @@ export class ClientFolds {
     foundRows: Uint8Array,
     order: Overview['order'],
     clock: Clock,
-  ): Generator<undefined, ClientFolds, undefined> {
+  ): Steps<ClientFolds> {
     const { length, times, kinds, samples, leads } = rows;
     const found = new Uint8Array(length);
     yield* inBatches(0, length, (from, to) => {

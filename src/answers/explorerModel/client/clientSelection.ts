@@ -1,3 +1,4 @@
+import type { Steps } from '../../../log/slices';
 import { inBatches } from '../../../log/batches';
 import type { Search } from '../../../log/search/search';
 import { outcomeWords } from '../../../log/search/searchText';
@@ -31,7 +32,7 @@ export interface ShownClients extends Pick<FoundClientRows, 'found'> {
 export function* findClientRows(
   { rows, hsms = [] }: ExploredClients,
   { terms, time }: Pick<Search, 'terms' | 'time'>,
-): Generator<undefined, FoundClientRows, undefined> {
+): Steps<FoundClientRows> {
   const texts = terms.filter(({ wanted: { kind } }) => kind === 'word' || kind === 'text');
   const fields = terms.filter((term) => !texts.includes(term));
   const byField = yield* rows.matching(fields, (address) => hsmAt(address, hsms)?.id);

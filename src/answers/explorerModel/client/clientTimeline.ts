@@ -1,3 +1,4 @@
+import type { Steps } from '../../../log/slices';
 import { firstAtLeast, partitionPoint } from '../../../log/ordering/binarySearch';
 import { inBatches } from '../../../log/batches';
 import { orderByTime } from '../../../log/ordering/orderByTime';
@@ -72,7 +73,7 @@ export class ClientTimeline {
     );
   }
 
-  static *of(logs: readonly NamedClientLog[]): Generator<undefined, ClientTimeline, undefined> {
+  static *of(logs: readonly NamedClientLog[]): Steps<ClientTimeline> {
     const merged = new ClientTimeline(logs);
     const { length, rows, starts } = merged;
     const times = new Float64Array(length);
@@ -122,7 +123,7 @@ export class ClientTimeline {
   *matching(
     terms: readonly Term[],
     hsmAt?: (address: string) => string | undefined,
-  ): Generator<undefined, Uint8Array, undefined> {
+  ): Steps<Uint8Array> {
     const found = new Uint8Array(this.length);
     const others = terms.filter(({ wanted }) => wanted.kind !== 'incident');
     for (const [index, { log }] of this.logs.entries())
@@ -152,7 +153,7 @@ export class ClientTimeline {
   }
 
   /** Matches words and quoted text. That reads the files and each facet repeats it, so the last result is cached. */
-  *matchingText(terms: readonly Term[]): Generator<undefined, Uint8Array, undefined> {
+  *matchingText(terms: readonly Term[]): Steps<Uint8Array> {
     const key = JSON.stringify(terms.map(({ wanted, isNot }) => [wanted, isNot]));
     if (this.lastText?.key !== key) this.lastText = { key, found: yield* this.matching(terms) };
     return this.lastText.found;

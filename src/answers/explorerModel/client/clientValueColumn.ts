@@ -1,3 +1,4 @@
+import type { Steps } from '../../../log/slices';
 import { getOrAdd } from '../../../log/maps';
 import { inBatches } from '../../../log/batches';
 import type { ClientLog, MixedValues } from '../../../log/client/clientLog';
@@ -20,7 +21,7 @@ export class ClientValueColumn {
     logs: readonly { readonly log: ClientLog }[],
     field: keyof MixedValues,
     places: Uint32Array,
-  ): Generator<undefined, void, undefined> {
+  ): Steps<void> {
     const numbers = new Map([['', 0]]);
     const numberOf = (value = ''): number =>
       getOrAdd(numbers, value, () => this.values.push(value) - 1);

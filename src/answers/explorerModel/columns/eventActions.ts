@@ -1,3 +1,4 @@
+import type { Steps } from '../../../log/slices';
 import { connectionOf } from '../../../log/event/sessionHandle';
 import { Lockouts } from '../../../cluster/record/lockouts';
 import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
@@ -69,7 +70,7 @@ export class EventActions {
   constructor(private readonly events: EventColumns) {}
 
   /** Annotates the events added since the last call. */
-  *explain(record: ClusterRecord): Generator<undefined, void, undefined> {
+  *explain(record: ClusterRecord): Steps<void> {
     const { events } = this;
     yield* events.named.loadLives(record.keys);
     this.made = widened(this.made, events.named.length);

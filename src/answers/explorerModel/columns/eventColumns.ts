@@ -114,14 +114,16 @@ export class EventColumns {
   }
 
   eventAt(place: number): ShownEvent {
-    const { kinds, rows } = this.columns;
-    return { log: this.kinds.all[kinds[place] ?? 0]?.log ?? 0, row: rows[place] ?? 0 };
+    return { log: this.kindAt(place)?.log ?? 0, row: this.columns.rows[place] ?? 0 };
+  }
+
+  kindAt(place: number): EventKind | undefined {
+    return this.kinds.all[this.columns.kinds[place] ?? 0];
   }
 
   /** The time to show for an event, Unix µs; NaN if it has none of its own. */
   timeAt(place: number): number {
-    const { kinds, times } = this.columns;
-    return this.kinds.all[kinds[place] ?? 0]?.isTimed === true ? (times[place] ?? NaN) : NaN;
+    return this.kindAt(place)?.isTimed === true ? (this.columns.times[place] ?? NaN) : NaN;
   }
 
   /** The first place at or after a time, Unix µs. */

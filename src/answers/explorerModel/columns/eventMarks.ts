@@ -1,3 +1,4 @@
+import type { Steps } from '../../../log/slices';
 import { inBatches } from '../../../log/batches';
 
 /** Few enough that their places stay in the processor's cache. */
@@ -75,7 +76,7 @@ export class EventMarks {
   }
 
   /** Passes the marked places in ascending batches. They share one small buffer. */
-  visit(visitor: (places: Uint32Array) => void): Generator<undefined, void, undefined> {
+  visit(visitor: (places: Uint32Array) => void): Steps<void> {
     const buffer = new Uint32Array(Math.min(this.words.length, wordsPerStep) << 5);
     return this.inSteps((from, to) =>
       visitor(buffer.subarray(0, list(this.words, from, to, buffer, 0))),
@@ -83,7 +84,7 @@ export class EventMarks {
   }
 
   /** The places of the marked events, ascending. */
-  *places(): Generator<undefined, Uint32Array, undefined> {
+  *places(): Steps<Uint32Array> {
     const places = new Uint32Array(this.count());
     let count = 0;
     yield* this.inSteps((from, to) => (count = list(this.words, from, to, places, count)));
@@ -105,13 +106,13 @@ export class EventMarks {
    * Unmarks the events whose value in a column is not wanted.
    * @param wanted 0 or 1 for each value
    */
-  *keep(column: Uint32Array, wanted: Uint8Array): Generator<undefined, void, undefined> {
+  *keep(column: Uint32Array, wanted: Uint8Array): Steps<void> {
     if (!wanted.includes(1)) this.words.fill(0);
     else if (wanted.includes(0))
       yield* this.inSteps((from, to) => keepWanted(this.words, from, to, column, wanted));
   }
 
-  private inSteps(work: (from: number, to: number) => void): Generator<undefined, void, undefined> {
+  private inSteps(work: (from: number, to: number) => void): Steps<void> {
     return inBatches(0, this.words.length, work, wordsPerStep);
   }
 }

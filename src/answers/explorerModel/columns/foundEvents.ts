@@ -1,3 +1,4 @@
+import type { Steps } from '../../../log/slices';
 import { exactOf } from '../../../log/text/exactNumber';
 import type { EventColumns } from './eventColumns';
 import { EventMarks } from './eventMarks';
@@ -15,7 +16,7 @@ export function* foundEvents(
   search: Search,
   logs: readonly ExploredLog[],
   events: EventColumns,
-): Generator<undefined, EventMarks, undefined> {
+): Steps<EventMarks> {
   const { from, to } = search.time;
   const answers = foundKinds(search, events);
   if (!answers.includes(1)) return new EventMarks(0, 0);
@@ -111,7 +112,7 @@ function* marksOf(
   wanted: TermCondition,
   logs: readonly ExploredLog[],
   events: EventColumns,
-): Generator<undefined, TermMarks, undefined> {
+): Steps<TermMarks> {
   if (wanted.kind === 'key' && !wanted.labels && areListed(wanted.numbers, events))
     return { keys: events.named.marksOf(wanted.numbers.map(exactOf)) };
   const word = wanted.kind === 'word' ? wanted.word.toLowerCase() : '';
@@ -135,7 +136,7 @@ function* keepTexts(
   logs: readonly ExploredLog[],
   events: EventColumns,
   found: EventMarks,
-): Generator<undefined, void, undefined> {
+): Steps<void> {
   const texts = terms.flatMap(({ wanted, isNot }) =>
     wanted.kind === 'text' ? { ...wanted, isNot } : [],
   );

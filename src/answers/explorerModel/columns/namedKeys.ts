@@ -1,3 +1,4 @@
+import type { Steps } from '../../../log/slices';
 import { getOrAdd } from '../../../log/maps';
 import type { KeyLives } from '../../../cluster/record/tables/keyLives';
 import type { KeyLife } from '../../../cluster/record/tables/keys';
@@ -74,7 +75,7 @@ export class NamedKeys {
   }
 
   /** Loads the record's key lifetimes. */
-  *loadLives(keys: KeyLives): Generator<undefined, void, undefined> {
+  *loadLives(keys: KeyLives): Steps<void> {
     const isSessionKey = new Uint8Array(this.length);
     const ofTokens = new Uint8Array(this.length);
     const add = (from: number, to: number): void => {

@@ -1,3 +1,4 @@
+import type { Steps } from '../../../log/slices';
 import { categoryOf } from '../../../log/event/category';
 import { OutcomeCode } from '../../../log/event/outcome';
 import { outcomeWord } from '../../../log/search/searchText';
@@ -22,7 +23,7 @@ export interface KindCounts {
 
 type KindsAndKeys = Pick<KindCounts, 'kinds' | 'keys'>;
 
-export function* countKinds(events: EventColumns): Generator<undefined, KindCounts, undefined> {
+export function* countKinds(events: EventColumns): Steps<KindCounts> {
   const counts = yield* countBy(events, (sums) =>
     inBatches(0, events.length, (from, to) => {
       addUp(sums.kinds, events.columns.kinds, from, to);
@@ -48,7 +49,7 @@ interface CountedEvents {
 export function* countFound(
   { events, counts: all, record }: CountedEvents,
   found: EventMarks,
-): Generator<undefined, KindCounts, undefined> {
+): Steps<KindCounts> {
   // The replay changes the kinds of events, and `all` is only recounted at its end.
   const subtracts = record !== undefined && found.count() > events.length / 2;
   const counted = subtracts ? found.others(events.length) : found;
@@ -62,8 +63,8 @@ export function* countFound(
 
 function* countBy(
   events: EventColumns,
-  add: (sums: KindsAndKeys) => Generator<undefined, void, undefined>,
-): Generator<undefined, KindsAndKeys, undefined> {
+  add: (sums: KindsAndKeys) => Steps<void>,
+): Steps<KindsAndKeys> {
   const kinds = new Uint32Array(events.kinds.all.length);
   const keys = new Uint32Array(events.named.length);
   yield* add({ kinds, keys });

@@ -5,7 +5,7 @@ import type { Verdict } from '../../../cluster/findings/verdict';
 import { printable } from '../../../log/text/printable';
 import { ReadAction, remark, warning } from '../../reading/readableLogs';
 import { whyNoRecord } from '../../questions/audit';
-import type { Explored } from '../explored';
+import type { Explored, ExplorerState } from '../explored';
 import { searchAction } from '../overview/emptyState';
 import type { OpenIncident } from '../overview/openIncidents';
 import type { Action, Note } from '../shown';
@@ -62,12 +62,13 @@ export function limitNotes({ isPart, notes }: Verdict, { state }: Explored): rea
   const [first = '', ...others] = notes;
   if (!isPart) return notes.map((note) => remark(note));
   const meaning = l10n.t('An unusual export, for example, would not be listed.');
-  const canRead = state.canFetch && !state.isReading && (state.unread ?? []).length > 0;
-  const rest = { id: ReadAction.rest, label: l10n.t('Read the rest') };
-  return [
-    warning(`${first} ${meaning}`, canRead ? rest : undefined),
-    ...others.map((note) => remark(note)),
-  ];
+  return [warning(`${first} ${meaning}`, offerRest(state)), ...others.map((note) => remark(note))];
+}
+
+/** The action that reads the rest of the logs, if that is possible now. */
+export function offerRest({ canFetch, isReading, unread = [] }: ExplorerState): Action | undefined {
+  const canRead = canFetch && !isReading && unread.length > 0;
+  return canRead ? { id: ReadAction.rest, label: l10n.t('Read the rest') } : undefined;
 }
 
 /** Points out mistakes in the team's rules. The section on what was not tested has all of them. */

@@ -1,6 +1,7 @@
 /** What the Users and Keys views say above their tables. */
 import { basename, isAbsolute } from 'node:path';
 import * as l10n from '@vscode/l10n';
+import { offerRest } from '../findings/findingNotes';
 import { oneHsmReason } from '../../../cluster/findings/detect/needs';
 import { formatLostUsers } from '../../../cluster/findings/phrases';
 import type { ComparedListing } from '../../../cluster/names/comparedListings';
@@ -8,7 +9,7 @@ import { listCommand } from '../../../cluster/names/listingNotes';
 import { userKey } from '../../../log/event/who';
 import type { NamedListing } from '../../../log/listings/listing';
 import { printable } from '../../../log/text/printable';
-import { ReadAction, remark, warning } from '../../reading/readableLogs';
+import { remark, warning } from '../../reading/readableLogs';
 import type { Explored } from '../explored';
 import type { Note, Part } from '../shown';
 import type { InventoryFacts } from './inventory';
@@ -126,7 +127,6 @@ export function limitNotes(
   hasListing: boolean,
 ): readonly Note[] {
   if (facts.isPart) {
-    const canRead = state.canFetch && !state.isReading && (state.unread ?? []).length > 0;
     const text =
       kind === 'keys'
         ? l10n.t(
@@ -135,8 +135,7 @@ export function limitNotes(
         : l10n.t(
             'Only part of the log is loaded. Users who were created or deleted in the rest may be missing or out of date.',
           );
-    const rest = { id: ReadAction.rest, label: l10n.t('Read the rest') };
-    return [warning(text, canRead ? rest : undefined)];
+    return [warning(text, offerRest(state))];
   }
   if (facts.record.isMixed)
     return [

@@ -72,7 +72,9 @@ export function* eventTest(
   const named = new Set<string>();
   yield* found.visit((places) => {
     for (const place of places) {
-      if (seen.size === seen.add(column[place] ?? 0).size) continue;
+      const value = column[place] ?? 0;
+      if (seen.has(value)) continue;
+      seen.add(value);
       if (by === 'keys') {
         const { log, row } = events.eventAt(place);
         logs[log]?.table.visitKeys(row, (key) => named.add(String(key)));

@@ -57,15 +57,14 @@ export function* incidentEvents(
 
 /** Adds the other events of each event's action, except for the connections that precede a login. */
 function* addCopies(own: Set<number>, events: EventColumns): Steps<void> {
-  const { rootDistance, kinds, longestAction } = events.columns;
+  const { rootDistance, longestAction } = events.columns;
   const rootOf = (place: number): number => place - (rootDistance[place] ?? 0);
   const roots = new Set(Uint32Array.from(own, rootOf).sort());
   let place = 0;
   const scanFrom = (root: number): void => {
     const end = Math.min(events.length, root + longestAction + 1);
     for (place = Math.max(place, root); place < end; place++) {
-      if (roots.has(rootOf(place)) && events.kinds.all[kinds[place] ?? 0]?.command !== 'connect')
-        own.add(place);
+      if (roots.has(rootOf(place)) && events.kindAt(place)?.command !== 'connect') own.add(place);
     }
   };
   yield* visitInSteps([...roots], scanFrom, eventsPerStep);

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import type { Steps } from '../../../log/slices';
 import { shortHsm } from '../../../log/event/hsmId';
 import { OutcomeCode } from '../../../log/event/outcome';
 import { isSameUser } from '../../../log/event/who';
@@ -108,7 +109,7 @@ export function* lifeLanes(
   { folds: { events }, found, counts }: Selection,
   span: { readonly from: number; readonly to: number },
   { clock, names, state }: Explored,
-): Generator<undefined, readonly HsmLane[], undefined> {
+): Steps<readonly HsmLane[]> {
   const lives: readonly Life[] =
     subject.key === undefined
       ? record.users.filter(({ name }) => isSameUser(name, subject.user))
@@ -127,7 +128,7 @@ export function* lifeLanes(
   const marked = new EventMarks(0, events.length, found);
   yield* marked.keep(columns.kinds, isMarked);
   for (const place of (yield* marked.places()).subarray(0, maxMarks)) {
-    const kind = kinds.all[columns.kinds[place] ?? 0];
+    const kind = events.kindAt(place);
     if (kind === undefined) continue;
     const time = columns.times[place] ?? NaN;
     const what = textOf(whatHappened(kind, keyWords(events, names, place)));

@@ -145,10 +145,8 @@ export function knownValues(explored: Explored): readonly KnownValue[] {
   };
   const printed = suggested.flatMap((field) => {
     const more = [...ofClients(field)];
-    const { values } = withValues(countsOf(events, counts, field), {
-      values: more,
-      all: more.length,
-    });
+    const ofEvents = countsOf(events, counts, field);
+    const { values } = withValues(ofEvents, { values: more, all: more.length });
     return values.map(([value, count]) => ({ field, value, count }));
   });
   return [...labelValues(explored), ...printed];

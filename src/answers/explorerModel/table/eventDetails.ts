@@ -44,12 +44,11 @@ export function eventDetails(
   index: number,
 ): Details | undefined {
   const { logs, folds, clock, locked, incidentMarks } = context;
-  const { columns, kinds } = folds.events;
   const place = folds.shown[index] ?? 0;
-  const kind = kinds.all[columns.kinds[place] ?? 0];
+  const kind = folds.events.kindAt(place);
   const log = kind === undefined ? undefined : logs[kind.log]?.log;
   if (kind === undefined || log === undefined) return undefined;
-  const row = columns.rows[place] ?? 0;
+  const { row } = folds.events.eventAt(place);
   const event = log.eventAlone(row);
   const time = folds.events.timeAt(place);
   const cause = verdict === undefined ? [] : passwordWords(kind, time, verdict);

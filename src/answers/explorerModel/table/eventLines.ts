@@ -41,9 +41,8 @@ export function foldLine(context: LineContext, fold: number, isOpen: boolean): E
 /** The line for one event inside an open fold. */
 export function innerLine(context: LineContext, event: number): EventLine {
   const { folds } = context;
-  const { columns, kinds } = folds.events;
   const place = folds.shown[event] ?? 0;
-  const kind = kinds.all[columns.kinds[place] ?? 0];
+  const kind = folds.events.kindAt(place);
   if (kind === undefined) throw new RangeError(`no event ${event}`);
   const what = whatHappenedAt(context, place, kind);
   const shown = eventLine(context, place, kind, what, [kind.hsm], undefined);

@@ -21,7 +21,6 @@ export function failureMarks(
   lines: number,
   foldAt: (line: number) => SideFold | undefined,
 ): readonly number[] {
-  const { columns, kinds } = events;
   const isFailed = ({ side, fold }: SideFold): boolean => {
     if (side === 'client')
       return clients.rows.isFailed[clients.rows.kinds[clientFolds.at(fold).face] ?? 0] === 1;
@@ -29,14 +28,14 @@ export function failureMarks(
     // Each action of a fold ends the same way, but starts with the events of its connection.
     return folds.shown
       .subarray(Math.max(from, to - 4), to)
-      .some((place) => kinds.all[columns.kinds[place] ?? 0]?.facts.ended === OutcomeCode.failure);
+      .some((place) => events.kindAt(place)?.facts.ended === OutcomeCode.failure);
   };
   const failsBetween = (ends: readonly SideFold[]): boolean => {
     const times = ends.map(({ side, fold }) =>
       (side === 'audit' ? folds : clientFolds).timeOf(fold),
     );
     const [from, to] = [Math.min(...times), Math.max(...times)];
-    const timeOf = (at: number): number => columns.times[counts.failures[at] ?? -1] ?? NaN;
+    const timeOf = (at: number): number => events.columns.times[counts.failures[at] ?? -1] ?? NaN;
     return (
       timeOf(lastNotAbove(counts.failures.length, timeOf, to)) >= from ||
       countClientRows(clients.rows, clientRows.found, from, to)[1] > 0

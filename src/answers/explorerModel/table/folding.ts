@@ -133,40 +133,23 @@ export class Folding {
     this.firsts.set(firsts.subarray(0, length));
   }
 
-  /** @returns whether it was a single event that joins no earlier line: more of those are likely to follow */
+  /** Adds the next action. Returns whether it was a plain single event: more of those are likely to follow. */
   private addAction(): boolean {
-    const { shown, joins, alone, index: start } = this;
-    const { rootDistance, keys, times, kinds } = this.events.columns;
-    const first = shown[start] ?? 0;
-    const root = first - (rootDistance[first] ?? 0);
-    let face = first;
-    let last = first;
-    // Only failures are in `alone`, and the set lookup is the slowest operation here.
-    let isAlone = joins[kinds[first] ?? 0] === 1 && alone.has(first);
-    let index = start + 1;
-    for (; index < shown.length; index++) {
-      const place = shown[index] ?? 0;
-      const distance = rootDistance[place] ?? 0;
-      if (distance === 0 || place - distance !== root) break;
-      if (this.isPrelude[kinds[face] ?? 0] === 1) face = place;
-      isAlone ||= joins[kinds[place] ?? 0] === 1 && alone.has(place);
-      last = place;
-    }
+    const { shown, joins, index: start } = this;
+    const { keys, times, kinds } = this.events.columns;
+    const end = this.findActionEnd(start);
+    const face = this.findRepresentative(start, end);
     const kind = kinds[face] ?? 0;
     const key = keys[face] ?? 0;
-    isAlone ||= this.isShare[kind] === 1 && key !== 0;
-    const time = times[first] ?? 0;
+    const isAlone = (this.isShare[kind] === 1 && key !== 0) || this.hasLockout(start, end);
+    const time = times[shown[start] ?? 0] ?? 0;
     const own = this.alike[kind] ?? 0;
     const isLater = this.beginsDay(time) || time - this.lastTime > maxPause;
     const isSame = !isLater && !isAlone && this.lastAlike === own && this.lastKey === key;
     const user = isAlone ? 0 : (this.users[kind * 2 + (this.ofSessions[key] ?? 0)] ?? 0);
-    if (user === 0 || user !== this.runUser || isLater) {
-      this.runUser = user;
-      this.runLine = this.length;
-      this.runActions = 0;
-    }
-    this.index = index;
-    this.lastTime = times[last] ?? 0;
+    this.updateRun(user, isLater);
+    this.index = end;
+    this.lastTime = times[shown[end - 1] ?? 0] ?? 0;
     this.lastAlike = isAlone ? -1 : own;
     this.lastKey = key;
     if (joins[kind] === 1 && !isAlone && user === 0) {
@@ -177,7 +160,47 @@ export class Folding {
     }
     if (!isSame) this.firsts[this.length++] = start;
     if (++this.runActions >= minRoutineActions) this.length = this.runLine + 1;
-    return first === last && !isAlone;
+    return end === start + 1 && !isAlone;
+  }
+
+  private findActionEnd(start: number): number {
+    const { shown } = this;
+    const { rootDistance } = this.events.columns;
+    const first = shown[start] ?? 0;
+    const root = first - (rootDistance[first] ?? 0);
+    let end = start + 1;
+    for (; end < shown.length; end++) {
+      const place = shown[end] ?? 0;
+      const distance = rootDistance[place] ?? 0;
+      if (distance === 0 || place - distance !== root) break;
+    }
+    return end;
+  }
+
+  /** The place of an action's first event that is not a prelude, or else of its last. */
+  private findRepresentative(start: number, end: number): number {
+    const { kinds } = this.events.columns;
+    let index = start;
+    while (index < end - 1 && this.isPrelude[kinds[this.shown[index] ?? 0] ?? 0] === 1) index++;
+    return this.shown[index] ?? 0;
+  }
+
+  private hasLockout(start: number, end: number): boolean {
+    const { kinds } = this.events.columns;
+    for (let index = start; index < end; index++) {
+      const place = this.shown[index] ?? 0;
+      // Only failures are in `alone`, and the set lookup is the slowest operation here.
+      if (this.joins[kinds[place] ?? 0] === 1 && this.alone.has(place)) return true;
+    }
+    return false;
+  }
+
+  /** Starts a new run of routine work, unless the same user carries on without a break. */
+  private updateRun(user: number, isLater: boolean): void {
+    if (user !== 0 && user === this.runUser && !isLater) return;
+    this.runUser = user;
+    this.runLine = this.length;
+    this.runActions = 0;
   }
 
   private beginsDay(time: number): boolean {

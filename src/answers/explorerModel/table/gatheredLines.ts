@@ -1,5 +1,5 @@
 import { getOrAdd } from '../../../log/maps';
-import { lastNotAbove } from '../../../log/ordering/binarySearch';
+import { lastAtOrBefore, lastNotAbove } from '../../../log/ordering/binarySearch';
 
 /** Events that belong to an earlier line. They extend to the next line or the next moved events. */
 export interface MovedEvents {
@@ -36,7 +36,7 @@ export function gatheredLines(
   /** The parts to move. */
   const apart: Stretch[] = [];
   const stretch = (line: number, from: number): Stretch => {
-    const nextLine = lastNotAbove(firsts.length, (one) => firsts[one] ?? 0, from) + 1;
+    const nextLine = lastAtOrBefore(firsts, from) + 1;
     const nextMoved = lastNotAbove(moved.length, (one) => moved[one]?.from ?? 0, from) + 1;
     const to = Math.min(firsts[nextLine] ?? shown.length, moved[nextMoved]?.from ?? shown.length);
     const part = { line, from, to };

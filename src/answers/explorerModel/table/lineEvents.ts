@@ -43,22 +43,20 @@ export function lineEvents(
   to: number,
   representative: 'first' | 'last',
 ): LineEvents {
-  const { columns, kinds } = events;
   const places = shown.subarray(from, to);
   const numbers: number[] = [];
   const actions = countActions(events, places, numbers);
-  const all = numbers.flatMap((number) => kinds.all[number] ?? []);
+  const all = numbers.flatMap((number) => events.kinds.all[number] ?? []);
   const start =
     representative === 'first' ? 0 : edgeOfAction(events, places, places.length - 1, -1);
   const end = edgeOfAction(events, places, start, 1) + 1;
   const face = faceOf(events, places, start, end);
   const isMixed = all.some(({ alike }) => alike !== all[0]?.alike) && differ(events, places);
-  const commandAt = (place: number): Command =>
-    kinds.all[columns.kinds[place] ?? 0]?.command ?? 'other';
+  const commandAt = (place: number): Command => events.kindAt(place)?.command ?? 'other';
   const commands = new Set(Array.from(places.subarray(start, end), commandAt));
   // A client also connects to HSMs that it never uses.
   const hsms = all.filter(({ command }) => command !== 'connect').map(({ hsm }) => hsm);
-  const kind = kinds.all[columns.kinds[face] ?? 0];
+  const kind = events.kindAt(face);
   if (kind === undefined) throw new RangeError(`no event ${from}`);
   const mixed = isMixed ? new Set(all.map(({ command }) => command)) : undefined;
   const leading = countedCommands.find((some) => some.some((command) => mixed?.has(command)));
@@ -143,15 +141,10 @@ export function isPrelude({ command, facts }: EventKind): boolean {
  * The place of the event that represents an action: the first that is neither a prelude nor the
  * arrival of a key, which a slow clock can put before the key's creation.
  */
-function faceOf(
-  { columns, kinds }: EventColumns,
-  places: Uint32Array,
-  start: number,
-  end: number,
-): number {
+function faceOf(events: EventColumns, places: Uint32Array, start: number, end: number): number {
   for (let index = start; index < end - 1; index++) {
     const place = places[index] ?? 0;
-    const kind = kinds.all[columns.kinds[place] ?? 0];
+    const kind = events.kindAt(place);
     if (kind === undefined || (!isPrelude(kind) && kind.command !== 'insert-key')) return place;
   }
   return places[end - 1] ?? 0;
@@ -159,11 +152,10 @@ function faceOf(
 
 /** Whether any two of the actions differ. */
 function differ(events: EventColumns, places: Uint32Array): boolean {
-  const { columns, kinds } = events;
   let first: number | undefined;
   for (let start = 0; start < places.length;) {
     const end = edgeOfAction(events, places, start, 1) + 1;
-    const alike = kinds.all[columns.kinds[faceOf(events, places, start, end)] ?? 0]?.alike;
+    const alike = events.kindAt(faceOf(events, places, start, end))?.alike;
     if (alike !== (first ??= alike)) return true;
     start = end;
   }

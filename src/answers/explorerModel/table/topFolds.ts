@@ -1,3 +1,4 @@
+import type { Steps } from '../../../log/slices';
 import { partitionPoint } from '../../../log/ordering/binarySearch';
 import { EventMarks } from '../columns/eventMarks';
 import type { Explored } from '../explored';
@@ -23,7 +24,7 @@ export function* topFolds(
   found: EventMarks,
   options: FoldOptions,
   top: TableTop,
-): Generator<undefined, { folds: EventFolds; topLines: number } | undefined, undefined> {
+): Steps<{ folds: EventFolds; topLines: number } | undefined> {
   const { events, clock } = explored;
   const { times, longestAction } = events.columns;
   const count = found.count();

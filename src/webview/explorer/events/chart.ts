@@ -40,7 +40,7 @@ export class ChartView {
     makeSlider(slider, host.words.chart, host.words.chartHelp);
     this.root.append(slider, this.tip);
     slider.addEventListener('pointerdown', (event) => this.press(event));
-    slider.addEventListener('pointermove', (event) => this.move(event));
+    slider.addEventListener('pointermove', (event) => this.goTo(this.barAt(event)));
     slider.addEventListener('pointerup', () => this.release());
     slider.addEventListener('pointerleave', () => this.leave());
     slider.addEventListener('blur', () => this.leave());
@@ -170,10 +170,6 @@ export class ChartView {
     this.isDragged = true;
     this.begin = this.at = this.barAt(event);
     this.goTo(this.at);
-  }
-
-  private move(event: PointerEvent): void {
-    this.goTo(this.barAt(event));
   }
 
   private release(): void {

@@ -1,3 +1,5 @@
+import type { LinesRequest } from '../messages';
+
 /** Lines per request. */
 const blockLength = 128;
 /** The cache limit: a few hundred screens. */
@@ -11,7 +13,7 @@ export class LineStore<Line> {
   version = -1;
 
   /** @param ask requests lines, some of which may be cached already */
-  constructor(private readonly ask: (version: number, first: number, count: number) => void) {}
+  constructor(private readonly ask: (request: LinesRequest) => void) {}
 
   begin(version: number): void {
     this.version = version;
@@ -48,7 +50,8 @@ export class LineStore<Line> {
       if (this.lines.has(line) || this.asked.has(block)) continue;
       this.asked.add(block);
       const start = block * blockLength;
-      this.ask(this.version, start, Math.min(blockLength, this.count - start));
+      const count = Math.min(blockLength, this.count - start);
+      this.ask({ type: 'lines', version: this.version, first: start, count });
     }
   }
 }

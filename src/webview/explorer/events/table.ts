@@ -1,5 +1,5 @@
 import { type Line, type Overview, textOf } from '../../../answers/explorerModel/shown';
-import { element } from '../../rendering';
+import { element, oncePerFrame } from '../../rendering';
 import { DrawnRows, type DrawnLine } from './drawnRows';
 import type { FromPage, PageWords, RowItem } from '../messages';
 import { LineStore } from './lineStore';
@@ -63,14 +63,12 @@ export class Table {
   private isStale = false;
   /** A key that needs the end of the table before it is known, and the keys pressed after it. */
   private waitingKeys: KeyboardEvent[] = [];
-  private frame: number | undefined;
+  private readonly draw = oncePerFrame(() => this.paint());
   private debounceTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(private readonly host: TableHost) {
     const { words } = host;
-    this.store = new LineStore((version, first, count) =>
-      host.send({ type: 'lines', version, first, count }),
-    );
+    this.store = new LineStore((request) => host.send(request));
     this.drawn = new DrawnRows(this.rows, (line) => lineView(line.content, line, host));
     this.head = new TableHead(words, host.send);
     this.menu = new RowMenu({ ...host, copy: () => this.copy() });
@@ -158,14 +156,6 @@ export class Table {
   toTop(): void {
     this.scroller.moveTo(0);
     this.moved();
-  }
-
-  /** Schedules one paint for the next frame. */
-  private draw(): void {
-    this.frame ??= requestAnimationFrame(() => {
-      this.frame = undefined;
-      this.paint();
-    });
   }
 
   private paint(): void {

@@ -5,7 +5,7 @@ import type {
 import { type Note, type Overview, textOf } from '../../../answers/explorerModel/shown';
 import { button, element, fillPlaceholders } from '../../rendering';
 import type { PageView, PageViewModule, ViewHost } from '../pageView';
-import { actionButton, renderWords } from '../wording';
+import { renderNote } from '../wording';
 import { disclosure, lengthLinks, type Drawing } from './drawing';
 import { shape } from '../icon';
 import style from './findings.css';
@@ -128,13 +128,10 @@ class FindingsView implements PageView<ToFindings> {
     };
   }
 
-  private note({ words, isWarning, action }: Note): HTMLElement {
-    return element(
-      'p',
-      { class: isWarning ? 'notice isWarning' : 'notice', 'data-key': action?.id ?? '' },
-      ...renderWords(words, this.host),
-      ...(action === undefined ? [] : [' ', actionButton(action, this.host)]),
-    );
+  private note(note: Note): HTMLElement {
+    const look = note.isWarning ? 'notice isWarning' : 'notice';
+    const attributes = { class: look, 'data-key': note.action?.id ?? '' };
+    return element('p', attributes, ...renderNote(note, this.host));
   }
 
   private open(drawing: Drawing, findings: ShownFindings): readonly HTMLElement[] {

@@ -1,4 +1,5 @@
 /** What the two halves of the Users and Keys views tell each other. */
+import type { LinesRequest, LinesResponse } from '../messages';
 import type {
   InventoryLine,
   ShownInventory,
@@ -20,22 +21,10 @@ export interface ShownTable {
   readonly top: readonly InventoryLine[];
 }
 
-export type ToInventory =
-  | ShownTable
-  | {
-      readonly type: 'lines';
-      readonly version: number;
-      readonly first: number;
-      readonly lines: readonly InventoryLine[];
-    };
+export type ToInventory = ShownTable | LinesResponse<InventoryLine>;
 
 export type FromInventory =
-  | {
-      readonly type: 'lines';
-      readonly version: number;
-      readonly first: number;
-      readonly count: number;
-    }
+  | LinesRequest
   | { readonly type: 'sort'; readonly sorting: Sorting | undefined }
   | { readonly type: 'select'; readonly row: string }
   | { readonly type: 'listing'; readonly action: string }

@@ -4,7 +4,7 @@ import type {
   ShownColumn,
   Sorting,
 } from '../../../answers/explorerModel/inventory/shownInventory';
-import { button, differs, element } from '../../rendering';
+import { button, differs, element, oncePerFrame } from '../../rendering';
 import { DrawnRows, type DrawnLine } from '../events/drawnRows';
 import { LineStore } from '../events/lineStore';
 import { ScrollBar } from '../scrollBar';
@@ -50,14 +50,12 @@ export class InventoryTable {
   private active: number | undefined;
   /** Whether the active line was chosen before its row had arrived. */
   private isUnreported = false;
-  private frame: number | undefined;
+  private readonly draw = oncePerFrame(() => this.paint());
 
   constructor(private readonly host: InventoryTableHost) {
     this.scroller = new Scroller(host.lineHeight);
     this.bar = new ScrollBar(this.scroller, () => this.draw());
-    this.store = new LineStore((version, first, count) =>
-      host.send({ type: 'lines', version, first, count }),
-    );
+    this.store = new LineStore((request) => host.send(request));
     this.drawn = new DrawnRows(this.rows, (line) => this.row(line));
     const attributes = { class: 'grid', role: 'grid', tabindex: '0', 'aria-label': host.label };
     this.grid = element('div', attributes, this.head, this.rows);
@@ -163,14 +161,6 @@ export class InventoryTable {
     row.setAttribute('aria-rowindex', String(line + 2));
     row.setAttribute('aria-selected', String(isActive));
     return row;
-  }
-
-  /** Schedules one paint for the next frame. */
-  private draw(): void {
-    this.frame ??= requestAnimationFrame(() => {
-      this.frame = undefined;
-      this.paint();
-    });
   }
 
   private paint(): void {

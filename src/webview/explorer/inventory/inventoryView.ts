@@ -6,7 +6,7 @@ import type { Note } from '../../../answers/explorerModel/shown';
 import { button, differs, element } from '../../rendering';
 import { icon } from '../icon';
 import type { PageView, PageViewModule, ViewHost } from '../pageView';
-import { actionButton, type LinkHost, renderWords } from '../wording';
+import { actionButton, renderNote, renderWords, type LinkHost } from '../wording';
 import style from './inventory.css';
 import type {
   FromInventory,
@@ -164,13 +164,8 @@ class InventoryView implements PageView<ToInventory> {
   }
 }
 
-function noteView({ words, isWarning, action }: Note, links: LinkHost): HTMLElement {
-  return element(
-    'p',
-    { class: isWarning ? 'isWarning' : '' },
-    ...renderWords(words, links),
-    ...(action === undefined ? [] : [' ', actionButton(action, links)]),
-  );
+function noteView(note: Note, links: LinkHost): HTMLElement {
+  return element('p', { class: note.isWarning ? 'isWarning' : '' }, ...renderNote(note, links));
 }
 
 export function inventoryView(kind: InventoryKind): PageViewModule {
