@@ -15,10 +15,7 @@ export function isNoteLine(line: string): boolean {
   return line.startsWith(mark);
 }
 
-/**
- * A note about any non-blank text before a row's event. Pass `log.length` for the text after the
- * last event.
- */
+/** A note about any non-blank text before a row's event. Pass `log.length` for the text after the last event. */
 export function noteBefore(log: AuditLog, row: number): string | undefined {
   const { content, table } = log;
   const start = row === 0 ? 0 : table.end(row - 1);

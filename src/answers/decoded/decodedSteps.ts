@@ -191,7 +191,7 @@ function noteStrayText(lines: ViewLines, content: DecodedContent, log: number, r
   if (note !== undefined) lines.addNote(note);
 }
 
-/** A header alone would look as if the events were still to come. */
+/** Explains a view without events. A header alone would look as if they were still loading. */
 function noEvents(logs: readonly NamedLog[]): string {
   return logs.every(({ log }) => log.content.length === 0)
     ? l10n.t('This log is empty.')

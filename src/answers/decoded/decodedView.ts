@@ -9,7 +9,7 @@ import type { ClusterNames } from '../../cluster/names/clusterNames';
 /** What a decoded view lists. An _entry_ is an index into `order`. */
 export interface DecodedContent {
   readonly logs: readonly NamedLog[];
-  /** The next view of these logs continues its replay. */
+  /** Kept so that the next view of these logs can continue the replay. */
   readonly set: LogSet;
   readonly search: string;
   readonly columns: readonly DecodedColumn[];

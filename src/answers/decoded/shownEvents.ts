@@ -68,7 +68,6 @@ export class ShownEvents {
     return originKinds.flatMap((kind) => origins.filter((origin) => origin.kind === kind))[0];
   }
 
-  /** Returns undefined if out of range. */
   at(entry: number): (ShownEvent & { readonly of: AuditLog }) | undefined {
     const log = this.logOf(entry);
     const of = this.logs[log];
@@ -76,7 +75,7 @@ export class ShownEvents {
     return { log, row: this.rowOf(entry), of };
   }
 
-  /** The next or previous matching entry. */
+  /** The next or previous matching entry that is on another line. */
   neighbour(
     entry: number,
     direction: 'next' | 'previous',

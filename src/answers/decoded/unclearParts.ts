@@ -15,7 +15,7 @@ export function unclearParts(log: Log): readonly UnclearPart[] {
   return [withoutCommand(log), otherEncoding(log)].filter((part) => part !== undefined);
 }
 
-/** Ignores a first event whose beginning was cut off. */
+/** Finds the events without an opcode, except a first event whose beginning was cut off. */
 function withoutCommand({ log, placeOf }: Log): UnclearPart | undefined {
   const { table } = log;
   let count = 0;
@@ -34,7 +34,7 @@ function withoutCommand({ log, placeOf }: Log): UnclearPart | undefined {
 /** UTF-16 code units to inspect, from the start of the last event. */
 const maxLookLength = 4096;
 
-/** Text appended in another encoding yields no events, so it follows the last one. */
+/** Finds text appended in another encoding. It yields no events, so it can only follow the last one. */
 function otherEncoding({ log, placeOf }: Log): UnclearPart | undefined {
   const row = log.length - 1;
   if (row < 0 || placeOf !== undefined) return undefined;

@@ -62,7 +62,6 @@ export class ViewLines {
     this.characters += end - start;
   }
 
-  /** Returns the text and its line indexes. */
   done(): Pick<DecodedParts, 'text' | 'lineStarts' | 'entryOfLine' | 'lineOfEntry'> {
     this.closeChunk();
     return {

@@ -70,7 +70,7 @@ export class Clock {
     return isDate(usecs) ? this.minuteFormat.format(usecs / 1000) : '';
   }
 
-  /** Date, time and zone. */
+  /** `12 March 2026, 03:14:13.094218 UTC` */
   full(usecs: number, precision: 'seconds' | 'microseconds' = 'microseconds'): string {
     if (!isDate(usecs)) return l10n.t('no time');
     const fraction = String(((usecs % 1e6) + 1e6) % 1e6).padStart(6, '0');

@@ -67,23 +67,21 @@ const noReading: ExplorerState = {
  * the caller passes logs to `setLogs`, and again whenever they grow.
  * Slow methods are generators for `inSlices`; until one finishes, the model answers from its
  * previous state. Run one at a time, except that a whole `search` may run between two steps of
- * `explain` or `checkRules`.
+ * `replay` or `checkRules`.
  */
 export class ExplorerModel {
   private explored: Explored;
   private actions: EventActions;
   private table: ExplorerTable;
-  /** The logs as of the last `explain`. */
+  /** The logs as of the last `replay`. */
   private set: LogSet | undefined;
   /** As of the last `checkRules`. */
   private safety: GroupSafety | undefined;
   private current: Overview;
   private known: readonly KnownValue[] | undefined;
-  /**
-   * Caches the latest selections and the unfiltered one, until the events or their order change.
-   */
+  /** Caches the latest selections and the unfiltered one, until the events or their order change. */
   private cachedSelections: readonly Selection[] = [];
-  /** The number of searches started. */
+  /** Counts the searches started, to detect one that is superseded. */
   private searches = 0;
 
   constructor(private readonly options: ClockOptions) {
@@ -228,7 +226,7 @@ export class ExplorerModel {
     return record !== undefined && hasKmsUser(record);
   }
 
-  /** Call after `explain`. On a large log this is the slowest step. */
+  /** Call after `replay`. On a large log this is the slowest step. */
   *checkRules(rules = defaultRules.rules, safety?: GroupSafety): Steps<Overview> {
     this.safety = safety;
     const verdict = yield* this.verdictUnder(rules);
@@ -299,7 +297,7 @@ export class ExplorerModel {
     this.current = this.withLayout(this.current, this.current.version);
   }
 
-  /** The table, finished at once if its top does not reach this line. */
+  /** Returns the table. If only its top is folded and lacks this line, folds the rest synchronously. */
   private tableWith(line: number): ExplorerTable {
     if (line >= this.table.length) atOnce(this.finishTable());
     return this.table;

@@ -28,7 +28,7 @@ export interface Selection {
   readonly facets: readonly Facet[];
   readonly clientRows: FoundClientRows;
   readonly clientFolds: ClientFolds;
-  /** What narrows the Findings view. A search for one incident does not, so that the list stays whole. */
+  /** The filter of the Findings view. It is empty in a search for one incident, so that all stay listed. */
   readonly ofFindings: Pick<Selection, 'search' | 'found' | 'clientRows'>;
 }
 
@@ -105,7 +105,7 @@ export function* selectionOf(
   };
 }
 
-/** Folds all of a selection. The position of a scattered fold depends on the order. */
+/** Folds all matches again. The order matters: it decides where a fold of scattered events is listed. */
 export function* foldedWhole(
   selection: Selection,
   explored: Explored,

@@ -11,7 +11,7 @@ export interface Part {
   /** Why a command failed. A narrow row cuts the other parts first. */
   readonly isReason?: boolean;
   readonly look?: Look;
-  /** A click shows the life of this key or user: `user:payments_app`. */
+  /** A click shows the history of this key or user: `user:payments_app`. */
   readonly term?: string;
   /** A click runs this search. For links other than keys and users. */
   readonly search?: string;
@@ -39,7 +39,7 @@ export interface Action {
 /** A sentence at the top of the page that points out something important. */
 export interface Banner {
   readonly incident?: {
-    /** Its level in words: `critical`. */
+    /** The name of its level: `critical`. */
     readonly badge: string;
     /** `today at 18:31` */
     readonly when: string;
@@ -103,7 +103,7 @@ export interface Chart {
     readonly isLife?: boolean;
     /** Whether it stands for several HSMs, so that a break between spans is no gap. */
     readonly isShared?: boolean;
-    /** True if no event shows it arriving on this HSM. */
+    /** True if no event shows the key or user arriving on this HSM. */
     readonly isInferred?: boolean;
     /** Captions at either end: `from a backup`, `HSM deleted`. */
     readonly before?: string;
@@ -201,7 +201,7 @@ export interface EventLine {
   readonly isFailed: boolean;
   /** The highest open incident that one of its events is part of. */
   readonly incident?: { readonly level: Banner['level']; readonly title: string };
-  /** The search terms for its HSM and opcode. Those for users and keys are in its words. */
+  /** The search terms for its HSM and opcode. Those for users and keys are in `who` and `what`. */
   readonly terms?: readonly string[];
   /** The search for everything around its time. */
   readonly around: string;

@@ -27,7 +27,7 @@ import { type StoryLine, storyLines } from './storyLines';
 
 /** What the explorer shows for a key, a user or an incident. */
 export interface Story {
-  /** What it is; a sentence for each key that has the label. */
+  /** A summary of the user or key. If several keys share a label, each has one. */
   readonly about: readonly Words[];
   /** Oldest first. */
   readonly lines: readonly StoryLine[];

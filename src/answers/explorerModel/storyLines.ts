@@ -7,7 +7,7 @@ import { type Line, textOf, type Words } from './shown';
 import { foldLine, type LineContext, whoWords } from './table/eventLines';
 import { isRoutine } from './table/folding';
 
-/** Fewer lines read better in their order. */
+/** Equal lines are merged from this count on. Fewer read better in time order. */
 const minRepeats = 3;
 
 export interface StoryLine {
@@ -15,11 +15,11 @@ export interface StoryLine {
   readonly time: number;
   readonly line: Line;
   readonly incident?: Incident | undefined;
-  /** For what spans several of the explorer's lines: how often, and until when. */
+  /** For a line that merges several folds: how often it happened, and until when. */
   readonly recurs?: { readonly rounds: number; readonly until: number };
 }
 
-/** Folds that say the same. `kind` is one whose sender is inferred, if any is. */
+/** Folds with the same sender and sentence. `kind` is one whose sender is inferred, if any is. */
 interface Repeats {
   readonly members: number[];
   readonly what: Words;
@@ -30,9 +30,8 @@ interface Repeats {
 }
 
 /**
- * The explorer's lines, oldest first. Those end at midnight and at every pause, which leaves thousands
- * for an application. So everyday work and failures that keep coming back are told
- * once, and again after each new incident.
+ * Lists the explorer's lines, oldest first. Its folds end at midnight and at every pause, which leaves thousands for an
+ * application. So routine work and recurring failures are listed once, and again after each new incident.
  */
 export function storyLines(context: LineContext): readonly StoryLine[] {
   const { folds, incidentMarks } = context;

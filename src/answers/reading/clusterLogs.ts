@@ -54,7 +54,7 @@ export interface ClusterMemory {
 export interface ClusterLogsHost extends ClusterAccess {
   /** The lists of the cluster's keys and users. */
   readonly listings?: readonly NamedListing[] | undefined;
-  /** Begins a reading through the disk cache. */
+  /** Creates a fetcher that uses the disk cache. */
   readonly reader: () => Promise<GroupReader>;
   readonly memory: { get(): ClusterMemory; update(change: ClusterMemory): void };
   /** Whether someone is using the window. */
@@ -77,7 +77,7 @@ export class ClusterLogs implements ReadableLogs {
   private readonly gaps: (TimeRange & { readonly hsm: string })[] = [];
   private isGapEmpty = false;
   private isReloadWanted = true;
-  /** Whether the user has asked for that reload. Opening a cached cluster must stay quick. */
+  /** Whether to look for late events everywhere. Only Reload does, because opening a cached cluster must be quick. */
   private isThorough = false;
   private isCompared = false;
   /** Lifts the allowance. It is not remembered, so the cluster opens as quickly the next time. */
@@ -98,10 +98,7 @@ export class ClusterLogs implements ReadableLogs {
     return this.streams.unread(range, search && chosenBy(search, this.streams.all));
   }
 
-  /**
-   * A stream's text for the contiguous read range that contains the given one; undefined if part of
-   * it is unread.
-   */
+  /** A stream's text for the contiguous read range that contains the given one; undefined if part of it is unread. */
   unbroken(
     stream: string,
     { from, to }: TimeRange,
@@ -178,7 +175,7 @@ export class ClusterLogs implements ReadableLogs {
   }
 
   async follow(audience: Audience, onRead: ReadListener, signal: AbortSignal): Promise<void> {
-    // A tail does not bring the late events that came before it.
+    // Reload too: a tail misses late events that arrived before it started.
     this.isReloadWanted = true;
     const status = (this.following = { audience });
     try {
@@ -221,7 +218,7 @@ export class ClusterLogs implements ReadableLogs {
     this.askedAt = now;
   }
 
-  /** While reading, the unread time changes with each step, and the progress says enough. */
+  /** Lists the unread times. Empty while reading, when they change with each step and the progress is shown. */
   private unreadNotes(search: Search): readonly Note[] {
     if (this.isReading || this.streams.all.every(({ read }) => read.length === 0)) return [];
     const time = searchedRange(search.time);
@@ -271,7 +268,7 @@ export class ClusterLogs implements ReadableLogs {
     }
   }
 
-  /** Says once that the streams which a search shows are read, so that an export can begin. */
+  /** Reports, once, that the searched streams are fully read, so that an export can begin. */
   private async publishIfDone(search: Search, onRead: ReadListener): Promise<void> {
     if (this.doneSearch !== undefined) return;
     const time = searchedRange(search.time);
@@ -283,7 +280,7 @@ export class ClusterLogs implements ReadableLogs {
     onRead(this.soFar());
   }
 
-  /** A time of this host by the service's clock, which dates the events. Unix ms. */
+  /** Converts this machine's time to CloudWatch's clock, which dates the events. Unix ms. */
   private byService(time: number): number {
     return time + (this.host.source().clockAhead ?? 0);
   }
@@ -295,7 +292,7 @@ export class ClusterLogs implements ReadableLogs {
 
   private soFar(readTo = this.progressMessage): ReadLogs {
     const { indexed } = this.streams.logs;
-    // The sample has no present.
+    // The sample's times are fixed, so it has no time of reading to measure a silence against.
     const readAt =
       this.host.source().settings === undefined
         ? undefined

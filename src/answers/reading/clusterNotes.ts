@@ -13,12 +13,9 @@ import { type Audience, warning, ReadAction, remark } from './readableLogs';
 export interface TailStatus {
   readonly audience: Audience;
   state?: TailState;
-  /** When it was last told to have all events, by the service's clock. Unix ms. */
+  /** When the tail was last reported to have caught up, by CloudWatch's clock. Unix ms. */
   readAt?: number;
-  /**
-   * The number of late events and the time of the last, Unix ms. They sort among older rows and are
-   * easy to miss.
-   */
+  /** The number of late events and the time of the last, Unix ms. They sort among older rows and are easy to miss. */
   late?: { readonly count: number; readonly last: number };
 }
 
@@ -99,7 +96,7 @@ export function unreadNotes(unread: readonly TimeRange[], searched: Searched): r
   }
 }
 
-/** For a tab that has all of its streams. The others only add senders and findings. */
+/** Notes the unread times of streams that the search does not show. Those only add senders and findings. */
 export function contextNotes(unread: readonly TimeRange[]): readonly Note[] {
   if (unread.length === 0) return [];
   return [remark(l10n.t('Not read in the other streams: {0}.', timesIn(unread)), readMore())];

@@ -36,7 +36,7 @@ export interface Fetching extends Required<
 /** The streams of a cluster: their events so far, and which times those cover. */
 export class ClusterStreams {
   readonly logs = new StreamLogs();
-  /** Cached streams that are left out, although their events have not expired. */
+  /** Cached streams that were deleted in CloudWatch before their events expired. They are left out. */
   deleted: readonly DeletedStream[] = [];
   /** Whether CloudWatch no longer has the oldest event. */
   hasExpired = false;
@@ -73,7 +73,7 @@ export class ClusterStreams {
 
   /** Lists the streams, and forgets the events of those that were deleted or replaced. */
   async list(signal: AbortSignal): Promise<readonly LogStream[]> {
-    // A tail may add a stream that is newer than the list.
+    // Take the names before listing: a stream that a tail adds meanwhile must not be removed.
     const doubtful = new Set(this.logs.names);
     const streams = await allStreams(this.access.source(), this.access.cluster, signal);
     const listed = new Map<string, StreamProgress>();
@@ -91,8 +91,8 @@ export class ClusterStreams {
   }
 
   /**
-   * Has the streams checked for what they have received since a time. In a busy stream that must
-   * be quick, and an event that is over an hour late shows as a gap.
+   * Marks the ranges to fetch again for events that arrived since a time. A busy stream looks back only an hour, to
+   * stay quick; an event that is later than that shows as a gap.
    */
   outdate(since: number): void {
     const recent = { from: since - settleMs, to: endOfTime };
@@ -116,7 +116,7 @@ export class ClusterStreams {
     return this.logs.add(name, inOrder(events)).length > 0;
   }
 
-  /** Takes what the cache has, without a request. */
+  /** Loads the cached events, without a request. */
   async readCached(names: readonly string[], range: TimeRange, reader: GroupReader): Promise<void> {
     for (const name of names) {
       const streams = [{ cluster: this.access.cluster, name }];
@@ -169,7 +169,7 @@ export class ClusterStreams {
     this.hasExpired = false;
     const { oldest } = this.logs;
     if (oldest === undefined) return;
-    // The retention period cannot show it, because it may have been raised since.
+    // Ask for the oldest event. The retention period cannot tell, because it may have been raised since.
     const range = { from: oldest.time, to: oldest.time + 1 };
     const ask = () => firstPage(source(), { cluster, name: oldest.name }, signal, { range });
     this.hasExpired = (await new Retries(clock, Math.random).run(ask, signal)).length === 0;

@@ -42,7 +42,7 @@ export async function followCluster(
       status.state = state;
       onStatus();
     },
-    // A silence grows without any event.
+    // Report the time even without events, so that the rules can notice a silent HSM.
     onCurrent: () => {
       const now = clock.now() + (source().clockAhead ?? 0);
       if (now - (status.readAt ?? readAt ?? now) < judgedEveryMs) return;

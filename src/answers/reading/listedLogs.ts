@@ -23,7 +23,7 @@ export class ListedLogs implements ReadableLogs {
   readonly canFetch: boolean;
   readonly follow?: NonNullable<ReadableLogs['follow']>;
   private last: { readonly read: ReadLogs; readonly onRead: ReadListener } | undefined;
-  /** A new array of logs makes the explorer replay them. */
+  /** Caches the logs with their listings, because a new array would make the explorer replay them. */
   private listed = new WeakMap<readonly ReadLog[], readonly ReadLog[]>();
 
   /** @param added includes those that could not be read, for their `problems` */
@@ -75,7 +75,7 @@ export class ListedLogs implements ReadableLogs {
   }
 }
 
-/** An added file replaces itself among those of a folder, because it may have been given a time. */
+/** Adds listings to a log. Each replaces the same file found in a folder, because the user may have set its time. */
 export function withAdded<Log extends NamedLog>(log: Log, added: readonly NamedListing[]): Log {
   if (added.length === 0) return log;
   const listings = log.listings?.filter(({ file }) => !added.some((one) => one.file === file));

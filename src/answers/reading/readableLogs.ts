@@ -23,7 +23,7 @@ export interface ReadLogs extends ClientInput {
   readonly readTo: string;
   /** Times that were not read, oldest first. */
   readonly unread?: readonly SearchedTime[];
-  /** While only other streams are still being read: the search whose own streams are done. */
+  /** The search whose own streams are fully read, while other streams are still loading. */
   readonly doneSearch?: string | undefined;
   /**
    * Keeps the temporary files with the text of these logs, which otherwise go on a reload or when the tab closes.
@@ -35,10 +35,7 @@ export interface ReadLogs extends ClientInput {
 /** Called whenever more has been read. */
 export type ReadListener = (read: ReadLogs) => void;
 
-/**
- * A viewer of new events. AWS charges for a live tail, so it runs only while one has asked for it
- * and can see it.
- */
+/** A viewer of new events. AWS charges for a live tail, so it runs only while one has asked for it and can see it. */
 export interface Audience {
   readonly isAsked: () => boolean;
   readonly isShown: () => boolean;

@@ -7,10 +7,7 @@ import { allTime, joined, searchedRange, type TimeRange, uncovered } from '../..
 
 /** Characters of a searched time range that are read without asking: about 90,000 events. */
 export const defaultAllowance = 32_000_000;
-/**
- * The first step back from the newest event, in ms. It is short so that the first rows appear
- * quickly.
- */
+/** The first step back from the newest event, in ms. It is short so that the first rows appear quickly. */
 const firstStep = 15 * 60_000;
 /** The largest factor by which a step grows. */
 const growth = 32;
@@ -37,8 +34,8 @@ export interface ReadingState {
 }
 
 /**
- * The next part to read, from its end. What a search shows comes first, and then its context, which
- * tells who was logged in. Each of those has the whole allowance.
+ * The next range to read, newest first: the searched streams and times, then the other streams and times, which show
+ * who was logged in. Each of these stages has the whole allowance.
  */
 export function nextPart(state: ReadingState, search: Search): Part | undefined {
   const time = searchedRange(search.time);
@@ -80,7 +77,7 @@ export function charactersRead(state: ReadingState, within: TimeRange): number {
   return read.reduce((sum, range) => sum + state.charactersIn({ streams, range }), 0);
 }
 
-/** The newest range that any stream wants, back to where other streams want it too. */
+/** The newest range that any stream needs. It reaches back only as far as the same set of streams needs it. */
 function newestPart(
   all: readonly StreamProgress[],
   wantedBy: (one: StreamProgress) => readonly TimeRange[],
@@ -100,7 +97,7 @@ function newestPart(
 export class Slices {
   private step = firstStep;
   private last: TimeRange | undefined;
-  /** Whether a slice was too large, which the list of streams may be to blame for. */
+  /** Set once a slice was too large. The times in the list of streams may be wrong, so they are then ignored. */
   private distrustsList = false;
 
   /** @param now by the service's clock, Unix ms */
@@ -121,13 +118,13 @@ export class Slices {
     return { streams, range: this.last };
   }
 
-  /** The last slice was read, and the cluster has so many characters in its time. */
+  /** Adapts the step after a slice was read, to the number of characters that the cluster has in its time. */
   grow(characters: number, allowance: number): void {
     const wanted = Math.min(allowance, defaultAllowance) / 2;
     this.step = Math.ceil(this.step * Math.min(growth, wanted / characters));
   }
 
-  /** The last slice was too large. Returns false if none can be shorter. */
+  /** Shortens the step after a slice was too large. Returns false if it cannot be shorter. */
   shrink(): boolean {
     if (this.step === 1) return false;
     this.step = Math.ceil(this.step / 8);

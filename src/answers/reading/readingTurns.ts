@@ -1,9 +1,9 @@
-/** Reading for one tab. */
+/** A tab's request to load events. */
 export interface Turn {
-  /** What is read. It takes one turn at a time. */
+  /** Identifies the loader. Only one request runs on it at a time. */
   readonly logs: object;
   readonly isShown: () => boolean;
-  /** Called again later if the signal aborts, and must then continue. */
+  /** Does the loading. If the signal aborts, it is called again later and must resume. */
   readonly read: (interrupted: AbortSignal) => Promise<void>;
 }
 
@@ -19,7 +19,7 @@ interface Waiting extends Turn {
 export class ReadingTurns {
   private readonly waiting = new Set<Waiting>();
 
-  /** Resolves when the turn has run to its end. */
+  /** Queues a request, and resolves when it has finished. */
   take(turn: Turn): Promise<void> {
     return new Promise((done) => {
       this.waiting.add({ ...turn, done });
@@ -41,7 +41,7 @@ export class ReadingTurns {
 
   private async run(one: Waiting): Promise<void> {
     const { signal } = (one.running = new AbortController());
-    // What is thrown reaches the caller of `take`.
+    // An error reaches the caller of `enqueue` through `done`.
     const reading = one.read(signal);
     await reading.catch(() => undefined);
     one.running = undefined;

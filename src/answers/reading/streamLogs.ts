@@ -34,7 +34,7 @@ export class StreamLogs {
   private readonly clients = new WeakMap<AuditLog, ClientLog>();
   private edition = 0;
   private indexing = Promise.resolve(false);
-  /** That of any of the streams, for its account and region. */
+  /** The ARN of any of the streams, which gives the account and region. */
   arn: string | undefined;
   /** As of the last `index`. */
   indexed: Pick<ReadLogs, 'logs' | 'edition' | 'clients'> = { logs: [], edition: 0 };
@@ -122,7 +122,7 @@ export class StreamLogs {
     }));
   }
 
-  /** In the log group of a Lambda function or a container, every stream is a client log. */
+  /** Indexes the streams without audit events as client logs if any is one, as in a Lambda function's log group. */
   private async clientLogs(logs: readonly ReadLog[]): Promise<readonly NamedClientLog[]> {
     const eventless = logs.filter(({ log }) => log.length === 0);
     if (!eventless.some(({ log }) => isClientText(log))) return [];
@@ -140,7 +140,7 @@ export class StreamLogs {
   }
 }
 
-/** Both lists are in order, so only the known events of the same times are compared. */
+/** Drops the known events. Both lists are sorted, so only those of the same times are compared. */
 function unknownEvents(
   known: readonly StoredEvent[],
   events: readonly StoredEvent[],

@@ -8,7 +8,7 @@ import type { Searched } from './clusterNotes';
 import type { ClusterAccess, ClusterStreams } from './clusterStreams';
 import { chosenBy } from './readingPlan';
 
-/** Has CloudWatch search the times that a tab has not read. */
+/** Runs searches in CloudWatch over the times that a tab has not loaded. */
 export class UnreadSearches {
   /** The ranges that were searched, by search terms. An empty entry is a pending request. */
   private readonly searched = new Map<string, readonly TimeRange[]>();
@@ -32,7 +32,7 @@ export class UnreadSearches {
     this.searched.set(withoutTime(search), this.searchedFor(search));
   }
 
-  /** Has each search run again when it is next shown. */
+  /** Forgets the searched ranges, so that each search runs again when it is next shown. */
   outdate(): void {
     for (const terms of this.asked) this.searched.set(terms, []);
   }
@@ -45,7 +45,7 @@ export class UnreadSearches {
     return this.unsearched(search).length === 0 ? 'all' : 'not yet';
   }
 
-  /** Without a filter pattern CloudWatch returns every event, so the user must ask for that. */
+  /** Whether a search is due. Without a filter pattern CloudWatch returns every event, so the user must ask. */
   needs(search: Search): boolean {
     const isWanted =
       this.searched.has(withoutTime(search)) || queryPattern({ where: search }) !== '';

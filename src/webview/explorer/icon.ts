@@ -2,7 +2,6 @@ import { button } from '../rendering';
 
 const namespace = 'http://www.w3.org/2000/svg';
 
-/** Creates an SVG element. */
 export function svgElement<Tag extends keyof SVGElementTagNameMap>(
   tag: Tag,
   attributes: Readonly<Record<string, string | number>> = {},

@@ -3,10 +3,7 @@ import type { Suggestion } from '../../log/search/suggestions';
 import type { Details, Line, Overview } from '../../answers/explorerModel/shown';
 import type { pageWords } from './pageWords';
 
-/**
- * The messages between the explorer's page and the extension. The page gets display text and
- * numbers, never a log.
- */
+/** The messages between the explorer's page and the extension. The page gets display text and numbers, never a log. */
 
 /** The page's localised strings. */
 export type PageWords = Readonly<ReturnType<typeof pageWords>>;
@@ -63,9 +60,7 @@ export interface LinesResponse<Content> extends Omit<LinesRequest, 'count'> {
 
 export type ToPage =
   | { readonly type: 'echo' }
-  /**
-   * `isEarly` means sent before `ready`, so the messages that follow ignore the page's saved state.
-   */
+  /** `isEarly` means sent before `ready`, so the messages that follow ignore the page's saved state. */
   | { readonly type: 'words'; readonly words: PageWords; readonly isEarly?: boolean }
   | {
       readonly type: 'overview';
@@ -119,7 +114,7 @@ export interface PageState {
   readonly isDetailsClosed?: boolean;
   readonly detailsSize?: DetailsSize;
   readonly view?: ViewId;
-  /** The way back, oldest first. */
+  /** The followed links that Back retraces, oldest first. */
   readonly trail?: readonly FollowedLink[];
   /** What each view keeps for itself. */
   readonly views?: Readonly<Partial<Record<ModuleViewId, unknown>>>;
@@ -163,9 +158,7 @@ export type FromPage =
     }
   | { readonly type: 'order'; readonly order: 'newest' | 'oldest' }
   | { readonly type: 'live'; readonly state: 'on' | 'off' }
-  /**
-   * Shows the history of the selected event's key or user. `toOrigin` also jumps to its creation.
-   */
+  /** Shows the history of the selected event's key or user. `toOrigin` also jumps to its creation. */
   | { readonly type: 'life'; readonly toOrigin: boolean }
   /** Copies lines [first, end) as text. */
   | {

@@ -199,7 +199,7 @@ class Page {
     this.showBack();
   }
 
-  /** The link that led to the events, as long as the search is only narrowed. */
+  /** The link that led to the Events view, as long as the user has only added terms to its search. */
   private get followed(): FollowedLink | undefined {
     const link = this.state.trail?.at(-1);
     const { search } = this.state;
@@ -321,7 +321,7 @@ class Page {
     this.send({ type: 'search', text: text.slice(0, text.lastIndexOf(last)).trimEnd() });
   }
 
-  /** A prompt is about to open. An early Enter would press the button again, and discard the answers so far. */
+  /** Ignores keys until a prompt has opened. An early Enter would press the button again, and discard the answers. */
   private ignoreKeys(): void {
     const signal = AbortSignal.timeout(1000);
     const ignore = (event: Event): void => event.preventDefault();
@@ -331,7 +331,7 @@ class Page {
     });
   }
 
-  /** Clicking the tab focuses the page but no element in it. */
+  /** Restores the focus, because clicking the editor tab focuses the page but no element in it. */
   private refocus(): void {
     if (document.activeElement !== document.body) return;
     if (this.focused?.checkVisibility() === true) this.focused.focus({ preventScroll: true });

@@ -14,7 +14,7 @@ export interface ViewHost<Sent = unknown, Kept = unknown> extends LinkHost {
   say(sentence: string): void;
 }
 
-/** The page's half of a view. */
+/** A view in the page. Its counterpart in the extension is a `TabView`. */
 export interface PageView<Received = unknown> {
   /** Becomes the tab panel. It gets the page's remaining height, and is hidden with its tab. */
   readonly root: HTMLElement;
@@ -26,7 +26,6 @@ export interface PageView<Received = unknown> {
   receive(message: Received): void;
   /** Receives every overview, also while the view is hidden. */
   showOverview?(overview: Overview): void;
-  /** Focuses the view's content. */
   focus(): void;
 }
 

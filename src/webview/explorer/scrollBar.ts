@@ -35,7 +35,7 @@ export class ScrollBar {
     this.moved();
   }
 
-  /** Ignores the events that `paint` causes. */
+  /** Follows the user's scrolling, and ignores the scroll events that `paint` causes. */
   private follow(): void {
     if (Math.abs(this.root.scrollTop - this.place) < 1) return;
     this.place = this.root.scrollTop;

@@ -1,10 +1,7 @@
 /** Browsers limit an element's height to about 16 million pixels. */
 const maxTrackLength = 8_000_000;
 
-/**
- * The pixel-exact scroll position of a table of any length, mapped to a scroll bar with a shorter
- * track.
- */
+/** The pixel-exact scroll position of a table of any length, mapped to a scroll bar with a shorter track. */
 export class Scroller {
   /** In pixels from the top of the first line. */
   private place = 0;

@@ -34,7 +34,7 @@ export class SearchLine {
   /** The start of the text that a suggestion replaces. */
   private from = 0;
   private chosen: number | undefined;
-  /** Whether it was chosen after the last letter. */
+  /** Whether the suggestion was chosen after the last edit, so that the next list keeps the choice. */
   private isChosenEarly = false;
   private faults: Overview['faults'] = [];
   /** The text that `faults` refers to. */
@@ -70,7 +70,7 @@ export class SearchLine {
     input.addEventListener('input', () => this.typed());
     input.addEventListener('scroll', () => this.paint());
     input.addEventListener('keydown', (event) => this.key(event));
-    // Not on focus: it also returns by itself, and the list would cover the tabs.
+    // Suggest on click, not on focus: VS Code also restores the focus, and the list would cover the tabs.
     input.addEventListener('click', () => this.ask());
     input.addEventListener('blur', () => {
       this.close();

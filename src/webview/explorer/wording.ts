@@ -43,7 +43,7 @@ export function renderWords(words: Words, host: LinkHost, isTabStop = true): rea
   });
 }
 
-/** Renders a sentence that wraps. A line may break after any button, even before a comma. */
+/** Renders a sentence that wraps. Ties punctuation to the button before it, or the line could break between them. */
 export function renderParagraph(words: Words, host: LinkHost): readonly Node[] {
   return renderWords(words, host).map((node, at, nodes) => {
     const next = nodes[at + 1];

@@ -11,7 +11,7 @@ import { ownMarks, summary, timeText, valueText } from './values';
 /** A taller tooltip would hide the chart. */
 const maxTipLines = 8;
 
-/** The distances between the ticks of a value axis. There is no half key or connection. */
+/** The allowed tick intervals of a value axis: whole numbers, as keys and connections are counted. */
 const wholeSteps = Array.from({ length: 15 }, (_, power) =>
   [1, 2, 5].map((digit) => digit * 10 ** power),
 ).flat();

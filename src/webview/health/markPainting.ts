@@ -2,18 +2,12 @@ import type uPlot from 'uplot';
 import type { Chart, Mark } from './messages';
 import { alarmDash, type Theme } from './theme';
 
-/**
- * A mark above this multiple of the highest value stays off the chart, or it would flatten the
- * data.
- */
+/** A mark above this multiple of the highest value stays off the chart, or it would flatten the data. */
 const farTimes = 2.5;
 
 const usualDash = [5, 4];
 
-/**
- * The marks that the y axis includes. Temperature limits are always included because they give the
- * scale.
- */
+/** The marks that the y axis includes. Temperature limits are always included because they give the scale. */
 export function nearMarks(
   { marks, format }: Pick<Chart, 'marks' | 'format'>,
   highest: number,

@@ -1,9 +1,6 @@
 import type { pageWords } from './pageWords';
 
-/**
- * The messages between the health page and the extension. Everything must survive structured
- * cloning.
- */
+/** The messages between the health page and the extension. Everything must survive structured cloning. */
 
 /** The selectable time spans. */
 export const spans = ['hour', 'day', 'week', 'month'] as const;
@@ -82,12 +79,12 @@ export interface Timeline {
   readonly places: readonly string[];
 }
 
-/** How the cluster is now, whatever time the charts show. */
+/** The cluster's current health, whatever time the charts show. */
 export interface HealthSummary {
   /** `tick` only if everything was read and is fine, and `low` if something is unknown. */
   readonly level: 'high' | 'medium' | 'low' | 'tick';
   readonly sentence: string;
-  /** What was not read or cannot be told; may be empty. */
+  /** What could not be read or determined; may be empty. */
   readonly caveat: string;
 }
 

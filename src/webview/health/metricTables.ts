@@ -52,7 +52,7 @@ function alarmTimes({ shades }: Chart, words: Words, clock: Clock): HTMLElement 
   return table(words.alarmTimes, [words.alarmName, words.from, words.to], rows);
 }
 
-/** Built on demand: a full cluster has 100,000 points. */
+/** A table of all points. It is built when expanded, because a full cluster has 100,000. */
 function allPoints(chart: Chart, words: Words, clock: Clock): HTMLElement {
   const { title, times, series, format } = chart;
   const rows = [...times.keys()].filter((at) =>

@@ -116,7 +116,7 @@ class Page {
     }
   }
 
-  /** Today is the day of the reading, which is fixed for the sample. */
+  /** “Today” is the day on which the metrics were read, which is fixed for the sample. */
   private createClock(zone: string | undefined): Clock {
     const now = (): number => this.page?.to ?? Date.now();
     return new Clock({ now, locale: document.documentElement.lang, zone });
@@ -132,7 +132,7 @@ class Page {
     this.redraw();
   }
 
-  /** The tab may stay open for days, so this names the date. */
+  /** Shows when the metrics were read, with the date, because the tab may stay open for days. */
   private showReadTime(): void {
     const { page, clock, words } = this;
     this.isLoading = false;

@@ -59,14 +59,12 @@ export class TimelineView implements TimelineMarks {
     canvas.addEventListener('blur', () => this.leave());
   }
 
-  /** Sets the visible range. */
   show(range: TimeRange): void {
     this.range = range;
     this.draw();
     this.host.moved(range);
   }
 
-  /** Sets the selection. */
   choose(range: TimeRange | undefined): void {
     this.selection = range;
     this.draw();

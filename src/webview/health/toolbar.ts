@@ -61,7 +61,7 @@ export class Toolbar {
     this.tabs.show('charts');
   }
 
-  /** The metrics have arrived and the events are loading. */
+  /** Called when the metrics have arrived, while the events are still loading. */
   show({ title, span, summary }: HealthPage): void {
     this.title.textContent = title;
     for (const link of this.links) link.hidden = false;

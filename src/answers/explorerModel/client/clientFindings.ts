@@ -12,7 +12,7 @@ import type { ExploredClients } from './exploredClients';
 import type { ClientTimeline } from './clientTimeline';
 import type { FailureGroup } from './failureGroups';
 
-/** What failed in the client rows that a search finds, in words for the banner and the Findings view. */
+/** A failure among the matching client rows, worded for the banner and the Findings view. */
 export interface ClientFinding {
   readonly id: string;
   readonly level: 'high' | 'medium' | 'low';
@@ -34,10 +34,10 @@ export interface ClientFinding {
   readonly link: string;
 }
 
-/** A client log that ends this long before the other logs says nothing about now, in µs. */
+/** A failure is not ongoing if it last repeated more than this many µs before the end of all logs. */
 const maxAge = 3600e6;
 
-/** What is failing now comes first, then the most frequent. */
+/** Lists the failures among the matching rows: the ongoing ones first, then the most frequent. */
 export function clientFindings(
   explored: Explored,
   found: FoundClientRows,
@@ -125,7 +125,7 @@ function explained(
   if (others.some((one) => one?.meaning !== fact.meaning || one.whatToDo !== fact.whatToDo))
     return only(l10n.t('The cause depends on the call: select one of its lines.'));
   return {
-    // That of a single attempt would play down the retries.
+    // The reference explains a single attempt to connect, which would play down the retries.
     meaning: isConnecting(line) ? '' : l10n.t(fact.meaning),
     cause: l10n.t(fact.usualCause ?? ''),
     advice: l10n.t(fact.whatToDo ?? ''),

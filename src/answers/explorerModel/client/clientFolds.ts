@@ -19,11 +19,11 @@ const maxPause = 300e6;
 export class ClientFolds {
   private constructor(
     private readonly rows: ClientTimeline,
-    /** By place: 1 for the lead of each row that the search finds. */
+    /** By position: 1 for the lead row of each entry in which any row matches. */
     private readonly found: Uint8Array,
-    /** By fold, the place that it shows: its newest or its oldest, as the table is sorted. */
+    /** By fold, the position of the row that represents it: its newest or its oldest, as the table is sorted. */
     private readonly faces: Uint32Array,
-    /** The folds of failures, by face. */
+    /** The folds with more than one row, by the position of their representative row. */
     private readonly repeated: ReadonlyMap<number, Repetition>,
   ) {}
 
@@ -89,7 +89,7 @@ export class ClientFolds {
     return this.rows.times[this.faces[fold] ?? 0] ?? NaN;
   }
 
-  /** Ascending. */
+  /** The positions of a fold's rows, ascending. */
   placesOf(fold: number): readonly number[] {
     const { kinds } = this.rows;
     const { face, end } = this.at(fold);
@@ -100,7 +100,7 @@ export class ClientFolds {
     return places;
   }
 
-  /** Undefined if the search does not find the place. */
+  /** The fold that contains the row at a position; undefined if the search does not match it. */
   foldOf(ofRow: number): number | undefined {
     const { faces, found, repeated, rows } = this;
     const place = rows.leads[ofRow] ?? 0;
@@ -113,7 +113,7 @@ export class ClientFolds {
   }
 }
 
-/** The places at both ends of a fold, and its number of rows. */
+/** The positions at both ends of a fold, and its number of rows. */
 interface Repetition {
   readonly face: number;
   end: number;
@@ -121,8 +121,8 @@ interface Repetition {
 }
 
 /**
- * Unexplained rows of one kind may say different things, so they are never folded. Nor is a tool's answer, which
- * belongs to the command above it.
+ * Whether a row may be folded: an attempt to connect, or a known failure. Unexplained rows of one kind may say
+ * different things, and a tool's answer belongs to the command above it.
  */
 function isKnownTrouble(line: ClientLine): boolean {
   if (line.kind === 'result' || line.kind === 'node') return false;

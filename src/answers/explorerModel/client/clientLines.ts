@@ -19,7 +19,7 @@ import type { ClientRow } from './clientTimeline';
 /** A link to the events around a line covers this many µs on each side. */
 const margin = 30e6;
 
-/** In a row, these would leave no room for the reason. */
+/** `Caused by: ` and the Java package of an exception. In a table row they would leave no room for the reason. */
 const beforeException = /^(?:Caused by: )?(?:[a-z]\w{0,32}\.){2,9}(?=[A-Z])/;
 
 /** A client row as a line of the table. */

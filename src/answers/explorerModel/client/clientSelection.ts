@@ -11,7 +11,7 @@ import type { ExploredClients } from './exploredClients';
 
 /** The client rows that a search finds. */
 export interface FoundClientRows {
-  /** 1 or 0 by place. */
+  /** 1 or 0 by position. */
   readonly found: Uint8Array;
   /** The same, ignoring the search's time. */
   readonly foundEver: Uint8Array;
@@ -19,7 +19,7 @@ export interface FoundClientRows {
   readonly counts: Uint32Array;
   /** The same, but an error of several rows counts once for each outcome among them. */
   readonly entries: Uint32Array;
-  /** By kind: how many of the rows lead their entry, and the place of the first. */
+  /** By kind: how many of the rows lead their entry, and the position of the first. */
   readonly leads: Uint32Array;
   readonly firsts: Uint32Array;
 }
@@ -44,7 +44,7 @@ export function* findClientRows(
   const entries = byKind();
   const leads = byKind();
   const firsts = byKind();
-  // By lead: one bit once a failed row of it is counted, and one for any other.
+  // By lead row: bit 1 is set once a failed row of its entry is counted, and bit 0 once any other is.
   const counted = new Uint8Array(rows.length);
   const start = rows.placeAt(time.from);
   const end = rows.placeAt(time.to);

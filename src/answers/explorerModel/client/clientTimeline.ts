@@ -28,16 +28,16 @@ export interface ClientRow extends NamedClientLog {
   readonly row: number;
 }
 
-/** The rows of all client logs in order of time. A _place_ is a position in that order. */
+/** The rows of all client logs, sorted by time. A _position_ is an index into that order. */
 export class ClientTimeline {
   readonly length: number;
-  /** Unix µs by place. A line without a time has that of its neighbour; in a log without any, -Infinity. */
+  /** Unix µs by position. A line without a time has that of its neighbour; in a log without any, -Infinity. */
   readonly times: Float64Array;
-  /** By place, an index into `samples`. */
+  /** By position, an index into `samples`. */
   readonly kinds: Uint32Array;
-  /** By place, the row counted through all logs. */
+  /** By position, the row's number if the logs are numbered one after the other. */
   readonly rows: Uint32Array;
-  /** By place, that of the line that stands for its error, or else its own. */
+  /** By position, the position of the _lead_: the row that represents a multi-line error, or else the row itself. */
   readonly leads: Uint32Array;
   readonly samples: readonly ClientLine[];
   /** By kind; see `ClientLog.isMixed`. */
@@ -144,7 +144,7 @@ export class ClientTimeline {
     return this.failures.find((group) => group.id === id);
   }
 
-  /** Passes the places of a group's rows, ascending. A row that is part of another entry is none of them. */
+  /** Visits the positions of a group's rows, ascending. Skips rows that belong to the error of another lead. */
   visit({ kinds, from, to }: FailureGroup, visitor: (place: number) => void): void {
     const isOwn = new Uint8Array(this.samples.length);
     for (const kind of kinds) isOwn[kind] = 1;
@@ -168,7 +168,7 @@ export class ClientTimeline {
     return { ...log, index, row: row - (starts[index] ?? 0) };
   }
 
-  /** The first place that is not before a time. */
+  /** The first position that is not before a time. */
   placeAt(usecs: number): number {
     return firstAtLeast(this.times, usecs);
   }
@@ -179,7 +179,7 @@ export class ClientTimeline {
     return clientLineId(index, line, row - firstRowFrom(log, line));
   }
 
-  /** Undefined for the id of an audit event. */
+  /** Looks up a row by its id; undefined for the id of an audit event. */
   placeWith(id: string): number | undefined {
     const [index = -1, line = 0, record = 0] =
       /^client (\d+) (\d+) (\d+)$/.exec(id)?.slice(1).map(Number) ?? [];

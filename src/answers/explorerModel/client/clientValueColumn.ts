@@ -7,16 +7,16 @@ import { type CountedValues, mostFrequent } from '../columns/valueCounts';
 /** A few milliseconds if every value is new. */
 const valuesPerStep = 8192;
 
-/** The keys, or the addresses, of client rows as numbers. Most follow from a row's kind. */
+/** Interns the key handles or HSM addresses of client rows, for counting. Most follow from a row's kind. */
 export class ClientValueColumn {
   /** By number; 0 stands for none. */
   private readonly values = [''];
   private readonly ofKinds: number[] = [];
-  /** The places of the rows of mixed kinds that have a value, and its number. */
+  /** For kinds whose rows differ in value: the position of each row that has one, and the value's number. */
   private readonly places: number[] = [];
   private readonly ofPlaces: number[] = [];
 
-  /** @param places by row, counted through all logs */
+  /** @param positions by row, counted through all logs */
   *fill(
     logs: readonly { readonly log: ClientLog }[],
     field: keyof MixedValues,
@@ -42,7 +42,7 @@ export class ClientValueColumn {
 
   /**
    * @param counts the found rows by kind
-   * @param found 1 or 0 by place; undefined if all are found
+   * @param found 1 or 0 by position; undefined if all are found
    * @param isWanted selects values to list even if they are not among the most frequent
    */
   count(

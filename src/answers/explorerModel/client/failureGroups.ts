@@ -19,7 +19,7 @@ export interface FailureGroup {
   readonly kinds: readonly number[];
   readonly from: number;
   readonly to: number;
-  /** Its latest time in a log that ends while it still repeats, Unix µs. */
+  /** When it last occurred, Unix µs, if it was still repeating at the end of a log. */
   readonly repeatedUntil: number | undefined;
 }
 
@@ -37,7 +37,7 @@ export function failureGroups(
     string,
     { line: ClientLine; failures: ClientFailure[]; kinds: number[]; repeatedUntil?: number }
   >();
-  /** The titles of errors that only the lines around them show to be failures. */
+  /** By error key, the titles of errors that are recognised as failures only from the lines around them. */
   const titles = new Map<string | undefined, string>();
   for (const log of logs) {
     const end = (log.times.findLast(Number.isFinite) ?? NaN) / 1000;
@@ -56,7 +56,7 @@ export function failureGroups(
   for (const [kind, line] of samples.entries())
     groups.get(titles.get(errorKey(line)) ?? titleOf(line) ?? '')?.kinds.push(kind);
   return Array.from(groups, ([title, { line, failures, kinds, repeatedUntil }]) => {
-    // Attempts before and after the retries are normal starts.
+    // Limit the group to the time of the retries: other attempts to connect are normal start-ups.
     const retries = isConnecting(line) ? failures : [];
     const firsts = retries.map(({ first }) => first.line.time ?? -Infinity);
     const lasts = retries.map(({ last }) => last.time ?? Infinity);

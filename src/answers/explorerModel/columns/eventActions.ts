@@ -56,15 +56,15 @@ export class EventActions {
   /** The number of events annotated so far. */
   private length = 0;
   readonly lockouts = new Lockouts();
-  /** Backups and restores in progress, with the place of their first event. */
+  /** Backups and restores in progress, with the position of their first event. */
   private readonly begun = new Map<string, number>();
-  /** By key: the place of the event that created it, plus 1. Cleared when the key is copied out. */
+  /** By key: the position of the event that created it, plus 1. Cleared when the key is copied out. */
   private made = new Uint32Array(0);
-  /** By original, its copies that a slow clock has put before it. */
+  /** By original command: the positions of its copies that sort before it, because their HSM's clock is slow. */
   private readonly earlyCopies = new Map<Place, number[]>();
   /** Connections without a login yet, oldest first. */
   private connections = new Map<string, number>();
-  /** By login, the place of its first disconnection, oldest first. Only recent ones. */
+  /** By login, the position of its first disconnection, oldest first. Only recent ones. */
   private readonly disconnections = new Map<Place, number>();
 
   constructor(private readonly events: EventColumns) {}
@@ -109,7 +109,7 @@ export class EventActions {
   /**
    * A client connects to all HSMs, but logs in on the rest only after one has accepted it. So a
    * connection without a login is joined to the login right after it.
-   * @param now the place of the last event processed
+   * @param now the position of the last event processed
    * @param before connections up to this time no longer expect a login
    */
   private joinConnections(now: number, before: number): void {
@@ -236,7 +236,7 @@ export class EventActions {
     this.join(first, place, place);
   }
 
-  /** Finds a row's place by scanning back from the place `before`. */
+  /** Finds a row's position by scanning back from the position `before`. */
   private placeOf(log: number, row: number, before: number): number | undefined {
     const { columns, kinds } = this.events;
     const { times, rows } = columns;
@@ -250,7 +250,7 @@ export class EventActions {
 
   /**
    * Merges the actions of two events. The earliest event becomes the root.
-   * @param now the place of the last event processed
+   * @param now the position of the last event processed
    */
   private join(one: number, other: number, now: number): void {
     const { rootDistance } = this.events.columns;

@@ -62,7 +62,7 @@ class Columns {
     return this.joinedBlocks.subarray(first >> blockBits, (last >> blockBits) + 1).includes(1);
   }
 
-  /** Copies the first events of other columns to the place `to`. Only at 0 may they have joined. */
+  /** Copies the first `count` events of other columns. Unless `to` is 0, none may be joined to an action. */
   copy(from: Columns, to: number, count: number): void {
     this.times.set(from.times.subarray(0, count), to);
     this.rows.set(from.rows.subarray(0, count), to);
@@ -82,19 +82,18 @@ class Columns {
 }
 
 /**
- * The events of several logs, merged by time into columns. A _place_ is an index into them. Ties
- * are ordered as in every merge, and an event without a time follows its predecessor.
- * Across HSMs the order is only as accurate as their clocks.
- * Only the new rows of a growing log are read; the old columns stay valid meanwhile. Loops over
- * events are plain functions run by `inBatches`, because V8 runs loops in generators many times
- * slower.
+ * The events of several logs, merged by time into columns. A _position_ is an index into them. Ties are ordered as in
+ * every merge, and an event without a time follows its predecessor. Across HSMs the order is only as accurate as their
+ * clocks. It has its own merge so that a live tail's events are added in place: only new rows are read, and the old
+ * columns stay valid meanwhile. Loops over events are plain functions run by `inBatches`, because V8 runs loops in
+ * generators many times slower.
  */
 export class EventColumns {
   readonly kinds = new EventKinds();
   readonly named = new NamedKeys();
   length = 0;
   columns = new Columns(0);
-  /** Incremented when events are inserted between others, which invalidates later places. */
+  /** Incremented when events are inserted between others, which invalidates later positions. */
   moves = 0;
   private readonly distinct = new DistinctEvents();
   /** By log: the number of rows read, and the time of the last one. */
@@ -126,13 +125,13 @@ export class EventColumns {
     return this.kindAt(place)?.isTimed === true ? (this.columns.times[place] ?? NaN) : NaN;
   }
 
-  /** The first place at or after a time, Unix µs. */
+  /** The first position at or after a time, Unix µs. */
   placeAt(time: number): number {
     const { times } = this.columns;
     return partitionPoint(this.length, (place) => (times[place] ?? 0) < time);
   }
 
-  /** The places of events of the wanted kinds from a time on, Unix µs. */
+  /** The positions of events of the wanted kinds from a time on, Unix µs. */
   *placesOf(
     isWanted: (kind: EventKind) => boolean,
     from = -Infinity,
@@ -246,7 +245,7 @@ export class EventColumns {
       : yield* picked(added, rowsWithout(added.capacity, repeated));
   }
 
-  /** Whether an event comes before another of the same time. */
+  /** Orders two events of the same time: negative if the first comes first. */
   private compareTies(
     logs: readonly ExploredLog[],
     ...events: readonly (readonly [Columns, number])[]
@@ -258,7 +257,7 @@ export class EventColumns {
     return one && other ? compareTies(one, other) : 0;
   }
 
-  /** `added` must be sorted. */
+  /** Merges sorted events into the columns. */
   private *merge(logs: readonly ExploredLog[], added: Columns): Steps<void> {
     const count = added.capacity;
     const { columns: old, length } = this;
@@ -283,7 +282,7 @@ export class EventColumns {
       this.moves++;
       let nextOld = same;
       let nextNew = 0;
-      /** The new places of the old events from `same` on, to keep their actions linked. */
+      /** The new positions of the old events from `same` on, to keep their actions linked. */
       const places = new Uint32Array(length - same);
       for (let to = same; to < length + count; to++) {
         if (to % (eventsPerStep * 8) === 0) yield;

@@ -57,7 +57,7 @@ export class EventKinds {
   private readonly kindOfCombination: number[] = [];
   private readonly byText = new Map<string, number>();
   private readonly alike = new Map<string, number>();
-  /** By kind and actor: the variants that `explained` has derived. */
+  /** By kind and sender: the variants that `withSender` has derived. */
   private readonly withWho: (Map<string | undefined, number[]> | undefined)[] = [];
   /** By log. */
   readonly logs = new Map<number, NamedTable>();
@@ -80,7 +80,7 @@ export class EventKinds {
     return (hsm) => inStreams.has(hsm) || isNamed(hsm);
   }
 
-  /** The term for exactly one HSM. Even a whole id may begin the name of another stream. */
+  /** The search term for exactly one HSM. `hsm:` matches prefixes, and a whole id may begin another stream's name. */
   hsmTerm(name: string): string {
     const isPrefix = [...this.streams].some((other) => other !== name && other.startsWith(name));
     return isPrefix ? anyOf('hsm', [name]) : termOf('hsm', name);

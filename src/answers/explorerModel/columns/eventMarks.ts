@@ -1,10 +1,10 @@
 import type { Steps } from '../../../log/slices';
 import { inBatches } from '../../../log/batches';
 
-/** Few enough that their places stay in the processor's cache. */
+/** 32-bit words per batch: few enough that the batch's positions stay in the processor's cache. */
 const wordsPerStep = 1024;
 
-/** A set of events, with a bit for each place. */
+/** A set of events, with a bit for each position. */
 export class EventMarks {
   private readonly words: Int32Array;
 
@@ -57,7 +57,7 @@ export class EventMarks {
     return count;
   }
 
-  /** The first and the last marked place; none if nothing is marked. */
+  /** The first and the last marked position; none if nothing is marked. */
   ends(): readonly number[] {
     const { words } = this;
     const [first, last] = [words.findIndex(Boolean), words.findLastIndex(Boolean)];
@@ -66,7 +66,7 @@ export class EventMarks {
     return [(first << 5) + 31 - Math.clz32(low & -low), (last << 5) + 31 - Math.clz32(high)];
   }
 
-  /** A place with about `count` marks before it. */
+  /** A position with about `count` marks before it. */
   placeAfter(count: number): number {
     const { words } = this;
     let word = 0;
@@ -75,7 +75,7 @@ export class EventMarks {
     return word << 5;
   }
 
-  /** Passes the marked places in ascending batches. They share one small buffer. */
+  /** Passes the marked positions in ascending batches. They share one small buffer. */
   visit(visitor: (places: Uint32Array) => void): Steps<void> {
     const buffer = new Uint32Array(Math.min(this.words.length, wordsPerStep) << 5);
     return this.inSteps((from, to) =>
@@ -83,7 +83,7 @@ export class EventMarks {
     );
   }
 
-  /** The places of the marked events, ascending. */
+  /** The positions of the marked events, ascending. */
   *places(): Steps<Uint32Array> {
     const places = new Uint32Array(this.count());
     let count = 0;
@@ -91,7 +91,7 @@ export class EventMarks {
     return places;
   }
 
-  /** Those of the places that are marked. */
+  /** Filters positions down to the marked ones. */
   among(places: Uint32Array): Uint32Array {
     const marked = new Uint32Array(places.length);
     let count = 0;
@@ -117,7 +117,7 @@ export class EventMarks {
   }
 }
 
-/** The bits of a word for the places in [from, to). The word must not lie outside that range. */
+/** The bits of a word for the positions in [from, to). The word must not lie outside that range. */
 function bitsWithin(word: number, from: number, to: number): number {
   const start = word << 5;
   return (
@@ -132,7 +132,7 @@ function bitCount(bits: number): number {
 }
 
 /**
- * Appends the places marked in the words [from, to) to `places`.
+ * Appends the positions marked in the words [from, to) to `positions`.
  * @returns its new length
  */
 function list(

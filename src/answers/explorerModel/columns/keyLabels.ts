@@ -23,7 +23,7 @@ export function labelOfLife({ names }: Labelled, life: KeyLife): string | undefi
   return names?.label(life.handle, lastSeen(life));
 }
 
-/** The label that is true of all events with a handle: none if the HSM has reused it for another key. */
+/** The label of a handle; undefined if the HSM has reused the handle for a key with another label. */
 export function labelOfHandle(explored: Labelled, handle: ExactNumber): string | undefined {
   if (explored.names === undefined) return undefined;
   const labels = new Set(livesOfKey(explored, handle).map((life) => labelOfLife(explored, life)));

@@ -8,20 +8,17 @@ import { inBatches } from '../../../log/batches';
 /** About a millisecond of work. */
 const keysPerStep = 8192;
 
-/**
- * Interns the key handles that an event names (usually one, two for a key pair) as one number. 0
- * means none.
- */
+/** Interns the key handles that an event names (usually one, two for a key pair) as one number. 0 means none. */
 export class NamedKeys {
   private readonly first: ExactNumber[] = [0];
-  /** By number, for those with several handles. */
+  /** The handles of each number that stands for more than one. */
   private readonly several = new Map<number, readonly ExactNumber[]>();
   private readonly byHandle = new Map<ExactNumber, number>();
   private readonly byHandles = new Map<string, number>();
   private lives: KeyLives | undefined;
   /** By number: 1 if the handle is only known to have belonged to session keys. */
   isSessionKey = new Uint8Array(0);
-  /** Whether any event has a handle that its number omits. */
+  /** Whether any event has a further handle that is not interned here, so that a search must read the rows. */
   hasUnlisted = false;
 
   get length(): number {

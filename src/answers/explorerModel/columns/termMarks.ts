@@ -56,10 +56,7 @@ function keepByAll(
   }
 }
 
-/**
- * By log, marks the rows that match any of the searches or have the user id; undefined if none
- * does.
- */
+/** By log, marks the rows that match any of the searches or have the user id; undefined if none does. */
 export function* rowMarks(
   searches: readonly Search[],
   logs: readonly ExploredLog[],

@@ -17,7 +17,7 @@ const maxKeys = 1000;
 export interface KindCounts {
   readonly kinds: Uint32Array;
   readonly keys: Uint32Array;
-  /** The places of the failed events, ascending. */
+  /** The positions of the failed events, ascending. */
   readonly failures: Uint32Array;
 }
 

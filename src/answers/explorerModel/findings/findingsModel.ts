@@ -36,7 +36,7 @@ export interface FindingsRequest {
   readonly refusal?: string | undefined;
 }
 
-/** Presents the verdict for the Findings view. Only the listed findings are put into words. */
+/** Presents the verdict for the Findings view. Text is generated only for the listed findings. */
 export class FindingsModel {
   private located: LocatedVerdict | undefined;
 
@@ -145,7 +145,7 @@ function counter(clock: Clock) {
   };
 }
 
-/** Cuts each list to the length that was asked for, but not before its `chosen` item. */
+/** Returns a function that cuts a list to its requested length, but always includes the `chosen` item. */
 function lister(lengths: ListLengths, clock: Clock) {
   return <Item, Shown>(
     name: ListName,
@@ -174,7 +174,7 @@ function moreOf(total: number, length: number, clock: Clock): Listed<unknown>['m
   return { label, length: length + pageLength };
 }
 
-/** Begins as `audit` does, with the latest change of each rule. */
+/** The initial list of minor changes: the latest of each rule, as in `audit`. */
 function latestList(changes: readonly DescribedFinding[], clock: Clock): ShownVerdict['changes'] {
   const items = latestChanges(changes).map(({ latest, count }) => changeRow(latest, count, clock));
   const label =

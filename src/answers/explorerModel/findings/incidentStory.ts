@@ -13,7 +13,7 @@ import { type OpenIncident, showEventsLabel } from '../overview/openIncidents';
 import { linker } from './linkedSentence';
 import type { ShownChart, ShownIncident, ShownStep } from './shownFindings';
 
-/** Tells an incident in the words of `audit`. */
+/** Builds an incident's card, with the same text as `audit`. */
 export function incidentStory(
   located: OpenIncident,
   verdict: Verdict,
@@ -37,7 +37,7 @@ export function incidentStory(
   };
 }
 
-/** Tells a failure in a client log like an incident. */
+/** Builds the same card for a failure in a client log. */
 export function failureStory(finding: ClientFinding, clock: Clock): ShownIncident {
   const { id, level, headline, isOngoing, since, sentence, meaning, search, link } = finding;
   const explanations = [

@@ -4,7 +4,7 @@ import { termOf } from '../../../log/search/searchTerms';
 import type { Part, Words } from '../shown';
 
 const quotedName = String.raw`"(?:[^"\\]|\\.)*"`;
-/** A name as `formatName` writes it. A plain one does not take the punctuation after it. */
+/** Matches a name as `formatName` writes it: quoted, or plain without any trailing punctuation. */
 const namePattern = new RegExp(String.raw`${quotedName}|[\w@-](?:[\w.@:-]*[\w@-])?`, 'g');
 const label = String.raw`(?:${quotedName}|[\w./@:-]+) `;
 /** What `formatKeys` writes before a handle. Captures the key's label. */
@@ -14,7 +14,7 @@ const beforeHandle = new RegExp(
 /** Counts from 1,000 on have a separator, so only shorter numbers can be mistaken for handles. */
 const shortNumber = /^\d{1,3}$/;
 const afterCount = /^ (?:more|(?:time|second|minute|hour|day|key|user)s?)\b/;
-/** `the admin role` names no user. */
+/** After an article, a word is not a user's name: `the admin role`. */
 const beforeNoun = /\b(?:the|an?|shared) $/i;
 /** How much of a word's context is read, in characters. */
 const contextLength = 400;

@@ -23,10 +23,7 @@ export interface SearchedVerdict {
 /** About a millisecond of work. */
 const eventsPerStep = 2048;
 
-/**
- * Narrows a verdict to a search as `audit --where` does. Looks up
- * the events of each finding once for all searches.
- */
+/** Narrows a verdict to a search as `audit --where` does. Looks up each finding's events once for all searches. */
 export class LocatedVerdict {
   private readonly places = new Map<DescribedFinding | Routine, readonly number[]>();
 
@@ -72,7 +69,7 @@ export class LocatedVerdict {
     };
   }
 
-  /** The places of a record's events among the explorer's. */
+  /** Converts the record's event references to positions in the explorer's columns. */
   private placesOf(events: Iterable<Place>): readonly number[] {
     const { logs, events: columns } = this.explored;
     return [...events].flatMap(

@@ -1,4 +1,4 @@
-/** What the Findings view is sent. As in `../shown.ts`, all text is untrusted, and imports are types. */
+/** The view model of the Findings view. All text is untrusted, and there are no run-time imports. */
 import type { Group, Level } from '../../../cluster/findings/rules/rule';
 import type { Note, Words } from '../shown';
 
@@ -28,7 +28,7 @@ export interface ShownStep {
   readonly why: Words;
 }
 
-/** An `IncidentChart`, with the ends of its axis in words. */
+/** An `IncidentChart`, with the labels for both ends of its axis. */
 export interface ShownChart {
   readonly title: string;
   readonly scale: string;
@@ -61,7 +61,7 @@ export interface ShownIncident {
   readonly explanations: readonly { readonly label: string; readonly words: Words }[];
   /** The search that shows its events, and `Show 81 events`; undefined if it has none. */
   readonly events: { readonly search: string; readonly label: string } | undefined;
-  /** Whether a review can close it, and a link can name it. */
+  /** False for a client failure, which can be neither reviewed nor linked to. */
   readonly isOfVerdict: boolean;
 }
 
@@ -82,11 +82,11 @@ export interface ShownRoutine {
   readonly when: string;
   /** Commands by day, from the first day of the log to its last. A long log has several days in a bar. */
   readonly perDay: readonly number[];
-  /** The chart in words. */
+  /** The chart's text alternative. */
   readonly perDayText: string;
 }
 
-/** Rules that could not be tested for the same reason, or an assumption and how it fares. */
+/** Rules that could not be tested for the same reason, or an assumption and whether it holds. */
 export interface ShownUntested {
   readonly titles: readonly string[];
   readonly reason: string;
@@ -107,7 +107,7 @@ export interface ShownVerdict {
   readonly notTested: Listed<ShownUntested>;
   /** The titles of the rules that found nothing. */
   readonly lookedFor: Listed<string>;
-  /** One sentence on how the log bears out what the audit assumes. */
+  /** One sentence on how far the log confirms the audit's assumptions. */
   readonly assumptions: string;
   readonly assumed: readonly ShownUntested[];
 }

@@ -30,7 +30,7 @@ export interface InventoryFacts {
 export interface Searchable {
   /** The term that finds its events. */
   readonly term: string;
-  /** For words: all its text, in lower case. */
+  /** All its text in lower case, for free-text terms. */
   readonly text: string;
   readonly users: readonly string[];
   readonly keys: readonly { readonly handle: string; readonly label: string | null }[];
@@ -40,7 +40,7 @@ export interface Searchable {
 /** A finding of an open incident. */
 export interface Involvement {
   readonly level: IncidentLevel;
-  /** The incident's place in the verdict. */
+  /** The incident's index in the verdict. */
   readonly rank: number;
   readonly label: string;
   readonly finding: DescribedFinding;
@@ -58,7 +58,7 @@ export interface Column<Own> extends ShownColumn {
 
 export interface Group extends Omit<ShownGroup, 'title' | 'summary' | 'items' | 'search'> {
   readonly members: readonly Member[];
-  /** Describes the members that a search has left. */
+  /** Builds the group's heading from the members that match the search. */
   describe(members: readonly Member[]): Pick<ShownGroup, 'title' | 'search'> & { summary?: string };
 }
 
@@ -67,7 +67,7 @@ export interface Member extends Searchable {
   words(): Words;
 }
 
-/** Nothing in it reads the record, which the next replay consumes. */
+/** The table of users or keys. It must not read the record later, because the next replay consumes that. */
 export interface Inventory<Own extends Item = Item> {
   /** In their default order. */
   readonly items: readonly Own[];
@@ -113,7 +113,7 @@ export function involvements(
   return all;
 }
 
-/** The first that is not about an earlier holder of the name or handle. */
+/** The first involvement of a user or key, skipping those of a deleted one with the same name or handle. */
 export function involvementSince(
   all: readonly Involvement[] | undefined,
   made: number | null,
@@ -124,7 +124,7 @@ export function involvementSince(
 export interface Layout<Own> extends Omit<ShownColumn, 'id' | 'title'> {
   /** By default the key of the column. Tabs store it with their sorting. */
   readonly id?: string;
-  /** Whether the column is left out if no row has anything to say. */
+  /** Whether the column is left out if all its cells are empty. */
   readonly isOptional?: boolean;
   /** Whether a row without a value gets a dash, not “Unknown”. */
   readonly hasDash?: boolean;

@@ -86,7 +86,7 @@ export class InventoryModel {
     );
   }
 
-  /** Whether `count` would give what it gave last. */
+  /** Whether the last result of `count` is still up to date. */
   get isCounted(): boolean {
     const { logSet, selection } = this.source;
     return this.state.isFor([logSet, selection.search.time.to]);
@@ -104,7 +104,7 @@ export class InventoryModel {
     ];
   }
 
-  /** The logs, if they have a state. */
+  /** The logs, if they are replayed, are of one cluster and have an event with a time. */
   private get set(): LogSet | undefined {
     const { logSet, facts } = this.source;
     return logSet?.refusal === undefined && Number.isFinite(facts.record?.first)
@@ -226,7 +226,7 @@ export class InventoryModel {
   }
 }
 
-/** Those in incidents come first, by default in the order of their incidents. */
+/** Sorts by a column, or by default by incident. Either way, users and keys in incidents come first. */
 function sortedItems({ items, columns }: Inventory, sorting: Sorting | undefined): readonly Item[] {
   const column = columns.find(({ id }) => id === sorting?.column);
   const { compare } = new Intl.Collator('en', { numeric: true });
@@ -249,7 +249,7 @@ function sortedItems({ items, columns }: Inventory, sorting: Sorting | undefined
 
 function withHeadings(items: readonly Item[], kind: InventoryKind): readonly (Item | string)[] {
   const others = items.findIndex(({ involvement }) => involvement === undefined);
-  // A user's row names the incident itself.
+  // Users need no headings, because each row names its incident.
   if (others <= 0 || kind === 'users') return items;
   const inIncidents = l10n.t('In incidents');
   const otherKeys = l10n.t('Other persistent keys');
@@ -274,7 +274,7 @@ function countText(kind: InventoryKind, found: number, all: number, { clock }: E
   return all === 1 ? l10n.t('{0} user', count) : l10n.t('{0} users', count);
 }
 
-/** Undefined also while the logs are replayed: the last table stays until the next is built. */
+/** Says why no users or keys are known. Undefined during a replay, so the last table stays until the next is built. */
 function whyNoState(
   { record, state, events, logs }: Explored,
   set: LogSet | undefined,

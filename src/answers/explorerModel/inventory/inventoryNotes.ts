@@ -15,13 +15,13 @@ import type { Note, Part } from '../shown';
 import type { InventoryFacts } from './inventory';
 import type { InventoryKind, ShownInventory } from './shownInventory';
 
-/** The ids of actions. Those about one listing are followed by its path. */
+/** The ids of actions. For `menu` and `time`, the listing's path is appended. */
 export const ListingAction = { add: 'addListing', menu: 'listing ', time: 'listingTime ' } as const;
 
 export type ListingNotes = Pick<ShownInventory, 'listings' | 'command'>;
 
 /**
- * Names the listings of a view and says how well they fit, or invites one.
+ * Names the listings of a view and says how well they match the log, or asks for one.
  * @param added those that the user has added, including any that could not be read
  */
 export function listingNotes(
@@ -76,7 +76,7 @@ function nameOf(file: string): string {
   return printable(basename(file).replace(/\.gz$/, ''), 64);
 }
 
-/** Puts a file's name in the place of `{0}`. It is a link unless the file is the sample's. */
+/** Replaces `{0}` with a file's name, which is a link unless the file is the sample's. */
 function around(sentence: string, file: string): readonly Part[] {
   const at = sentence.indexOf('{0}');
   const action = isAbsolute(file) && { action: ListingAction.menu + file };

@@ -1,4 +1,4 @@
-/** Applies the explorer's search to users and keys. Its end is their time, and its start is ignored. */
+/** Applies the search to users and keys. They are listed as of the end of its time range; its start is ignored. */
 import { userKey } from '../../../log/event/who';
 import type { Search, TermCondition } from '../../../log/search/search';
 import {
@@ -14,7 +14,7 @@ import type { Searchable } from './inventory';
 
 export type ItemTest = (item: Searchable) => boolean;
 
-/** Tests the terms that name something. They also find what is in no event. */
+/** Tests the terms that match an item's own names and text, so they also find an item that is in no event. */
 export function nameTest({ terms }: Search, explored: Explored): ItemTest {
   const tests = terms.flatMap(({ isNot, wanted }) => {
     const test = conditionTest(wanted, explored);

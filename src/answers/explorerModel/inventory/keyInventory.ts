@@ -28,11 +28,11 @@ import type { Cell } from './shownInventory';
 
 export interface KeyItem extends Item {
   readonly state: InventoryKey;
-  /** The incident that its last export belongs to, if any. */
+  /** The level of the incident that its last export belongs to, if any. */
   readonly exportLevel: Cell['tone'];
 }
 
-/** Session keys are summed up below the table. */
+/** Lists the persistent keys. Deleted keys and session keys are summed up below the table. */
 export function* keyInventory(known: InventoryFacts): Steps<Inventory<KeyItem>> {
   const involved = involvements(known, 'keys');
   const items: KeyItem[] = [];

@@ -29,7 +29,7 @@ export type InventoryLine = InventoryRow | { readonly kind: 'heading'; readonly 
 export interface ShownColumn {
   readonly id: string;
   readonly title: string;
-  /** The least width in CSS pixels, and its share of any more. */
+  /** The minimum width in CSS pixels, and the column's share of any extra room. */
   readonly width: number;
   readonly grow?: number | undefined;
   /** A narrow table drops the column with the highest number first. One without a number stays. */
@@ -66,7 +66,7 @@ export interface ShownInventory {
   readonly columns: readonly ShownColumn[];
   readonly sorting: Sorting | undefined;
   readonly notes: readonly Note[];
-  /** Where the listings are named, or else one is invited. */
+  /** Notes that name the listings in use, or ask for one. */
   readonly listings: readonly Note[];
   /** The command that prints a listing, if one is missing or partial. */
   readonly command: string | undefined;

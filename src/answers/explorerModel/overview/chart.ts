@@ -27,7 +27,7 @@ export function chartSpan(
   return { from: start, to: Math.max(end, start + bars) };
 }
 
-/** Other HSMs may have logged years earlier, and would squeeze the searched ones into one bar. */
+/** The first and last time of the searched HSMs. Others may be years older, and would squeeze them into one bar. */
 function chartedEnds(
   explored: Explored,
   { hsms, clientRows: { foundEver } }: Selection,

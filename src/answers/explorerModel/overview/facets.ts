@@ -25,9 +25,7 @@ const titles: Readonly<Record<FacetField, () => string>> = {
   key: () => l10n.t('Key'),
 };
 
-/**
- * Lists the values named in the search first, then the most frequent. Undefined if there are none.
- */
+/** Lists the values named in the search first, then the most frequent. Undefined if there are none. */
 export function facetOf(
   field: FacetField,
   { values, all }: CountedValues,
@@ -62,7 +60,7 @@ export function facetOf(
   };
 }
 
-/** The handle comes first here, because the narrow column cuts off the end. */
+/** Formats a key with its handle before its label, because the narrow column cuts off the end. */
 function keyText(handle: string, explored: Explored): string {
   const label = labelOfHandle(explored, exactOf(BigInt(handle)));
   return label === undefined ? handle : `${handle} ${shownLabel(label)}`;

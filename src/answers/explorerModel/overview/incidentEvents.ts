@@ -14,9 +14,9 @@ export interface MergedLogs {
 
 /** Where an incident is among the explorer's events. */
 export interface IncidentEvents {
-  /** The places of its commands and its evidence, which may include a login of days before. */
+  /** The positions of its commands and its evidence, which may include a login of days before. */
   readonly places: readonly number[];
-  /** The places of what happened in it, on every HSM. */
+  /** The positions of its own events and their copies on other HSMs, without earlier evidence. */
   readonly events: readonly number[];
   /** The time of its first step, Unix µs. */
   readonly from: number;
@@ -46,7 +46,7 @@ export function* incidentEvents(
       const place = placeOf(event);
       if (place === undefined) return;
       places.push(place);
-      // A silence or a state consists of its evidence.
+      // Keep earlier evidence only for a finding about a silence or a state, which has no other events.
       if (finding.isState || !(events.timeAt(place) < from)) kept.add(place);
     };
     yield* visitInSteps(finding.allEvents, cite, eventsPerStep);

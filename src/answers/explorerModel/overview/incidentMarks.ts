@@ -14,7 +14,7 @@ const manyEvents = 256;
 export class IncidentMarks {
   private readonly ofFolds = new WeakMap<EventFolds, Map<number, number>>();
 
-  /** @param ranks by place: 0 for no incident, otherwise its distance from the end of `incidents` */
+  /** @param ranks by position: 0 for no incident, otherwise its distance from the end of `incidents` */
   constructor(
     private readonly incidents: readonly OpenIncident[] = [],
     private readonly ranks = new Uint32Array(0),

@@ -8,7 +8,7 @@ type Lane = Chart['lanes'][number];
 /** A lane, and the full name of its HSM. */
 export type HsmLane = Lane & { readonly hsm: string };
 
-/** More would leave no room for the table. */
+/** More lanes would leave no room for the table. */
 const maxLanes = 8;
 
 /**

@@ -100,9 +100,7 @@ function labelOf(kind: EventKind): string | undefined {
   return isExport(kind) ? l10n.t('exported') : labels[kind.command]?.();
 }
 
-/**
- * A chart lane for each HSM that held a key or user: for how long, and what was done to it there.
- */
+/** A chart lane for each HSM that held a key or user: for how long, and what was done to it there. */
 export function* lifeLanes(
   record: ClusterRecord,
   subject: SearchSubject,

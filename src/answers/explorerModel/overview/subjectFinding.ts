@@ -21,7 +21,7 @@ import type { Explored } from '../explored';
 
 /** The single key or user that a search is about. */
 export type SearchSubject =
-  /** `only` if a label has chosen one life of the handle. */
+  /** `only` is set if a label selects one of the keys that have had the handle. */
   | { readonly key: ExactNumber; readonly only?: LabelledKey; readonly user?: never }
   | { readonly user: string; readonly key?: never; readonly only?: never };
 
@@ -30,7 +30,7 @@ export function subjectOf(search: Search): SearchSubject | undefined {
   return subjects.length === 1 ? subjects[0] : undefined;
 }
 
-/** A name with a wildcard is undefined. */
+/** The keys and users that a search names, with undefined for each name that has a wildcard. */
 export function subjectsOf({ terms }: Search): readonly (SearchSubject | undefined)[] {
   return terms.flatMap(({ wanted, isNot }): (SearchSubject | undefined)[] => {
     if (isNot) return [];
@@ -47,7 +47,7 @@ export function subjectsOf({ terms }: Search): readonly (SearchSubject | undefin
 /** Up to this many exports are listed by date. */
 const maxNamed = 2;
 
-/** Summarizes the life of a key or user; undefined if the record does not have it. */
+/** Summarises the history of a key or user; undefined if the record does not have it. */
 export function subjectFinding(
   subject: SearchSubject,
   record: ClusterRecord,

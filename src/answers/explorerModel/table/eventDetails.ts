@@ -56,7 +56,7 @@ export function eventDetails(
   const paragraphs: Words[] = [
     ...(locked.has(place) ? [[{ text: lockedSentence() }]] : []),
     ...cause,
-    // The cause that the log shows replaces the usual one, which leaves what to do.
+    // If the log shows the cause, drop the usual cause and keep only the advice.
     ...(cause.length > 0 ? explanation.slice(-1) : explanation),
   ];
   const actor = record && actorWords(record, kind, row, clock);

@@ -14,9 +14,9 @@ const eventsPerStep = 32_768;
 const manyEvents = 256;
 
 export interface FoldOptions {
-  /** Whether a scattered fold is positioned at its last or its first events. */
+  /** With `newest`, a fold whose events are not adjacent is listed at its last events, otherwise at its first. */
   readonly order: 'newest' | 'oldest';
-  /** The places of failures that need their own line. */
+  /** The positions of failures that need their own line. */
   readonly alone: ReadonlySet<number>;
 }
 
@@ -30,7 +30,7 @@ export class EventFolds {
     private readonly order: 'newest' | 'oldest',
   ) {}
 
-  /** The places of the matching events, fold by fold. */
+  /** The positions of the matching events, fold by fold. */
   get shown(): Uint32Array {
     return this.lines.shown;
   }
@@ -51,12 +51,12 @@ export class EventFolds {
     return this.lines.firsts.length;
   }
 
-  /** A fold's range [from, to) in `shown`. */
+  /** A fold's range [from, to) in `positions`. */
   eventsOf(fold: number): readonly [from: number, to: number] {
     return [this.lines.firsts[fold] ?? 0, this.lines.firsts[fold + 1] ?? this.shown.length];
   }
 
-  /** The newest or the oldest action represents the fold, depending on the sort order. */
+  /** Summarises a fold. Its newest or oldest action represents it, depending on the sort order. */
   summaryOf(fold: number): LineEvents {
     const [from, to] = this.eventsOf(fold);
     const summary =
@@ -70,7 +70,7 @@ export class EventFolds {
     return lastAtOrBefore(this.lines.firsts, event);
   }
 
-  /** The place that a fold is sorted by. */
+  /** The position that a fold is sorted by. */
   private anchorOf(fold: number): number {
     const { shown, firsts, anchors } = this.lines;
     const behind = anchors.size === 0 ? 0 : (anchors.get(fold) ?? 0);
@@ -86,7 +86,7 @@ export class EventFolds {
     return this.shown[this.lines.firsts[fold] ?? 0] ?? 0;
   }
 
-  /** The index of a place in `shown`, or undefined. */
+  /** The index of a position in `positions`, or undefined. */
   indexOf(place: number): number | undefined {
     const { rootDistance: behind } = this.events.columns;
     const root = place - (behind[place] ?? 0);
@@ -110,10 +110,7 @@ export class EventFolds {
   }
 }
 
-/**
- * The places of the matching events, sorted by time but with each action's events adjacent.
- * @param found from `foundEvents`
- */
+/** The positions of the matching events, sorted by time but with each action's events adjacent. */
 export function* shownEvents({ columns }: EventColumns, found: EventMarks): Steps<Uint32Array> {
   const shown = yield* found.places();
   const gather = (from: number, to: number): void => {
@@ -136,9 +133,7 @@ function gatherActions(shown: Uint32Array, behind: Uint16Array, from: number, to
   }
 }
 
-/**
- * The index after an action's last event among the first `count`, or `count` if it has none there.
- */
+/** The index after an action's last event among the first `count`, or `count` if it has none there. */
 function endOfAction(
   shown: Uint32Array,
   behind: Uint16Array,

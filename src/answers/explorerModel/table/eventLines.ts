@@ -20,7 +20,7 @@ import { type EventLine, type Line, type Part, type Words, textOf } from '../sho
 export interface LineContext extends SentenceContext {
   readonly clock: Clock;
   readonly order: 'newest' | 'oldest';
-  /** The places of the events that most likely locked a user. */
+  /** The positions of the events that most likely locked a user. */
   readonly locked: ReadonlySet<number>;
   readonly columns: readonly EventColumn[];
   readonly missing: readonly MissingEvents[];
@@ -121,7 +121,7 @@ export function whoWords({ who, isInferred }: EventKind): readonly Part[] {
   return [isInferred ? { ...part, look: 'inferred' } : part];
 }
 
-/** How far the typical pause may be from the mean, as a share of that, in a regular repetition. */
+/** A repetition is regular if its median pause is within this fraction of the mean. */
 const maxUnevenness = 0.25;
 
 /**
@@ -142,7 +142,7 @@ export function repetition(
   return { times, words };
 }
 
-/** The mean time between the rounds of a line, in seconds, if the last ones keep to it. */
+/** The mean pause between a line's repetitions, in seconds; undefined if the latest ones are irregular. */
 function regularPause({ events }: EventFolds, { counted, rounds }: LineEvents): number | undefined {
   const { rootDistance } = events.columns;
   const last = counted.subarray(-64);

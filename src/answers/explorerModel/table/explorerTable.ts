@@ -27,12 +27,12 @@ export class ExplorerTable {
   private readonly index: TableLines;
   private readonly context: LineContext;
   private readonly merged: MergedFolds;
-  /** The places of their rows. */
+  /** By open client fold, the positions of its rows. */
   private readonly openClientFolds = new Map<number, readonly number[]>();
 
   /**
-   * @param open the open lines, by the keys that `openedBy` gives
-   * @param locked the places of the events that most likely locked a user
+   * @param open the open lines, by the keys that `foldKeyAt` gives
+   * @param locked the positions of the events that most likely locked a user
    */
   constructor(
     private readonly explored: Explored,
@@ -129,7 +129,7 @@ export class ExplorerTable {
     return this.openClientFolds.get(fold)?.[inner] ?? this.selection.clientFolds.at(fold).face;
   }
 
-  /** The key that opens a line: the place of its first event, or the complement of that of its first client row. */
+  /** The key of a line's fold in `open`: the position of its first event, or `~position` of its first client row. */
   openedBy(line: number): number | undefined {
     const row = this.rowAt(line);
     if (row?.side !== 'client') return row && this.context.folds.firstPlace(row.fold);
@@ -152,7 +152,7 @@ export class ExplorerTable {
       : undefined;
   }
 
-  /** The audit event of a line, as an index into `shown`. */
+  /** The audit event of a line, as an index into `positions`. */
   private eventOf(line: number): number | undefined {
     const row = this.rowAt(line);
     if (row?.side !== 'audit') return undefined;

@@ -33,10 +33,7 @@ export function isRoutine({ facts, command }: EventKind, isOnSessionKey: boolean
   return routineCommands.has(command) && isOfUser;
 }
 
-/**
- * Two entries per kind, the second for session keys: the user's number if it is routine work,
- * otherwise 0.
- */
+/** Two entries per kind, the second for session keys: the user's number if it is routine work, otherwise 0. */
 function routineUsers(kinds: readonly EventKind[]): Int32Array {
   const numbers = new Map<string | undefined, number>([[undefined, 0]]);
   const users = new Int32Array(kinds.length * 2);
@@ -61,7 +58,7 @@ export class Folding {
   length = 0;
   readonly moved: MovedEvents[] = [];
   private index = 0;
-  /** The previous action's `alike`, or -1 if nothing may join its line. */
+  /** The previous action's `foldClass`, or -1 if nothing may join its line. */
   private lastAlike = -1;
   private lastKey = 0;
   private lastTime = -Infinity;
@@ -77,7 +74,7 @@ export class Folding {
   /** By kind: 1 if it joins an earlier line even across other events. */
   private readonly joins: Uint8Array;
   private readonly isShare: Uint8Array;
-  /** By `alike`: the latest such line, its keys and the time of its last event. */
+  /** By `foldClass`: the latest line that such actions can join, its keys and the time of its last event. */
   private readonly openLine: Uint32Array;
   private readonly openKey: Uint32Array;
   private readonly openTime: Float64Array;
@@ -92,8 +89,7 @@ export class Folding {
     this.alike = Int32Array.from(all, (kind) => kind.alike);
     this.isPrelude = Uint8Array.from(all, (kind) => Number(isPrelude(kind)));
     this.users = routineUsers(all);
-    // Sized for all keys even before the replay: one out-of-bounds read deoptimizes the loop for
-    // good.
+    // Sized for all keys even before the replay: one out-of-bounds read deoptimizes the loop for good.
     this.ofSessions = new Uint8Array(events.named.length);
     this.ofSessions.set(events.named.isSessionKey);
     this.joins = Uint8Array.from(all, ({ facts, command }) =>
@@ -122,9 +118,7 @@ export class Folding {
     return this.index < length;
   }
 
-  /**
-   * Extrapolates the size from the lines so far, because large arrays trigger garbage collection.
-   */
+  /** Grows `firsts` to a size extrapolated from the lines so far, because large arrays trigger garbage collection. */
   private makeRoom(more: number): void {
     const { firsts, length, index, shown } = this;
     if (firsts.length >= length + more) return;
@@ -177,7 +171,7 @@ export class Folding {
     return end;
   }
 
-  /** The place of an action's first event that is not a prelude, or else of its last. */
+  /** The position of an action's first event that is not a prelude, or else of its last. */
   private findRepresentative(start: number, end: number): number {
     const { kinds } = this.events.columns;
     let index = start;

@@ -15,14 +15,14 @@ interface Stretch extends MovedEvents {
 /** Events reordered so that each line is contiguous. */
 export interface GatheredLines {
   readonly shown: Uint32Array;
-  /** The start of each line in `shown`. */
+  /** The start of each line in `positions`. */
   readonly firsts: Uint32Array;
   /** For each line that was scattered, the offset of the event that it is sorted by. */
   readonly anchors: ReadonlyMap<number, number>;
 }
 
 /**
- * Makes each line contiguous, changing `shown` and `firsts` in place.
+ * Makes each line contiguous, changing `positions` and `firsts` in place.
  * @param order whether a line is positioned at its last or its first events
  */
 export function gatheredLines(

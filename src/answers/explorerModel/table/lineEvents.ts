@@ -3,7 +3,7 @@ import { isWrappingStep } from '../../../cluster/record/commands';
 import type { EventColumns } from '../columns/eventColumns';
 import type { EventKind } from '../columns/eventKinds';
 
-/** A line of mixed work counts the first of these that it has. */
+/** A line of mixed routine work counts its repetitions by the first of these groups that it contains. */
 const countedCommands: readonly (readonly Command[])[] = [
   ['login'],
   ['generate-key', 'import-key'],
@@ -14,7 +14,7 @@ const countedCommands: readonly (readonly Command[])[] = [
 
 /** A summary of a line's events. */
 export interface LineEvents {
-  /** The place of the event that represents the line. */
+  /** The position of the event that represents the line. */
   readonly face: number;
   readonly kind: EventKind;
   /** The commands in that event's action. */
@@ -22,7 +22,7 @@ export interface LineEvents {
   /** The number of events. */
   readonly count: number;
   readonly actions: number;
-  /** How often its work was done, and the events that show it. A login and its logout count once. */
+  /** The number of repetitions, and the positions of the events counted. A login and its logout count once. */
   readonly rounds: number;
   readonly counted: Uint32Array;
   readonly hsms: readonly string[];
@@ -34,7 +34,7 @@ export interface LineEvents {
 }
 
 /**
- * Summarizes the range [from, to) of `shown`.
+ * Summarizes the range [from, to) of `positions`.
  * @param representative which action represents the line
  */
 export function lineEvents(
@@ -78,7 +78,7 @@ export function lineEvents(
 }
 
 /**
- * A line can hold millions of events, so this loop does as little as possible.
+ * Counts the actions among events. A line can hold millions, so this loop does as little as possible.
  * @param numbers receives their kinds, in order of first occurrence
  */
 function countActions(
@@ -132,13 +132,13 @@ function edgeOfAction(
   return next - step;
 }
 
-/** A connection precedes its login, and a wrapping step its import. Neither represents the action. */
+/** Whether an event only prepares its action, as a connection does a login, and a wrapping step an import. */
 export function isPrelude({ command, facts }: EventKind): boolean {
   return command === 'connect' || isWrappingStep(facts.opcode ?? '');
 }
 
 /**
- * The place of the event that represents an action: the first that is neither a prelude nor the
+ * The position of the event that represents an action: the first that is neither a prelude nor the
  * arrival of a key, which a slow clock can put before the key's creation.
  */
 function faceOf(events: EventColumns, places: Uint32Array, start: number, end: number): number {

@@ -22,7 +22,7 @@ export function byLastEvent(folds: EventFolds): TimedFolds {
   };
 }
 
-/** A fold by its number among those of its own side. */
+/** A fold, by its index among the audit folds or among the client folds. */
 export interface SideFold {
   readonly side: 'audit' | 'client';
   readonly fold: number;

@@ -70,12 +70,12 @@ export function whatHappened(
   ];
 }
 
-/** The time between two events in words; nothing unless both have a time. */
+/** Formats the time between two events; empty unless both have a time. */
 function lasted(from: number, to: number): readonly string[] {
   return Number.isFinite(to - from) ? [formatDuration(BigInt(Math.round(to - from)))] : [];
 }
 
-/** Instead of `done`, by the documented name of the opcode. */
+/** Sentences for session keys, by documented opcode name. They replace `done` of the reference tables. */
 const doneToSessionKey: Readonly<Record<string, string>> = {
   CN_GENERATE_KEY: 'Created session key {0}',
   CN_UNWRAP_KEY: 'Imported session key {0}',
@@ -91,7 +91,7 @@ export interface SentenceContext {
 }
 
 /**
- * The sentence for the event at a place, with what the record knows of its key.
+ * The sentence for the event at a position, with what the record knows of its key.
  * @param hasDetails false for a line of several actions, whose details may differ
  */
 export function whatHappenedAt(
@@ -165,7 +165,7 @@ export function whatHappenedIn(context: SentenceContext, line: LineEvents): Word
   return [...words, ...quiet(l10n.t('copied to {0}', others.join(', ')))];
 }
 
-/** Begins with what the line counts: see `LineEvents.rounds`. */
+/** Describes mixed routine work, beginning with the command that `LineEvents.rounds` counts. */
 function routineMessage(commands: ReadonlySet<Command>): string {
   const makes = commands.has('generate-key') || commands.has('import-key');
   const deletes = commands.has('destroy-key');
@@ -216,7 +216,7 @@ export function userPart(name: string): Part {
   return { text: printable(name, 64), term: termOf('user', name) };
 }
 
-/** The keys that the event at a place names, with their labels. */
+/** The keys that the event at a position names, with their labels. */
 export function keyWords(
   events: EventColumns,
   names: ClusterNames | undefined,

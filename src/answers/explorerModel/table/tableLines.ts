@@ -15,7 +15,7 @@ export type LineOf =
 export interface InsertedLine {
   /** Unix µs. */
   readonly time: number;
-  /** For `lineWith`. */
+  /** For `findLineById`. */
   readonly id?: string;
   readonly line: () => Line;
 }
@@ -26,9 +26,7 @@ interface Block {
   readonly at: (index: number) => LineOf;
 }
 
-/**
- * Lays out folds, day headings and gaps. Finds any line by its number without building the others.
- */
+/** Lays out folds, day headings and gaps. Finds any line by its number without building the others. */
 export class TableLines {
   private readonly blocks: Block[] = [];
   /** The number of each block's first line. */

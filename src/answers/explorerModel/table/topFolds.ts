@@ -4,7 +4,7 @@ import { EventMarks } from '../columns/eventMarks';
 import type { Explored } from '../explored';
 import { EventFolds, type FoldOptions } from './eventFolds';
 
-/** The share of the matches to fold first, and the largest that is worth folding twice. */
+/** The fraction of the matches to fold first, and the limit: they are folded again for the whole table. */
 const firstShare = 1 / 64;
 const maxShare = 1 / 2;
 

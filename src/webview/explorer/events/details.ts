@@ -13,12 +13,12 @@ export class DetailsView {
   readonly root: HTMLElement;
   readonly hover: FieldHover;
   private readonly meaning = element('div', { class: 'meaning' });
-  /** Skips identical renders, which would lose the scroll position and text selection. */
+  /** Kept to skip identical renders, which would lose the scroll position and text selection. */
   private shown: Details | undefined;
   private readonly wideFacts = element('dl', { class: 'wide' });
   private readonly header = element('header');
   private readonly text = element('pre', { tabindex: '0' });
-  /** Whether the text was asked for before it arrived. */
+  /** Whether to focus the raw text once the details arrive. */
   private isFocusDue = false;
 
   constructor(

@@ -31,7 +31,7 @@ export class FacetsView {
   show(facets: readonly Facet[]): void {
     const hadFocus = this.root.contains(document.activeElement);
     this.root.replaceChildren(...facets.flatMap((facet) => this.facet(facet)));
-    // Setting it lays out the page, and so would reading it here.
+    // Use the saved offset, and only if needed: reading or setting `scrollTop` forces a layout.
     if (this.scrollTop > 0) this.root.scrollTop = this.scrollTop;
     this.markStop();
     if (hadFocus) this.buttons.find(({ tabIndex }) => tabIndex === 0)?.focus();

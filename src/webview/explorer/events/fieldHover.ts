@@ -7,7 +7,7 @@ export interface FieldHoverHost extends LinkHost {
   readonly send: (request: HoverRequest) => void;
 }
 
-/** As in the editor. It also gives the mouse time to reach a link in the hover. */
+/** The editor's hover delay. It also gives the mouse time to reach a link in the hover. */
 const delayMs = 300;
 const marginPixels = 8;
 
@@ -82,7 +82,7 @@ export class FieldHover {
     this.host.send({ type: 'hover', event: this.eventId, field: Number(field.dataset.field) });
   }
 
-  /** Puts the hover above its field, or below it if only there is room. */
+  /** Puts the hover above its field, or below it if there is no room above. */
   private position(): void {
     if (this.field === undefined) return;
     const { top, bottom, left } = this.field.getBoundingClientRect();

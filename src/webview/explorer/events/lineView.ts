@@ -9,7 +9,6 @@ import { element } from '../../rendering';
 import { icon, shape } from '../icon';
 import { actionButton, renderWords, type LinkHost } from '../wording';
 
-/** A line's display state. */
 export interface LineState {
   /** Its index in the table. */
   readonly line: number;
@@ -18,7 +17,6 @@ export interface LineState {
   readonly columns: Overview['columns'];
 }
 
-/** The id of a line's element. */
 export function lineId(line: number): string {
   return `line-${line}`;
 }

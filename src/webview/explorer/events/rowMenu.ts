@@ -28,7 +28,7 @@ export class RowMenu {
     const items = [
       ...rowFields.filter((field) => this.termOf(field) !== undefined),
       ...(line === undefined ? [] : ['around']),
-      // The id of a client line holds only on this machine.
+      // A client line has no terms, and gets no link: its id is valid only on this machine.
       ...(line?.terms === undefined ? [] : ['link']),
     ];
     return JSON.stringify({

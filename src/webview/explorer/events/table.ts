@@ -61,7 +61,7 @@ export class Table {
   private anchor: number | undefined;
   /** The old rows stay until the first lines of a new version arrive. */
   private isStale = false;
-  /** A key that needs the end of the table before it is known, and the keys pressed after it. */
+  /** Key presses, from End or Select All on, that wait until the table's length is known. */
   private waitingKeys: KeyboardEvent[] = [];
   private readonly draw = oncePerFrame(() => this.paint());
   private debounceTimer: ReturnType<typeof setTimeout> | undefined;
@@ -221,14 +221,14 @@ export class Table {
     this.sendTop();
   }
 
-  /** Names a line and not an event, because the lines may not have arrived yet. */
+  /** Sends the scroll position as a line number, not an event id, because the lines may not have arrived yet. */
   private sendTop(): void {
     const { offset, shown } = this.scroller;
     const line = offset > 0 ? shown.first : undefined;
     this.host.send({ type: 'top', version: this.store.version, line });
   }
 
-  /** The selected row stays in view when the details take its room. */
+  /** Updates the viewport. Keeps the selected row in view when the details pane shrinks the table. */
   private resize(): void {
     const { scroller, active = -1 } = this;
     const { first, end } = scroller.shown;
@@ -292,7 +292,7 @@ export class Table {
     );
   }
 
-  /** A key gives the menu no useful position, so this clicks the selected row instead. */
+  /** Opens the context menu by a synthetic click on the selected row, because a key press has no useful position. */
   private openMenuAtSelection(): void {
     if (this.active === undefined) return;
     this.select(this.active, true);

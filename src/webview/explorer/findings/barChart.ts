@@ -2,8 +2,8 @@ import type { ShownChart } from '../../../answers/explorerModel/findings/shownFi
 import { svgElement } from '../icon';
 
 /**
- * Bars that are scaled to the highest. The lowest still shows, and so does a mark on an empty one.
- * @param text the chart in words
+ * Draws bars scaled to the highest count. Small counts stay visible, and so does a mark on an empty bar.
+ * @param text the chart's text alternative
  * @param least the height of the lowest bar, in percent
  */
 export function barChart(

@@ -5,7 +5,7 @@ import { icon } from '../icon';
 import { renderParagraph, type LinkHost } from '../wording';
 import type { FindingsWords, FromFindings } from './findingsMessages';
 
-/** What the parts of the Findings view are drawn with. */
+/** The strings, state and callbacks that the parts of the Findings view share. */
 export interface Drawing {
   readonly words: FindingsWords;
   readonly links: LinkHost;
@@ -61,7 +61,7 @@ export function lengthLinks(
   return [element('p', { class: 'lengths', 'data-key': `lengths ${list}` }, ...links)];
 }
 
-/** A finding's sentence. If no dotted name shows that it is inferred, a word does. */
+/** Renders a finding's sentence. If it is inferred, “(inferred)” is visible unless a dotted name shows that. */
 export function sentence(drawing: Drawing, words: Words, isInferred: boolean): HTMLElement {
   const isDotted = words.some(({ look }) => look === 'inferred');
   const mark = element(

@@ -1,4 +1,4 @@
-/** What the two halves of the Findings view tell each other. */
+/** The messages between the Findings view and the extension. */
 import type {
   ListLengths,
   ShownFindings,

@@ -30,7 +30,7 @@ class FindingsView implements PageView<ToFindings> {
   private readonly ticks = new Ticks();
   private announced = '';
   private revealed: string | undefined;
-  /** The part that last had the focus, which a return from its events gives back. */
+  /** The key of the last focused part, to restore the focus on coming back from the Events view. */
   private focusedKey: string | undefined;
   /** Why no events could be read. */
   private failure: Note | undefined;
@@ -56,7 +56,7 @@ class FindingsView implements PageView<ToFindings> {
     this.announce(message);
   }
 
-  /** Opens the incident that the search is for, once. A link leads here. */
+  /** Expands and scrolls to the searched incident, once. This is how a link to an incident opens it. */
   private reveal({ chosen, verdict }: ShownFindings): void {
     if (chosen === this.revealed) return;
     const expand = (key: string | undefined): void =>
@@ -169,7 +169,7 @@ class FindingsView implements PageView<ToFindings> {
     ];
   }
 
-  /** That no incident is open, if so, and those that are reviewed. */
+  /** Renders the all-clear message, if any, and the reviewed incidents. */
   private closed(drawing: Drawing, { allClear, reviewed }: ShownVerdict): readonly HTMLElement[] {
     const { words } = drawing;
     const none = [allClear ?? []]

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 
-/** The labels of the Findings view. The extension sends them, as it does `pageWords`. */
+/** The labels of the Findings view. The extension sends them, because a webview has no translations. */
 export function findingsWords() {
   return {
     incidents: l10n.t('Open incidents'),

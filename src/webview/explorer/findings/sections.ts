@@ -82,7 +82,7 @@ function untestedList(items: readonly ShownUntested[]): HTMLElement {
   return element('dl', { class: 'untested' }, ...items.map(item));
 }
 
-/** Expanded if there is no incident to read instead. */
+/** Lists the rules that found nothing. Expanded by default if no incident is open. */
 function lookedFor(drawing: Drawing, { lookedFor: rules, allClear }: ShownVerdict): HTMLElement[] {
   if (rules.items.length === 0) return [];
   const { words } = drawing;

@@ -13,7 +13,7 @@ export class Ticks {
   readonly bar = element('div', { class: 'tickBar', 'data-key': 'ticks' });
   private drawing: Drawing | undefined;
 
-  /** Begins a redraw. What is no longer listed loses its tick, so nothing is reviewed unseen. */
+  /** Begins a redraw. An incident that is no longer listed loses its tick, so that none is reviewed unseen. */
   list(drawing: Drawing, ids: readonly string[]): void {
     [this.drawing, this.listed] = [drawing, ids];
     this.boxes.clear();

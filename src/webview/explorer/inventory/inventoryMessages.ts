@@ -1,4 +1,4 @@
-/** What the two halves of the Users and Keys views tell each other. */
+/** The messages between the Users and Keys views and the extension. */
 import type { LinesRequest, LinesResponse } from '../messages';
 import type {
   InventoryLine,

@@ -19,10 +19,9 @@ import { InventoryTable } from './inventoryTable';
 
 /** In CSS pixels. A user has two lines of text. */
 const lineHeights = { users: 48, keys: 23 } as const;
-/** The groups that are expanded at first. */
 const expandedAtFirst = { users: ['deleted', 'unknown'], keys: [] as readonly string[] };
 
-/** The page's half of the Users view and the Keys view. */
+/** Renders the Users view or the Keys view. */
 class InventoryView implements PageView<ToInventory> {
   readonly root: HTMLElement;
   readonly tools = element('div', { class: 'asOf', role: 'group' });
@@ -31,7 +30,7 @@ class InventoryView implements PageView<ToInventory> {
   private readonly empty = element('div', { class: 'nothing', tabindex: '-1' });
   private readonly groups = element('div', { class: 'groups' });
   private readonly table: InventoryTable;
-  /** Sends the actions on listings to this view's own half. */
+  /** Sends the actions on listings to this view's `TabView`, instead of the explorer's general handler. */
   private readonly listingLinks: LinkHost;
   private state: InventoryState;
   private shown: ShownTable | undefined;
