@@ -20,3 +20,16 @@ export function concatenatedAs<List extends Numbers>(
   }
   return all;
 }
+
+/** A plain `Float64Array` whose elements the compiler knows to be a branded number. */
+export interface Float64ArrayOf<Value extends number> extends Float64Array {
+  [index: number]: Value;
+  [Symbol.iterator](): ArrayIterator<Value>;
+  at(index: number): Value | undefined;
+  entries(): ArrayIterator<[number, Value]>;
+  forEach(visit: (value: Value, index: number, all: this) => void): void;
+  map(convert: (value: Value, index: number, all: this) => number): Float64Array<ArrayBuffer>;
+  slice(from?: number, to?: number): Float64ArrayOf<Value> & Float64Array<ArrayBuffer>;
+  some(test: (value: Value, index: number, all: this) => unknown): boolean;
+  subarray(from?: number, to?: number): Float64ArrayOf<Value>;
+}

@@ -5,6 +5,7 @@ import type { RecordFacts } from '../../cluster/findings/activity/recordFacts';
 import { isOpen } from '../../cluster/findings/detect/finding';
 import type { Level } from '../../cluster/findings/rules/rule';
 import { failsAsExcerpt, gate, type Verdict } from '../../cluster/findings/verdict';
+import type { Place } from '../../cluster/record/recordLog';
 import { Unsuccessful } from '../../cluster/record/tables/eventLists';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import { exitCodes } from '../command';
@@ -75,7 +76,7 @@ function gateExitCode({ news, safety }: Audit, least: Level, io: Io): number {
 function lacksResults({ events, record, from }: RecordFacts): boolean {
   const count = (list: Float64Array): number =>
     list.reduce(
-      (sum, event) => sum + Number(from <= record.first || record.timeOf(event) >= from),
+      (sum, event) => sum + Number(from <= record.first || record.timeOf(event as Place) >= from),
       0,
     );
   const unreadable = count(events.withCopies(Unsuccessful.unreadable));

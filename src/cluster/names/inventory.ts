@@ -7,7 +7,7 @@ import { exactOf, type ExactNumber } from '../../log/text/exactNumber';
 import type { RecordFacts } from '../findings/activity/recordFacts';
 import { eachInSteps, visitInSteps } from '../findings/series';
 import { verbOf } from '../record/commands';
-import type { Place, TimedEvent } from '../record/recordLog';
+import { noEvent, type Place, type TimedEvent } from '../record/recordLog';
 import { sharingOf, unnamedUser } from '../record/sharing';
 import type { NamedKey } from './clusterNames';
 import { firstSeen } from './listedLives';
@@ -175,7 +175,7 @@ function* visitCommands(
   if (places.length === 0) return;
   const handles = new Set(keys.map(({ handle }) => exactOf(BigInt(handle))));
   yield* eachInSteps(places.length, (index) => {
-    const [place = 0, time = NaN] = [places[index], times[index]];
+    const [place = noEvent, time = NaN] = [places[index], times[index]];
     for (const handle of [facts.keysOf(place)[0] ?? -1, facts.otherKeyOf(place) ?? -1])
       if (time <= at && handles.has(handle)) visit(handle, { place, time });
   });

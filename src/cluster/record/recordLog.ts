@@ -1,4 +1,5 @@
 import type { EventTable } from '../../log/table/eventTable';
+import type { Float64ArrayOf } from '../../log/typedArrays';
 
 /** An input log of the record, from one or more HSMs. */
 export interface RecordLog {
@@ -20,7 +21,12 @@ export interface RecordLog {
 }
 
 /** An event as one number: its log in the high 21 bits, its row in the low 32. */
-export type Place = number;
+export type Place = number & { readonly brand: 'event reference' };
+
+export type EventRefs = Float64ArrayOf<Place>;
+
+/** Stands for a missing event where only a number can be stored. */
+export const noEvent = NaN as Place;
 
 /** An event and its time, Unix µs. */
 export interface TimedEvent {
@@ -31,7 +37,7 @@ export interface TimedEvent {
 const rowRoom = 2 ** 32;
 
 export function placeOf(log: number, row: number): Place {
-  return log * rowRoom + row;
+  return (log * rowRoom + row) as Place;
 }
 
 export function logOf(place: Place): number {

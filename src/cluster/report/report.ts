@@ -1,7 +1,7 @@
 import type { CheckpointTest } from '../checkpoints/checkpointTest';
 import type { LoadedRules } from '../findings/rules/rule';
 import type { Verdict } from '../findings/verdict';
-import type { Place } from '../record/recordLog';
+import type { EventRefs, Place } from '../record/recordLog';
 
 /** An input of a report. */
 export interface ReportFile {
@@ -67,7 +67,7 @@ export interface EvidenceEvent {
 /** Renders a report. Cited events are streamed one by one because there may be very many. */
 export interface ReportWriter {
   /** The places of the events to pass to `event`. Their numbers start at 1. */
-  readonly evidence: readonly Place[] | Float64Array;
+  readonly evidence: readonly Place[] | EventRefs;
   /** Everything before the events, in chunks. */
   head(): Iterable<string>;
   event(event: EvidenceEvent): string;

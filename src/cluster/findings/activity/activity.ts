@@ -63,7 +63,7 @@ export class Activity implements Act {
   readonly verb: Act['verb'];
   readonly object: ObjectClass;
   readonly detail: string | undefined;
-  readonly places = new NumberList();
+  readonly places = new NumberList<Place>();
   private readonly timeList = new NumberList();
   /** For logins, the index of each among the record's logins. */
   private readonly logins = new IntegerList();

@@ -4,7 +4,7 @@ import type { Steps } from '../../../log/slices';
 import { concatenatedAs } from '../../../log/typedArrays';
 import type { ClusterRecord } from '../../record/clusterRecord';
 import { commandOf } from '../../record/commands';
-import { logOf, rowOf } from '../../record/recordLog';
+import { type EventRefs, logOf, noEvent, type Place, rowOf } from '../../record/recordLog';
 import { NumberList } from '../../record/tables/columns';
 import type { ListName } from '../../record/tables/eventLists';
 import { eachInSteps } from '../series';
@@ -13,14 +13,14 @@ const rowsPerStep = 8192;
 
 /** Events in time order, without their copies on other HSMs. */
 interface TimedEvents {
-  readonly places: Float64Array;
+  readonly places: EventRefs;
   /** Unix µs. */
   readonly times: Float64Array;
 }
 
 /** The commands of a record up to the end of the audited period, by opcode and outcome. */
 export class AuditedEvents {
-  private readonly lists = new Map<ListName, Float64Array>();
+  private readonly lists = new Map<ListName, EventRefs>();
   /** The documented name of each opcode in the logs, with its number. */
   readonly opcodes: ReadonlyMap<string, bigint | undefined>;
 
@@ -32,7 +32,7 @@ export class AuditedEvents {
   static *of(record: ClusterRecord, to: number): Steps<AuditedEvents> {
     const events = new AuditedEvents(record);
     for (const [name, list] of record.events.lists) {
-      const kept = to > record.last ? list : new NumberList();
+      const kept = to > record.last ? list : new NumberList<Place>();
       const keep = (at: number): void => {
         if (record.timeOf(list.at(at)) < to) kept.add(list.at(at));
       };
@@ -43,8 +43,8 @@ export class AuditedEvents {
   }
 
   /** The events of one list, with their copies, and only roughly in time order. */
-  withCopies(name: ListName): Float64Array {
-    return this.lists.get(name) ?? new Float64Array();
+  withCopies(name: ListName): EventRefs {
+    return this.lists.get(name) ?? (new Float64Array() as EventRefs);
   }
 
   /** The opcodes in the logs that mean one of these commands. */
@@ -53,9 +53,9 @@ export class AuditedEvents {
   }
 
   /** Like `withCopies`, for all opcodes of a command. The list is new, so the caller may change it. */
-  ofCommand(command: Command): Float64Array {
+  ofCommand(command: Command): EventRefs {
     const lists = this.opcodesOf(command).map((opcode) => this.withCopies(opcode));
-    return concatenatedAs(Float64Array, lists);
+    return concatenatedAs(Float64Array, lists) as EventRefs;
   }
 
   /** The successful commands whose opcode is wanted, given its documented name. */
@@ -71,7 +71,7 @@ export class AuditedEvents {
     let count = 0;
     for (const list of lists) {
       const add = (at: number): void => {
-        const place = list[at] ?? 0;
+        const place = list[at] ?? noEvent;
         if (record.copyOf(logOf(place), rowOf(place)) !== undefined) return;
         read.places[count] = place;
         read.times[count++] = record.timeOf(place);
@@ -86,6 +86,6 @@ export class AuditedEvents {
       times[at] = read.times[order[at] ?? 0] ?? 0;
     };
     yield* eachInSteps(count, move, rowsPerStep);
-    return { places, times };
+    return { places: places as EventRefs, times };
   }
 }

@@ -3,7 +3,7 @@ import type { Command, Verb } from '../../../log/reference/opcode';
 import type { Steps } from '../../../log/slices';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import { commandOf } from '../../record/commands';
-import type { Place } from '../../record/recordLog';
+import { type EventRefs, noEvent, type Place } from '../../record/recordLog';
 import type { EventReader } from '../../record/replay/eventReader';
 import { NumberList } from '../../record/tables/columns';
 import { Unsuccessful } from '../../record/tables/eventLists';
@@ -52,7 +52,7 @@ export function* readHistory(facts: RecordFacts): Steps<History> {
 function* ofService(command: Command, facts: RecordFacts): Steps<Activity> {
   const activity = new Activity(facts, undefined, { verb: 'backup', object: 'cluster' });
   const { places, times } = yield* facts.events.originals(...facts.events.opcodesOf(command));
-  yield* eachInSteps(places.length, (at) => activity.add(places[at] ?? 0, times[at] ?? 0));
+  yield* eachInSteps(places.length, (at) => activity.add(places[at] ?? noEvent, times[at] ?? 0));
   return activity;
 }
 
@@ -115,7 +115,7 @@ export function* readOtherActivities(facts: RecordFacts): Steps<readonly Activit
 type ActOf = (event: EventReader, place: Place) => Act | undefined;
 
 /** Groups commands into activities, without their copies and up to the end of the audited period. */
-function* bySender(places: Float64Array, actOf: ActOf, facts: RecordFacts): Steps<Activity[]> {
+function* bySender(places: EventRefs, actOf: ActOf, facts: RecordFacts): Steps<Activity[]> {
   const activities: Activity[] = [];
   const activityOf = memoized((act: Act) =>
     memoized((sender: ActivitySubject) => {
@@ -125,7 +125,7 @@ function* bySender(places: Float64Array, actOf: ActOf, facts: RecordFacts): Step
     }),
   );
   yield* eachInSteps(places.length, (at) => {
-    const place = places[at] ?? 0;
+    const place = places[at] ?? noEvent;
     const event = facts.record.fieldsOf(place);
     const { time } = event;
     const act = time < facts.to && facts.originalOf(place) === place && actOf(event, place);

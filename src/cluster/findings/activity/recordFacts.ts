@@ -5,7 +5,7 @@ import type { ExactNumber } from '../../../log/text/exactNumber';
 import type { ClusterRecord } from '../../record/clusterRecord';
 import { keysOf, otherKeyOf } from '../../record/commands';
 import { lossOf } from '../../record/lostUsers';
-import { logOf, rowOf, type Place } from '../../record/recordLog';
+import { logOf, noEvent, type Place, rowOf } from '../../record/recordLog';
 import { hsmOf } from '../../record/replay/startEvents';
 import { IntegerList, RowViews } from '../../record/tables/columns';
 import { copyDelay } from '../../record/tables/copies';
@@ -127,11 +127,11 @@ export class RecordFacts {
     const { events } = this;
     const copiesIn = events.ofCommand('insert-key');
     yield* eachInSteps(copiesIn.length, (at) =>
-      this.takenIn.add(this.originalOf(copiesIn[at] ?? 0)),
+      this.takenIn.add(this.originalOf(copiesIn[at] ?? noEvent)),
     );
     const copiesOut = events.ofCommand('extract-key');
     yield* eachInSteps(copiesOut.length, (at) => {
-      const event = copiesOut[at] ?? 0;
+      const event = copiesOut[at] ?? noEvent;
       if (this.newKeyOf(event) !== undefined) this.newKeysOut.push(event);
     });
   }

@@ -4,7 +4,7 @@ import type { Steps } from '../../../log/slices';
 import { isMasked } from '../../../log/text/masking';
 import type { ClusterRecord } from '../../record/clusterRecord';
 import { wrongPassword } from '../../record/lockouts';
-import { rowOf, type Place, type TimedEvent } from '../../record/recordLog';
+import { noEvent, type Place, rowOf, type TimedEvent } from '../../record/recordLog';
 import { Unsuccessful } from '../../record/tables/eventLists';
 import type { EarlierEvents } from '../rules/values';
 import { eachInSteps, timesOf } from '../series';
@@ -104,7 +104,7 @@ function* byName(record: ClusterRecord, events: AuditedEvents, ...lists: (number
   const { places, times } = yield* events.originals(...lists);
   const byUser = new Map<string, TimedEvent[]>();
   yield* eachInSteps(places.length, (at) => {
-    const [place = 0, time = 0] = [places[at], times[at]];
+    const [place = noEvent, time = 0] = [places[at], times[at]];
     const user = record.tableOf(place).user(rowOf(place));
     if (user !== undefined && !isMasked(user))
       addTo(byUser, record.userName(user), { place, time });

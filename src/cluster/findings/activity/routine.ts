@@ -1,3 +1,4 @@
+import type { EventRefs } from '../../record/recordLog';
 import type { Act } from './activity';
 import { doerOf, formatActivity } from './activityWords';
 import type { AuditContext } from './auditContext';
@@ -28,7 +29,7 @@ export interface Routine {
   /** The UTC days on which it happened, each by its start in Unix µs. */
   readonly perDay: readonly { readonly day: number; readonly count: number }[];
   /** The places of the commands, in time order. */
-  readonly events: Float64Array;
+  readonly events: EventRefs;
 }
 
 /** The order of the routines, the most sensitive first. */

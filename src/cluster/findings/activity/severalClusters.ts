@@ -3,7 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { groupedBy } from '../../../log/maps';
 import { partitionPoint } from '../../../log/ordering/binarySearch';
 import { streamsOf } from '../../../log/table/pieceTally';
-import { logOf, type Place } from '../../record/recordLog';
+import { logOf, noEvent, type Place } from '../../record/recordLog';
 import { formatName } from '../phrases';
 import { hour } from '../series';
 import type { RecordFacts } from './recordFacts';
@@ -25,7 +25,7 @@ export function severalClustersNotes(facts: RecordFacts): readonly string[] {
   const between = (hsm: string, from: number, to: number): readonly Place[] => {
     const own = logins.get(hsm) ?? [];
     const indexAt = (time: number): number =>
-      partitionPoint(own.length, (at) => record.timeOf(own[at] ?? 0) < time);
+      partitionPoint(own.length, (at) => record.timeOf(own[at] ?? noEvent) < time);
     return own.slice(indexAt(from), indexAt(to));
   };
   for (const one of record.hsms)
@@ -34,7 +34,9 @@ export function severalClustersNotes(facts: RecordFacts): readonly string[] {
       const [from, to] = [Math.max(one.first, other.first) + hour, Math.min(one.last, other.last)];
       if (one === other || !(from < to)) continue;
       const own = between(one.name, from, to).slice(0, maxLogins);
-      const others = between(other.name, from, record.timeOf(own.at(-1) ?? 0) + 1);
+      const last = own.at(-1);
+      if (last === undefined) continue;
+      const others = between(other.name, from, record.timeOf(last) + 1);
       const least = Math.min(own.length, others.length);
       const originals = new Set(own.map((event) => facts.originalOf(event)));
       // Users of the same name may log in to both clusters at the same moment by chance.

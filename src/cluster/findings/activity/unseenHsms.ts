@@ -2,7 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../log/slices';
 import { formatUtcDay } from '../../../log/time/moments';
-import type { Place } from '../../record/recordLog';
+import { noEvent, type Place } from '../../record/recordLog';
 import { copyDelay } from '../../record/tables/copies';
 import { eachInSteps } from '../series';
 import type { RecordFacts } from './recordFacts';
@@ -13,7 +13,7 @@ export function* copiesOfUnseenHsms(facts: RecordFacts): Steps<readonly number[]
   if (facts.isPart || !facts.canCompareHsms) return [];
   const loginOf = (event: Place): Place | undefined => record.hsmLoginOf(event)?.login.event;
   const each = (events: ArrayLike<Place>, visit: (event: Place) => unknown): Steps<void> =>
-    eachInSteps(events.length, (at) => visit(events[at] ?? 0));
+    eachInSteps(events.length, (at) => visit(events[at] ?? noEvent));
   const found: Place[] = [];
   yield* each(facts.newKeysOut, (event) => {
     if (!facts.takenIn.has(event) && facts.membersAt(record.timeOf(event)).length === 1)

@@ -1,6 +1,6 @@
 import { MergeHeap } from '../../../log/ordering/mergeHeap';
 import { EventReader } from './eventReader';
-import { placeOf, type RecordLog } from '../recordLog';
+import { noEvent, placeOf, type RecordLog } from '../recordLog';
 import type { RowRuns } from './rowRuns';
 import { sequenceAfter } from './startEvents';
 import type { ReplayEvent, ReplayStart } from './replayEvent';
@@ -13,7 +13,7 @@ const maxAhead = 30 * 86_400e6;
 
 /** Points at the next event of one boot. */
 class Cursor implements ReplayEvent {
-  place = NaN;
+  place = noEvent;
   time = NaN;
   sequence = -1;
   /** Its printed time, and the present. Unix µs. */

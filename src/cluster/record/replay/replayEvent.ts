@@ -2,14 +2,14 @@ import { LoginStart } from '../tables/connections';
 import type { EventReader } from './eventReader';
 import type { HsmLife } from '../tables/hsms';
 import type { HsmLoginColumns } from '../tables/loginColumns';
-import type { Place } from '../recordLog';
+import { noEvent, type Place } from '../recordLog';
 
 /** The state of one HSM boot during the replay. */
 export class ReplayStart extends LoginStart {
   /** Whether it is the latest boot of its HSM so far. */
   isCurrent = false;
   /** The previous event, or NaN. */
-  before: Place = NaN;
+  before = noEvent;
   /** The time of the last event that has one, Unix µs. */
   time = NaN;
   /** The number of events since the last one with a sequence number. */

@@ -1,5 +1,5 @@
 import { IntegerList } from '../tables/columns';
-import { logOf, placeOf, rowOf, type Place } from '../recordLog';
+import { type EventRefs, logOf, type Place, placeOf, rowOf } from '../recordLog';
 
 /** A list of events, stored as runs of consecutive rows: the log of one HSM is a single run. */
 export class RowRuns {
@@ -29,13 +29,13 @@ export class RowRuns {
     this.ends.add(end);
   }
 
-  places(): Float64Array {
+  places(): EventRefs {
     const places = new Float64Array(this.length);
     for (let run = 0, at = 0; run < this.logs.length; run++) {
       const [log, end] = [this.logs.at(run), this.ends.at(run)];
       for (let row = this.firsts.at(run); row < end; row++) places[at++] = placeOf(log, row);
     }
-    return places;
+    return places as EventRefs;
   }
 
   /** The rows, split wherever the log changes. */

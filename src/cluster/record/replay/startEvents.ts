@@ -3,7 +3,7 @@ import { hsmIdIn } from '../../../log/event/hsmId';
 import type { Steps } from '../../../log/slices';
 import { areAsNamed, areOfOneHsmInSteps, minConsecutive } from '../../subjects/hsmStarts';
 import type { EventTable } from '../../../log/table/eventTable';
-import { logOf, rowOf, type RecordLog } from '../recordLog';
+import { type EventRefs, logOf, noEvent, type RecordLog, rowOf } from '../recordLog';
 import { RowRuns } from './rowRuns';
 import { StartReader } from './startReader';
 
@@ -146,11 +146,13 @@ function* inOrder(start: Start, logs: readonly RecordLog[]): Steps<readonly Star
     return (last = sequenceAfter(last, Number(own)));
   });
   const rowsOf = (indexes: Uint32Array): RowRuns =>
-    RowRuns.of(new Float64Array(indexes).map((index) => places[index] ?? 0));
-  const tableOf = (index: number): EventTable | undefined => logs[logOf(places[index] ?? 0)]?.table;
-  const time = (index: number): number => tableOf(index)?.time(rowOf(places[index] ?? 0)) ?? NaN;
+    RowRuns.of(new Float64Array(indexes).map((index) => places[index] ?? 0) as EventRefs);
+  const tableOf = (index: number): EventTable | undefined =>
+    logs[logOf(places[index] ?? noEvent)]?.table;
+  const time = (index: number): number =>
+    tableOf(index)?.time(rowOf(places[index] ?? noEvent)) ?? NaN;
   const opcode = (index: number): string | undefined =>
-    tableOf(index)?.opcode(rowOf(places[index] ?? 0));
+    tableOf(index)?.opcode(rowOf(places[index] ?? noEvent));
   const byTime = (one: number, other: number): number => time(one) - time(other) || one - other;
   const byNumber = (one: number, other: number): number =>
     (sequences[one] ?? 0) - (sequences[other] ?? 0) || byTime(one, other);

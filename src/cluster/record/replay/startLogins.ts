@@ -2,7 +2,7 @@ import { OutcomeCode } from '../../../log/event/outcome';
 import { connectionOf } from '../../../log/event/sessionHandle';
 import { userKey } from '../../../log/event/who';
 import { partitionPoint } from '../../../log/ordering/binarySearch';
-import { logOf, placeOf, rowOf, type RecordLog } from '../recordLog';
+import { logOf, type Place, placeOf, type RecordLog, rowOf } from '../recordLog';
 import { NumberList } from '../tables/columns';
 import { EventReader } from './eventReader';
 import { RowRuns } from './rowRuns';
@@ -15,7 +15,7 @@ const maxLookAhead = 256;
 export class StartLogins {
   /** Unix µs, by the HSM's own clock. */
   readonly times = new NumberList();
-  private readonly places = new NumberList();
+  private readonly places = new NumberList<Place>();
   /** All events in the order written, which need not be that of the file, and each login's run. */
   private readonly rows = new RowRuns();
   private readonly runs = new NumberList();

@@ -1,15 +1,15 @@
 import { lastNotAbove } from '../../../log/ordering/binarySearch';
-import { widened } from '../../../log/typedArrays';
+import { type Float64ArrayOf, widened } from '../../../log/typedArrays';
 
 /** The index that means "no row". */
 export const none = -1;
 
 /** A growable `Float64Array`. */
-export class NumberList {
+export class NumberList<Value extends number = number> {
   private buffer = new Float64Array(8);
   length = 0;
 
-  add(value: number): void {
+  add(value: Value): void {
     if (this.length === this.buffer.length) this.reserve(2 * this.length);
     this.buffer[this.length++] = value;
   }
@@ -19,18 +19,18 @@ export class NumberList {
   }
 
   /** The index must already exist. */
-  set(index: number, value: number): void {
+  set(index: number, value: Value): void {
     this.buffer[index] = value;
   }
 
   /** NaN outside the list. A read outside the buffer would make V8 box every later result. */
-  at(index: number): number {
-    return index >= 0 && index < this.length ? (this.buffer[index] ?? NaN) : NaN;
+  at(index: number): Value {
+    return (index >= 0 && index < this.length ? (this.buffer[index] ?? NaN) : NaN) as Value;
   }
 
   /** A view that is valid until the next `add`. */
-  values(): Float64Array {
-    return this.buffer.subarray(0, this.length);
+  values(): Float64ArrayOf<Value> {
+    return this.buffer.subarray(0, this.length) as Float64ArrayOf<Value>;
   }
 }
 
@@ -107,7 +107,7 @@ export class Timeline<Value> {
 }
 
 /** For a column that stores a missing value as NaN. */
-export function unlessNaN(value: number): number | undefined {
+export function unlessNaN<Value extends number>(value: Value): Value | undefined {
   return Number.isNaN(value) ? undefined : value;
 }
 

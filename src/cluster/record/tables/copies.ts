@@ -1,5 +1,5 @@
 import type { ExactNumber } from '../../../log/text/exactNumber';
-import { logOf, rowOf, type Place, type TimedEvent } from '../recordLog';
+import { logOf, noEvent, type Place, rowOf, type TimedEvent } from '../recordLog';
 import { IntegerList, none, NumberList } from './columns';
 import type { HsmClock } from './loginColumns';
 
@@ -97,8 +97,8 @@ class Recent {
 
 /** Pairs the events that several HSMs record for one command. The first is the original, the rest are copies. */
 export class Copies {
-  private readonly copies = new NumberList();
-  private readonly originals = new NumberList();
+  private readonly copies = new NumberList<Place>();
+  private readonly originals = new NumberList<Place>();
   /** By log and row, the index in `copies`. */
   private readonly indexes: (IntegerList | undefined)[] = [];
   private readonly commands = new Map<string, Recent>();
@@ -175,6 +175,6 @@ export class Copies {
 
   visit(visit: (copy: Place, original: Place) => void): void {
     const originals = this.originals.values();
-    this.copies.values().forEach((copy, index) => visit(copy, originals[index] ?? 0));
+    this.copies.values().forEach((copy, index) => visit(copy, originals[index] ?? noEvent));
   }
 }

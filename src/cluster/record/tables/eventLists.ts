@@ -20,12 +20,12 @@ export type ListName = string | number;
 
 /** The commands of a cluster by opcode and outcome, in the order of the replay and with their copies. */
 export class EventLists {
-  readonly lists = new Map<ListName, NumberList>();
+  readonly lists = new Map<ListName, NumberList<Place>>();
   /** The successful commands on keys, users and the quorum, whatever their opcode. */
-  readonly work = new NumberList();
+  readonly work = new NumberList<Place>();
   /** The documented name of each opcode in the logs, with its number. */
   readonly opcodes = new Map<string, bigint | undefined>();
-  private readonly byShape = new Map<CommandFacts, NumberList | null>();
+  private readonly byShape = new Map<CommandFacts, NumberList<Place> | null>();
 
   add(place: Place, facts: CommandFacts): void {
     let list = this.byShape.get(facts);
@@ -35,11 +35,11 @@ export class EventLists {
     if (facts.verb !== undefined && facts.ended === OutcomeCode.success) this.work.add(place);
   }
 
-  private listOf(facts: ShapeFacts): NumberList | null {
+  private listOf(facts: ShapeFacts): NumberList<Place> | null {
     const opcode = documentedName(facts.opcode ?? '');
     this.opcodes.set(opcode, facts.opcodeCode ?? this.opcodes.get(opcode));
     const name = listNameOf(opcode, facts);
-    return name === undefined ? null : getOrAdd(this.lists, name, () => new NumberList());
+    return name === undefined ? null : getOrAdd(this.lists, name, () => new NumberList<Place>());
   }
 }
 

@@ -1,4 +1,4 @@
-import type { Place, TimedEvent } from '../recordLog';
+import { noEvent, type Place, type TimedEvent } from '../recordLog';
 import { copyDelay } from './copies';
 
 /** An HSM, as seen in its own log. */
@@ -69,10 +69,10 @@ export class HsmLife implements Hsm {
   readonly turns: Turn[] = [];
   readonly renumbered: TimedEvent[] = [];
   isMixed = false;
-  lastEvent = NaN;
+  lastEvent = noEvent;
   readonly pauses: Hsm['pauses'][number][] = [];
   /** Its previous event, and how many logins the cluster had then. */
-  private readonly previous = { place: NaN, time: NaN, logins: 0 };
+  private readonly previous = { place: noEvent, time: NaN, logins: 0 };
   /** `BootConnections.aheadUsecs` of its current boot. */
   ahead = 0;
   /** The end of its last gap, Unix µs. */

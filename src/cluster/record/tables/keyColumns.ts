@@ -3,7 +3,7 @@ import { HandleNumbers } from './handleNumbers';
 import type { Hsm, HsmLife } from './hsms';
 import { IntegerList, none, NumberList } from './columns';
 import type { Mark } from './presence';
-import type { TimedEvent } from '../recordLog';
+import { noEvent, type Place, type TimedEvent } from '../recordLog';
 
 /** The flags of a key. */
 export const KeyIs = {
@@ -35,9 +35,9 @@ export class KeyColumns {
   readonly handles = new HandleNumbers();
   /** Numbers of `handles`. */
   readonly handle = new IntegerList();
-  readonly begin = new NumberList();
+  readonly begin = new NumberList<Place>();
   readonly beginTime = new NumberList();
-  readonly end = new NumberList();
+  readonly end = new NumberList<Place>();
   readonly endTime = new NumberList();
   /** When it was first seen on an HSM. */
   readonly since = new NumberList();
@@ -69,7 +69,7 @@ export class KeyColumns {
     this.since.add(time);
     this.begin.add(place);
     this.beginTime.add(time);
-    this.end.add(NaN);
+    this.end.add(noEvent);
     this.endTime.add(NaN);
     return this.length - 1;
   }

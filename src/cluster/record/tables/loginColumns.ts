@@ -52,7 +52,7 @@ export class LoginColumns {
   readonly hsms: string[] = [];
   private readonly hsmNumbers = new Map<string, number>();
   readonly known = new NumberList();
-  readonly event = new NumberList();
+  readonly event = new NumberList<Place>();
   /** Infinity while it is open. */
   readonly until = new NumberList();
   readonly left = new NumberList();
@@ -119,7 +119,7 @@ export class HsmLoginColumns {
   readonly login = new IntegerList();
   /** `Connection.index`. */
   readonly connection = new IntegerList();
-  readonly event = new NumberList();
+  readonly event = new NumberList<Place>();
   readonly from = new NumberList();
   /** The last sequence number; Infinity if it is still open or ended on another HSM. */
   readonly to = new NumberList();

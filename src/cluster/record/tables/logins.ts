@@ -3,7 +3,7 @@ import { Connection, type LoginStart } from './connections';
 import { copyDelay } from './copies';
 import { LoginColumns, HsmLoginColumns } from './loginColumns';
 import { IntegerList, none } from './columns';
-import type { Place, TimedEvent } from '../recordLog';
+import { noEvent, type Place, type TimedEvent } from '../recordLog';
 import { TwinLogins } from './twinLogins';
 
 /** Called for a connection that ended during a gap. */
@@ -181,12 +181,12 @@ export class Logins {
     const { start } = connection;
     const { sequence, gapEnd, gapEndTime, hsmNumber } = start;
     let login = this.recordedElsewhere(start, user);
-    if (login === none) login = all.add(this.account(user, userType), start, gapEndTime, NaN);
+    if (login === none) login = all.add(this.account(user, userType), start, gapEndTime, noEvent);
     this.foundLate++;
     all.hsm.set(login, hsmNumber);
     all.end(login, start, end.time);
     all.left.set(login, end.time);
-    const hsmLogin = this.addHsmLogin(login, connection, NaN, gapEnd);
+    const hsmLogin = this.addHsmLogin(login, connection, noEvent, gapEnd);
     hsmLogins.to.set(hsmLogin, sequence);
     hsmLogins.named.set(hsmLogin, sequence);
     hsmLogins.logout.set(hsmLogin, end.place);

@@ -8,7 +8,7 @@ import type { HsmLife, Gap } from './hsms';
 import { Keys } from './keys';
 import { Logins } from './logins';
 import type { Change } from './presence';
-import type { Place } from '../recordLog';
+import { noEvent, type Place } from '../recordLog';
 import { SessionLayout } from './sessionLayout';
 import { UserNames } from './userNames';
 import { Users } from './users';
@@ -35,7 +35,7 @@ export class RecordTables {
   readonly quorums: Change[] = [];
 
   /** Caches the last result of `connectionOf`, which is called several times for each event. */
-  private lastPlace: Place = NaN;
+  private lastPlace = noEvent;
   private lastConnection: Connection | undefined;
 
   /** An event's connection; undefined if it has no session or its HSM is unknown. */

@@ -5,6 +5,7 @@ import { ActionRow } from '../../findings/activity/tables/actionTable';
 import { eachInSteps } from '../../findings/series';
 import { verbOf } from '../../record/commands';
 import { isLasting } from '../../names/inventory';
+import { noEvent } from '../../record/recordLog';
 import type { RecordRow } from '../recordTable';
 import { changeTable, endTables, forms, type ReportTable, type TableFacts } from './tableFacts';
 
@@ -46,7 +47,7 @@ function* commandRows(
   );
   const rows: RecordRow[] = [];
   const add = (at: number): void => {
-    const [event = 0, time = NaN] = [places[at], times[at]];
+    const [event = noEvent, time = NaN] = [places[at], times[at]];
     if (!facts.isInTime(time)) return;
     const action = new ActionRow(facts, event, time);
     const { name: by = null, sure } = facts.record.actor(event);

@@ -1,6 +1,7 @@
 import type { Steps } from '../../../log/slices';
 import { inventoryAtEnd, inventoryOf } from '../../names/inventory';
 import { namedStateAt } from '../../names/namedState';
+import type { EventRefs } from '../../record/recordLog';
 import { changesBetween } from '../../record/stateChanges';
 import { controls } from '../controls';
 import { limits } from '../limits';
@@ -27,7 +28,7 @@ export interface ReportTables extends Pick<ReportRequest, 'subject' | 'version' 
   /** Several may share a name. Their order decides that of the CSV columns. */
   readonly tables: readonly ReportTable[];
   /** The places of all cited events, ascending. */
-  readonly evidence: Float64Array;
+  readonly evidence: EventRefs;
 }
 
 export function* reportTables(request: ReportRequest): Steps<ReportTables> {

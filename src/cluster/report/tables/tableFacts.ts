@@ -2,7 +2,7 @@ import { lastAtOrBefore } from '../../../log/ordering/binarySearch';
 import type { RecordFacts } from '../../findings/activity/recordFacts';
 import type { Inventory } from '../../names/inventory';
 import { keyColumns, userColumns } from '../../names/inventoryColumns';
-import type { Place } from '../../record/recordLog';
+import type { EventRefs, Place } from '../../record/recordLog';
 import type { StateChanges } from '../../record/stateChanges';
 import type { Forms, RecordRow } from '../recordTable';
 import type { ReportRequest } from '../report';
@@ -50,13 +50,13 @@ export class Citations {
   }
 
   /** Numbers the citations and returns their distinct places. Call once, after the last `cite`. */
-  number(): Float64Array {
+  number(): EventRefs {
     const places = Float64Array.from(new Set(this.rows.flatMap(({ evidence }) => evidence))).sort();
     for (const row of this.rows) {
       const numbers = row.evidence.map((event) => lastAtOrBefore(places, event) + 1);
       row.evidence = [...new Set(numbers)].sort((one, other) => one - other);
     }
-    return places;
+    return places as EventRefs;
   }
 }
 

@@ -6,6 +6,7 @@ import type { Finding } from '../../../../src/cluster/findings/detect/finding';
 import { gradeOf } from '../../../../src/cluster/findings/rules/levels';
 import { bundledRules, type RuleId } from '../../../../src/cluster/findings/rules/rule';
 import { hour, once } from '../../../../src/cluster/findings/series';
+import { placeOf } from '../../../../src/cluster/record/recordLog';
 import { judge } from './scenarios/scenario';
 
 /** That of a small cluster in which nothing happens. */
@@ -22,7 +23,7 @@ export function hoursOf(rows: readonly FactRow[]): readonly number[] {
 
 /** Rows at the same hour stand for the same event. */
 export function row(hours: number, involved: Involved = {}): FactRow {
-  const event = Math.round(hours * 3600);
+  const event = placeOf(0, Math.round(hours * 3600));
   const value = (column: string) => (column === 'by' ? involved.users?.[0] : undefined);
   return { time: at(hours), event, events: [event], involved, value, sure: 'recorded', gaps: [] };
 }

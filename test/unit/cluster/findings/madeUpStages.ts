@@ -6,6 +6,7 @@ import type { Review } from '../../../../src/cluster/findings/rules/rule';
 import { once } from '../../../../src/cluster/findings/series';
 import { ranked, type Verdict } from '../../../../src/cluster/findings/verdict';
 import { DescribedFinding } from '../../../../src/cluster/findings/words/describedFinding';
+import { placeOf } from '../../../../src/cluster/record/recordLog';
 import { atOnce } from '../../../../src/log/slices';
 import { activity, at, finding } from './madeUpFindings';
 import { judge } from './scenarios/scenario';
@@ -17,7 +18,7 @@ export function described(...given: Parameters<typeof finding>): DescribedFindin
 /** An activity of alice with an act at each of these hours. */
 export function actsAt(hours: readonly number[], verb: Act['verb'] = 'export'): Activity {
   const acts = activity('alice', verb, 'persistent keys');
-  for (const one of hours) acts.add(0, at(one));
+  for (const one of hours) acts.add(placeOf(0, 0), at(one));
   return acts;
 }
 

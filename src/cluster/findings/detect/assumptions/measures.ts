@@ -5,7 +5,7 @@ import { firstAtLeast } from '../../../../log/ordering/binarySearch';
 import type { Command } from '../../../../log/reference/opcode';
 import type { Steps } from '../../../../log/slices';
 import { commandOf, isUnknownOpcode } from '../../../record/commands';
-import { logOf, rowOf, type Place } from '../../../record/recordLog';
+import { logOf, noEvent, type Place, rowOf } from '../../../record/recordLog';
 import { copyDelay } from '../../../record/tables/copies';
 import { Occasions } from '../../../record/tables/occasions';
 import type { AuditContext } from '../../activity/auditContext';
@@ -25,7 +25,10 @@ export function sampleOf(
   return events.opcodesOf(...commands).flatMap((opcode) => {
     const all = events.withCopies(opcode);
     const length = Math.min(all.length, maxSample);
-    return Array.from({ length }, (_, at) => all[Math.floor((at * all.length) / length)] ?? 0);
+    return Array.from(
+      { length },
+      (_, at) => all[Math.floor((at * all.length) / length)] ?? noEvent,
+    );
   });
 }
 
@@ -121,8 +124,10 @@ export function* loggedCopies(context: AuditContext): Steps<Occasions> {
 
 /** The times of a command on any HSM, ascending. */
 function* timesOf(command: Command, facts: RecordFacts): Steps<Float64Array> {
-  const times = facts.events.ofCommand(command);
-  const read = (at: number): number => (times[at] = facts.record.timeOf(times[at] ?? 0));
+  const events = facts.events.ofCommand(command);
+  // Each time overwrites its event, to save memory.
+  const times: Float64Array = events;
+  const read = (at: number): number => (times[at] = facts.record.timeOf(events[at] ?? noEvent));
   yield* eachInSteps(times.length, read, 16_384);
   return times.sort();
 }

@@ -3,6 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { groupedBy } from '../../../../log/maps';
 import { formatUtcDay } from '../../../../log/time/moments';
 import type { ClusterCalls } from '../../../names/clusterCalls';
+import type { EventRefs } from '../../../record/recordLog';
 import type { AuditContext } from '../../activity/auditContext';
 import { formatRate } from '../../activity/rates';
 import type { RecordFacts } from '../../activity/recordFacts';
@@ -189,7 +190,10 @@ function routineOf(all: readonly RuledCall[], { facts }: AuditContext): readonly
       ...{ user: undefined, isOf: () => false, verb: 'backup', object: 'cluster', what },
       who: formatSender(callerOf(first)),
       howOften: formatRate(Float64Array.from(timesOf(calls))),
-      ...{ count: calls.length, first: first.time, last: endOf(calls), events: new Float64Array() },
+      count: calls.length,
+      first: first.time,
+      last: endOf(calls),
+      events: new Float64Array() as EventRefs,
       perDay: Array.from(days, ([start, own]) => ({ day: start, count: own.length })),
     },
   ];

@@ -18,7 +18,9 @@ const maxEvents = 20;
 
 /** `on hsm-a`, `on all 3 HSMs`; undefined where the cluster has one HSM. */
 export function formatRefusers(rows: readonly FactRow[], facts: RecordFacts): string | undefined {
-  const hsms = distinct(rows.flatMap(({ event = 0 }) => facts.refusersOf(event)));
+  const hsms = distinct(
+    rows.flatMap(({ event }) => (event === undefined ? [] : facts.refusersOf(event))),
+  );
   const all = distinct([...facts.membersAt(endOf(rows)).map(({ name }) => name), ...hsms]);
   if (all.length < 2) return undefined;
   if (hsms.length < all.length) return l10n.t('on {0}', formatNames(hsms.sort()));

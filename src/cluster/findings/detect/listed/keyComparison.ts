@@ -121,9 +121,11 @@ export function gone(
 
 /** A key that is exported or changed after a list was made cannot have been gone. */
 function keysUsedAfter(time: number, facts: RecordFacts): ReadonlySet<ExactNumber> {
-  const uses = opcodesWith(['export', 'share', 'modify']).flatMap((opcode) => [
-    ...facts.events.withCopies(opcode).filter((event) => facts.record.timeOf(event) > time),
-  ]);
+  const uses = opcodesWith(['export', 'share', 'modify']).flatMap((opcode) =>
+    Array.from(facts.events.withCopies(opcode)).filter(
+      (event) => facts.record.timeOf(event) > time,
+    ),
+  );
   return new Set(uses.flatMap((event) => facts.keysOf(event)));
 }
 

@@ -17,6 +17,7 @@ import {
   type Observation,
   type ObservationGroup,
 } from '../../../../../src/cluster/findings/detect/observations';
+import { placeOf } from '../../../../../src/cluster/record/recordLog';
 import { atOnce } from '../../../../../src/log/slices';
 import { activity, at, finding, hoursOf, row } from '../madeUpFindings';
 import { aDay } from '../scenarios/scenario';
@@ -51,7 +52,7 @@ describe('a finding', () => {
   });
 
   it('involves each user, key, HSM and login once', () => {
-    const [one, other] = [1, 2].map((event) => ({ user: 'bob', time: event, event }));
+    const [one, other] = [1, 2].map((time) => ({ user: 'bob', time, event: placeOf(0, time) }));
     const rows = [
       row(1, { users: ['bob', undefined], keys: ['7'], hsms: ['a'], login: one }),
       row(2, { users: ['bob', 'carol'], keys: ['7', '8'], hsms: ['a', 'b'], login: { ...one! } }),

@@ -7,6 +7,7 @@ import type { Finding } from '../../../../../src/cluster/findings/detect/finding
 import { possibleIdsOf } from '../../../../../src/cluster/findings/incidents/formerIds';
 import { idAt, idOf } from '../../../../../src/cluster/findings/incidents/incidentIds';
 import { timeOfId, type RuleId } from '../../../../../src/cluster/findings/rules/rule';
+import { placeOf } from '../../../../../src/cluster/record/recordLog';
 import { at, finding, quietContext, row } from '../madeUpFindings';
 import { actsAt, verdictOf } from '../madeUpStages';
 
@@ -28,7 +29,7 @@ describe('the id of an incident', () => {
   });
 
   it('is taken from a login at most an hour earlier', () => {
-    const login = { user: 'alice', time: at(0), event: 0 };
+    const login = { user: 'alice', time: at(0), event: placeOf(0, 0) };
     assert.deepEqual(
       [1, 1.5].map((hours) => idFor(finding('burst', [row(hours, { login })]))),
       [idAt(at(0)), idAt(at(1.5))],
@@ -63,7 +64,7 @@ describe('the id of an incident', () => {
     const { event, time } = quietContext()
       .activities.findLast(({ verb }) => verb === 'createUser')!
       .rowAt(0);
-    const id = idFor(finding('few-officers', [{ ...stateAt(1), events: [0, event] }]));
+    const id = idFor(finding('few-officers', [{ ...stateAt(1), events: [placeOf(0, 0), event] }]));
     assert.equal(timeOfId(id), time - (time % 1e6));
   });
 
@@ -90,7 +91,7 @@ describe('the id of an incident', () => {
   });
 
   it('stays as it was when reviewed, unless another incident now has that id', () => {
-    const [id, login] = [idAt(at(2)), { user: 'alice', time: at(2), event: 1 }];
+    const [id, login] = [idAt(at(2)), { user: 'alice', time: at(2), event: placeOf(0, 1) }];
     const idsOf = (...findings: Finding[]) =>
       verdictOf(findings, [
         { incident: id, reason: 'Drill', findings: 9 },

@@ -18,6 +18,7 @@ import {
   writtenReview,
 } from '../../../../../src/cluster/findings/incidents/reviews';
 import type { Review } from '../../../../../src/cluster/findings/rules/rule';
+import { placeOf } from '../../../../../src/cluster/record/recordLog';
 import { atOnce } from '../../../../../src/log/slices';
 import { at, finding, quietContext, row } from '../madeUpFindings';
 import { contextWith } from '../madeUpContext';
@@ -142,7 +143,7 @@ describe('a review', () => {
   });
 
   it('covers the surge that it names even if that now begins later, but no further occasion', () => {
-    const login = { user: 'alice', time: at(1), event: 1 };
+    const login = { user: 'alice', time: at(1), event: placeOf(0, 1) };
     const of = (rows: readonly (number | FactRow)[], question: Finding['question']) =>
       newsOf([finding('flood', rows, { question })], reviewOf(1, 1));
     const first = row(1.2, { login });

@@ -12,6 +12,7 @@ import {
   formatSilenced,
   proposalFor,
 } from '../../../../../src/cluster/findings/words/proposedExceptions';
+import { placeOf } from '../../../../../src/cluster/record/recordLog';
 import { activity, at, finding, quietContext, row } from '../madeUpFindings';
 import { times } from '../scenarios/scenario';
 import { acts, saying } from '../madeUpActs';
@@ -79,7 +80,7 @@ describe('an incident', () => {
 
   it('has no innocent explanation if a change caused refused logins', () => {
     const logins = { activity: activity('bob', 'login', 'cluster') };
-    const others = [{ ...logins, causedBy: 1 }, logins, { causedBy: 1 }];
+    const others = [{ ...logins, causedBy: placeOf(0, 1) }, logins, { causedBy: placeOf(0, 1) }];
     assert.deepEqual(
       others.map((more) => mayBeInnocent(change(), described('refused-logins', [1], more))),
       [false, true, true],
@@ -184,7 +185,9 @@ describe('a described finding', () => {
   });
 
   it('is shown at its first event, or else at its last evidence, or else at the start of the log', () => {
-    const state = (events: readonly number[]) => [{ ...row(1), event: undefined, events }];
+    const state = (rows: readonly number[]) => [
+      { ...row(1), event: undefined, events: rows.map((one) => placeOf(0, one)) },
+    ];
     assert.deepEqual(
       [[1, 2], state([5, 6]), state([])].map((rows) => described('burst', rows).event),
       [3600, 6, 0],

@@ -9,6 +9,7 @@ import {
   type Comparison,
 } from '../../../../../../src/cluster/findings/detect/departures/usualWork';
 import { day, hour } from '../../../../../../src/cluster/findings/series';
+import { placeOf } from '../../../../../../src/cluster/record/recordLog';
 import { atOnce } from '../../../../../../src/log/slices';
 import { activity, at, quietContext } from '../../madeUpFindings';
 import { times } from '../../scenarios/scenario';
@@ -99,7 +100,8 @@ describe('a schedule', () => {
   function overdue(...pauses: readonly number[]): number {
     const job = activity('payments_app', 'login', 'cluster');
     let hours = 0;
-    for (const [index, pause] of [0, ...pauses].entries()) job.add(index, at((hours += pause)));
+    for (const [index, pause] of [0, ...pauses].entries())
+      job.add(placeOf(0, index), at((hours += pause)));
     return overdueAfter(job, quietContext().thresholds) / hour;
   }
   const steady = (count: number): number[] => times(count, () => 2);
