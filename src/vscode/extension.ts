@@ -35,13 +35,14 @@ import { selectedRow } from './sidebar/selectedRow';
 import { errorText } from '../sources/errorText';
 import type { Workbench } from './workbench';
 import { onEachDocument } from './openTexts';
+import type { CommandId } from './commandIds';
 
 /** The part of package.json that is read here. */
 interface Manifest {
   readonly version: string;
   readonly contributes: {
-    readonly commands: readonly { readonly command: string }[];
-    readonly menus: { readonly 'view/title': readonly { readonly command: string }[] };
+    readonly commands: readonly { readonly command: CommandId }[];
+    readonly menus: { readonly 'view/title': readonly { readonly command: CommandId }[] };
   };
 }
 

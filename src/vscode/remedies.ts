@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import { withoutLinks } from '../log/text/withoutLinks';
 import { HumanError } from '../sources/humanError';
+import { executeCommand, type CommandId } from './commandIds';
 
 /** Shows an error with a button for its remedy. */
 export async function showError(error: HumanError, retry?: () => unknown): Promise<void> {
@@ -30,9 +31,9 @@ export function remedyButton(
   { remedy, terminal, connection }: HumanError,
   retry?: () => unknown,
 ): Button | undefined {
-  const command = (title: string, name: string, ...args: readonly unknown[]): Button => ({
+  const command = (title: string, id: CommandId, ...args: readonly unknown[]): Button => ({
     title,
-    run: () => vscode.commands.executeCommand(`cloudhsm.${name}`, ...args),
+    run: () => executeCommand(id, ...args),
   });
   switch (remedy) {
     case 'retry':
@@ -45,17 +46,17 @@ export function remedyButton(
             run: () => (retry ? signInAndRetry(terminal, retry) : void typeInTerminal(terminal)),
           };
     case 'editConnection':
-      return command(vscode.l10n.t('Edit Connections'), 'editConnections');
+      return command(vscode.l10n.t('Edit Connections'), 'cloudhsm.editConnections');
     case 'changeRegion':
-      return command(vscode.l10n.t('Change Region…'), 'changeRegion', connection);
+      return command(vscode.l10n.t('Change Region…'), 'cloudhsm.changeRegion', connection);
     case 'addConnection':
-      return command(vscode.l10n.t('Add Connection'), 'addConnection');
+      return command(vscode.l10n.t('Add Connection'), 'cloudhsm.addConnection');
     case 'showLog':
-      return command(vscode.l10n.t('Show Extension Output'), 'showLog');
+      return command(vscode.l10n.t('Show Extension Output'), 'cloudhsm.showLog');
     case 'openLargeLog':
-      return command(vscode.l10n.t('Open Log Decoded'), 'openLargeLog');
+      return command(vscode.l10n.t('Open Log Decoded'), 'cloudhsm.openLargeLog');
     case 'query':
-      return command(vscode.l10n.t('Query Logs'), 'queryInsights');
+      return command(vscode.l10n.t('Query Logs'), 'cloudhsm.queryInsights');
     case undefined:
       return undefined;
   }
@@ -86,7 +87,7 @@ export function typeInTerminal(command: string): Promise<void> {
         if (ended.terminal !== terminal || ended.exitCode !== 0) return;
         watch.dispose();
         // Other connections may share this sign-in.
-        void vscode.commands.executeCommand('cloudhsm.refresh');
+        void executeCommand('cloudhsm.refresh');
         resolve();
       }),
       vscode.window.onDidCloseTerminal((closed) => {

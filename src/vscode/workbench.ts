@@ -44,6 +44,7 @@ import { LazySource } from '../sources/lazySource';
 import type { StreamName } from '../sources/logGroup';
 import { LogListings } from './documents/logListings';
 import { getOrAdd } from '../log/maps';
+import type { HandlerId } from './commandIds';
 
 /** In ms. VS Code waits five seconds for `deactivate`. */
 const shutdownTimeoutMs = 4000;
@@ -72,11 +73,8 @@ export interface Workbench extends Context {
   readonly logListings: LogListings;
   /** Logs an error. */
   readonly report: (error: unknown) => void;
-  /**
-   * Runs a command and shows any error.
-   * @param name its key in `commandTable.ts`
-   */
-  run(name: string, args: readonly unknown[]): Promise<unknown>;
+  /** Runs a handler of `commandTable.ts` and shows any error. */
+  run(id: HandlerId, args: readonly unknown[]): Promise<unknown>;
   /** Stops running queries, which AWS would keep charging for. */
   shutDown(): Promise<void>;
   dispose(): void;
@@ -280,7 +278,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
   ];
   const queryRuns = new QueryRuns();
   /** Cached, because a command may keep state between runs. */
-  const made = new Map<string, Command>();
+  const made = new Map<HandlerId, Command>();
   const workbench: Workbench = {
     connections,
     sample,
@@ -318,10 +316,9 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     renewCredentials: () => renewals++,
     locale: new Locale(clock, vscode.env.language),
     report,
-    run: async (name, args) => {
-      const factory = (await commandTable()).commands[name];
-      if (factory === undefined) throw new Error(`There is no command "${name}".`);
-      const command = getOrAdd(made, name, () => factory(workbench));
+    run: async (id, args) => {
+      const factory = (await commandTable()).commands[id];
+      const command = getOrAdd(made, id, () => factory(workbench));
       const attempt = () => {
         mfa.allowPrompts();
         return command(...(args as never[]));

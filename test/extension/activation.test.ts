@@ -55,7 +55,7 @@ describe('the extension', () => {
     const file = path.join(projectRoot, 'test/fixtures/released/commands.json');
     const released = JSON.parse(readFileSync(file, 'utf8')) as readonly string[];
     assert.deepEqual(
-      released.filter((id) => commands[id] === undefined),
+      released.filter((id) => !(id in commands)),
       [],
     );
   });

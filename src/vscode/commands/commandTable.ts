@@ -30,9 +30,10 @@ import * as assistants from './shareWithAssistants';
 import { openAsText } from './views/openAsText';
 import { openLink } from './views/openLink';
 import { rowMenuCommands } from './views/rowMenu';
+import type { HandlerId } from '../commandIds';
 
-/** The handlers of the commands in package.json, and of those that only `extension.ts` runs. */
-export const commands: Readonly<Record<string, CommandFactory>> = {
+/** The handler of every command. A missing or misspelt id does not compile. */
+export const commands: Readonly<Record<HandlerId, CommandFactory>> = {
   ...rowMenuCommands,
   'cloudhsm.addConnection': connections.addConnection,
   'cloudhsm.addException': addException,

@@ -22,6 +22,7 @@ import { pickAmong, pickConnectionRow } from './pickers/rowPick';
 import { tryConnection } from './tryConnection';
 import { sampleUri } from './views/explore';
 import { askText, confirm } from '../prompts';
+import { executeCommand } from '../commandIds';
 
 const steps = 3;
 
@@ -170,7 +171,7 @@ export const showSample: CommandFactory = (context) => async () => {
   if (!context.sample.value) await context.sample.write(true);
   context.tree.expand(sampleConnectionName);
   await vscode.commands.executeCommand('cloudhsm.clusters.focus');
-  await vscode.commands.executeCommand('cloudhsm.explore', await sampleUri(context));
+  await executeCommand('cloudhsm.explore', await sampleUri(context));
 };
 
 /**

@@ -14,6 +14,7 @@ import { withCancellableProgress } from './progress';
 import { pickStreamRow } from './pickers/rowPick';
 import { activeTabUri, allTabs, sameUri, textUris } from '../openTexts';
 import { rowUri } from './views/explorerTarget';
+import type { CommandId } from '../commandIds';
 
 /** Opens a stream at its newest events, as the text that the HSM wrote. */
 export const openStream: CommandFactory = (context) => async (chosen?: StreamNode) => {
@@ -208,8 +209,8 @@ async function gapAtCursor(): Promise<readonly [vscode.Uri, TimeRange]> {
           editor.document.lineAt(editor.selection.active).range,
           vscode.CodeActionKind.QuickFix.value,
         );
-  const found = fixes.find((fix) => fix.command?.command === 'cloudhsm.fetchGap')?.command
-    ?.arguments;
+  const id: CommandId = 'cloudhsm.fetchGap';
+  const found = fixes.find((fix) => fix.command?.command === id)?.command?.arguments;
   if (found === undefined) {
     throw new HumanError(
       vscode.l10n.t(

@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import { plainLabel } from './plainLabel';
+import { commandLink, type CommandId } from '../commandIds';
 
 /** The fetch state that language features need. */
 export interface FetchedDocument {
@@ -31,14 +32,10 @@ export class EndLenses implements vscode.CodeLensProvider {
   }
 
   provideCodeLenses({ lineCount, uri }: vscode.TextDocument): vscode.CodeLens[] {
-    const link = (title: string, name: string): vscode.Command => ({
-      title,
-      command: `cloudhsm.${name}`,
-      arguments: [uri],
-    });
+    const link = (title: string, id: CommandId): vscode.Command => commandLink(title, id, uri);
     const at = (line: number, ...commands: readonly vscode.Command[]): vscode.CodeLens[] =>
       commands.map((command) => new vscode.CodeLens(new vscode.Range(line, 0, line, 0), command));
-    const decode = link(`$(table) ${vscode.l10n.t('Open log decoded')}`, 'openDecoded');
+    const decode = link(`$(table) ${vscode.l10n.t('Open log decoded')}`, 'cloudhsm.openDecoded');
     const stream = this.fetched(uri);
     if (stream === undefined) return at(0, decode);
     const { missing, isRange, hasOlder, eventCount } = stream;
@@ -47,11 +44,15 @@ export class EndLenses implements vscode.CodeLensProvider {
       eventCount === 1
         ? vscode.l10n.t('Showing the newest event. Open older events')
         : vscode.l10n.t('Showing the newest {0} events. Open older events', count);
-    const older = hasOlder && !isRange ? [link(`$(arrow-up) ${part}`, 'openOlderEvents')] : [];
-    const newer = link(`$(arrow-down) ${vscode.l10n.t('Fetch newer events')}`, 'openNewerEvents');
+    const older =
+      hasOlder && !isRange ? [link(`$(arrow-up) ${part}`, 'cloudhsm.openOlderEvents')] : [];
+    const newer = link(
+      `$(arrow-down) ${vscode.l10n.t('Fetch newer events')}`,
+      'cloudhsm.openNewerEvents',
+    );
     const again = link(
       `$(warning) ${plainLabel(missing ?? '', 400)} ${vscode.l10n.t('Fetch what is missing')}`,
-      'openNewerEvents',
+      'cloudhsm.openNewerEvents',
     );
     return [
       ...at(0, ...(missing === undefined ? wholeLog(stream) : [again]), ...older, decode),

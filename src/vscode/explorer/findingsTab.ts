@@ -1,4 +1,3 @@
-import * as vscode from 'vscode';
 import { FindingsModel, findingsBadge } from '../../answers/explorerModel/findings/findingsModel';
 import type {
   ListLengths,
@@ -21,6 +20,7 @@ import type {
 } from '../../webview/explorer/findings/findingsMessages';
 import { findingsWords } from '../../webview/explorer/findings/findingsWords';
 import type { TabView, ViewContext } from './tabView';
+import { executeCommand } from '../commandIds';
 
 /** The extension's half of the Findings view. */
 export class FindingsTab implements TabView<FromFindings, FindingsState> {
@@ -77,7 +77,7 @@ export class FindingsTab implements TabView<FromFindings, FindingsState> {
     const [first] = incidents;
     if (verdict === undefined || first === undefined) return;
     const subject = message.type === 'review' ? incidents : this.offer(first, verdict);
-    vscode.commands.executeCommand('cloudhsm.addException', subject).then(undefined, report);
+    executeCommand('cloudhsm.addException', subject).then(undefined, report);
   }
 
   /** Reads the findings at once, because a live tab's next replay consumes their record. */

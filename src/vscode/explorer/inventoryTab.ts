@@ -11,6 +11,7 @@ import { inventoryWords } from '../../webview/explorer/inventory/inventoryWords'
 import { runListingAction } from './listingActions';
 import { firstLines } from './modelWork';
 import type { TabView, ViewContext } from './tabView';
+import { executeCommand } from '../commandIds';
 
 /** The extension's half of the Users view and the Keys view. */
 export class InventoryTab implements TabView<FromInventory, InventoryState> {
@@ -103,7 +104,7 @@ export class InventoryTab implements TabView<FromInventory, InventoryState> {
         request({ search: model.withTime('') });
         break;
       case 'chooseTime':
-        vscode.commands.executeCommand('cloudhsm.showClusterAt', this.kind).then(undefined, report);
+        executeCommand('cloudhsm.showClusterAt', this.kind).then(undefined, report);
         break;
       case 'copyCommand':
         vscode.env.clipboard

@@ -7,11 +7,12 @@ import { printable } from '../../log/text/printable';
 import { withoutLinks } from '../../log/text/withoutLinks';
 import type { ViewContext } from './tabView';
 import { askText, pickItem } from '../prompts';
+import { executeCommand } from '../commandIds';
 
 type ListingContext = Pick<ViewContext, 'document' | 'host'>;
 
 export async function runListingAction(id: string, context: ListingContext): Promise<void> {
-  if (id === ListingAction.add) await vscode.commands.executeCommand('cloudhsm.addListing');
+  if (id === ListingAction.add) await executeCommand('cloudhsm.addListing');
   else if (id.startsWith(ListingAction.time))
     await setTime(id.slice(ListingAction.time.length), context);
   else await offerActions(id.slice(ListingAction.menu.length), context);

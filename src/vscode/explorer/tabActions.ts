@@ -13,6 +13,7 @@ import type { TabSearches } from './tabSearches';
 import type { TabTable } from './tabTable';
 import type { TabLink } from './tabView';
 import { remedyButton } from '../remedies';
+import { executeCommand } from '../commandIds';
 
 interface ActionParts {
   readonly document: ExplorerDocument;
@@ -66,9 +67,9 @@ export class TabActions {
     if (id === 'copyText') table.copyRawText();
     else if (id === showGap) table.showGap();
     else if (id === 'saveSearch') await searches.save();
-    else if (id === 'openInLog') await commands.executeCommand('cloudhsm.goToRawEvent');
-    else if (id === 'addLogs') await commands.executeCommand('cloudhsm.mergeLogs');
-    else if (id === 'writeReport') await commands.executeCommand('cloudhsm.writeAuditReport');
+    else if (id === 'openInLog') await executeCommand('cloudhsm.goToRawEvent');
+    else if (id === 'addLogs') await executeCommand('cloudhsm.mergeLogs');
+    else if (id === 'writeReport') await executeCommand('cloudhsm.writeAuditReport');
     else if (id === openRulesAction) await commands.executeCommand('vscode.open', host.rules.uri);
     else if (id === 'remedy') await this.remedy?.run();
     else if (id === 'plainText') await commands.executeCommand('vscode.openWith', uri, 'default');

@@ -12,6 +12,7 @@ import {
   queryFunctionWords,
   type QueryWord,
 } from './queryWords';
+import { commandLink, type CommandId } from '../commandIds';
 
 const { CompletionItemKind: Kind } = vscode;
 
@@ -137,19 +138,18 @@ export class QueryLenses implements vscode.CodeLensProvider {
 
   provideCodeLenses(document: vscode.TextDocument): vscode.CodeLens[] {
     const top = new vscode.Range(0, 0, 0, 0);
-    const lens = (title: string, name: string): vscode.CodeLens =>
-      new vscode.CodeLens(top, { title, command: `cloudhsm.${name}` });
+    const lens = (title: string, id: CommandId) => new vscode.CodeLens(top, commandLink(title, id));
     const query = this.queries.query(document);
     const bytes = hasMistakes(query) ? undefined : this.queries.estimate(query);
     return [
-      lens(`$(play)\u00a0${vscode.l10n.t('Run Query')}`, 'runQuery'),
-      lens(vscode.l10n.t('Change the Range'), 'chooseQueryRange'),
+      lens(`$(play)\u00a0${vscode.l10n.t('Run Query')}`, 'cloudhsm.runQuery'),
+      lens(vscode.l10n.t('Change the Range'), 'cloudhsm.chooseQueryRange'),
       // The longest goes last, since a narrow window truncates it.
       lens(
         bytes === undefined
           ? vscode.l10n.t('Estimate the Cost')
           : vscode.l10n.t('Estimate: {0}', formatEstimate(bytes)),
-        'estimateQuery',
+        'cloudhsm.estimateQuery',
       ),
     ];
   }

@@ -6,6 +6,7 @@ import { clusterState } from './resourceState';
 import type { ClusterNode, HsmNode, NoLogsNode } from './nodes';
 import { formatBytes } from '../../log/text/quantities';
 import { setAccessibleLabel, icon } from './itemText';
+import { commandLink } from '../commandIds';
 
 /** Audit logs must often be kept for a year or more, so shorter retention gets a warning. */
 const shortRetentionDays = 365;
@@ -68,13 +69,7 @@ export function noLogsItem(node: NoLogsNode): vscode.TreeItem {
   item.description = sentence;
   item.tooltip = `${label} ${sentence}`;
   item.accessibilityInformation = { label: item.tooltip };
-  if (node.reason === 'check') {
-    item.command = {
-      command: 'cloudhsm.checkLogs',
-      title: label,
-      arguments: [node.parent],
-    };
-  }
+  if (node.reason === 'check') item.command = commandLink(label, 'cloudhsm.checkLogs', node.parent);
   return item;
 }
 

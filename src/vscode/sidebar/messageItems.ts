@@ -4,6 +4,7 @@ import { regionsToSearch } from '../../sources/cloudwatch/regions';
 import { defaultLogGroupPrefix } from '../../sources/connections/connection';
 import { icon } from './itemText';
 import type { ActionNode, MessageNode } from './nodes';
+import { commandLink } from '../commandIds';
 
 /** The label and icon of each command that a row can run. */
 const actions: Readonly<Record<ActionNode['command'], readonly [string, string]>> = {
@@ -65,7 +66,7 @@ export function actionItem({ command, message }: ActionNode): vscode.TreeItem {
   item.tooltip = message && messageTexts(message)[1];
   item.accessibilityInformation = { label: title };
   const argument = command === 'openManual' ? 'permissions' : message;
-  item.command = { command: `cloudhsm.${command}`, title, arguments: argument ? [argument] : [] };
+  item.command = commandLink(title, `cloudhsm.${command}`, ...(argument ? [argument] : []));
   return item;
 }
 

@@ -7,6 +7,7 @@ import { actionItem, messageItem } from './messageItems';
 import { streamState } from './resourceState';
 import type { ConnectionNode, EndpointNode, FilterNode, MoreNode, Node, StreamNode } from './nodes';
 import { type TreeTimeFormat, setAccessibleLabel, icon } from './itemText';
+import { commandLink } from '../commandIds';
 
 /** Renders a node. Names are untrusted and always shown as plain text. */
 export function treeItem(
@@ -101,7 +102,7 @@ function connectionItem(node: ConnectionNode): vscode.TreeItem {
   );
   item.contextValue = aws === undefined ? 'sample' : 'connection';
   if (aws === undefined)
-    item.command = { command: 'cloudhsm.showSample', title: vscode.l10n.t('Explore') };
+    item.command = commandLink(vscode.l10n.t('Explore'), 'cloudhsm.showSample');
   item.iconPath = icon(aws === undefined ? 'beaker' : 'cloud');
   item.description =
     aws === undefined
@@ -189,21 +190,13 @@ function filterItem(node: FilterNode): vscode.TreeItem {
   item.description = vscode.l10n.t('{0} found', node.count);
   item.tooltip = vscode.l10n.t('Only names with this text are shown. Click to change it.');
   setAccessibleLabel(item);
-  item.command = {
-    command: 'cloudhsm.filterNames',
-    title: vscode.l10n.t('Filter by Name'),
-    arguments: [node],
-  };
+  item.command = commandLink(vscode.l10n.t('Filter by Name'), 'cloudhsm.filterNames', node);
   return item;
 }
 
 function moreItem(node: MoreNode): vscode.TreeItem {
   const item = new vscode.TreeItem(vscode.l10n.t('Load more…'));
   item.iconPath = icon('ellipsis');
-  item.command = {
-    command: 'cloudhsm.loadMore',
-    title: vscode.l10n.t('Load more'),
-    arguments: [node],
-  };
+  item.command = commandLink(vscode.l10n.t('Load more'), 'cloudhsm.loadMore', node);
   return item;
 }

@@ -9,6 +9,7 @@ import { baseName } from '../../documents/files/tabName';
 import { plainLabel } from '../../editor/plainLabel';
 import { showResult } from '../record/verify';
 import { pickItem } from '../../prompts';
+import { executeCommand } from '../../commandIds';
 
 /**
  * Says where a report and its checkpoint were saved, and offers to show the report rendered.
@@ -82,7 +83,7 @@ async function askForReviews(incidents: readonly Incident[]): Promise<void> {
     });
     if (picked === undefined) return;
     const { incident } = picked;
-    const isDone = await vscode.commands.executeCommand('cloudhsm.addException', [incident]);
+    const isDone = await executeCommand('cloudhsm.addException', [incident]);
     if (isDone === true) items = items.filter((item) => item !== picked);
   }
 }

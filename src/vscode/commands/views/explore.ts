@@ -35,6 +35,7 @@ import {
 import { openText } from './openAsText';
 import { textUris } from '../../openTexts';
 import { firstItem } from '../../../sources/listPage';
+import { executeCommand } from '../../commandIds';
 
 // Searches, filters, ranges, merges and tails are explorer states. Each command here sets one.
 
@@ -144,8 +145,7 @@ export const explore = (context: Context) => async (one?: Chosen, selected?: unk
   const chosen = logs.length > 0 ? logs : await askForLogs(context);
   // The explorer shows CloudTrail's calls only beside audit events.
   if (!chosen.every(isTrailFile)) await showLogs(context, chosen);
-  else
-    for (const file of chosen) await vscode.commands.executeCommand('cloudhsm.openTrailFile', file);
+  else for (const file of chosen) await executeCommand('cloudhsm.openTrailFile', file);
 };
 
 /** Fetches and decodes the selected streams, or asks for one. */
@@ -268,5 +268,5 @@ export const offerExplorer: CommandFactory =
         );
     const open = vscode.l10n.t('Open Log Decoded');
     const choice = await vscode.window.showInformationMessage(withoutLinks(message), open);
-    if (choice === open) await vscode.commands.executeCommand('cloudhsm.explore', uri);
+    if (choice === open) await executeCommand('cloudhsm.explore', uri);
   };

@@ -1,5 +1,6 @@
 import type { ExplorerTab } from '../../explorer/explorerTab';
 import type { CommandFactory } from '../context';
+import type { CommandId } from '../../commandIds';
 
 function item(chosen: Parameters<ExplorerTab['runMenuItem']>[0]): CommandFactory {
   return (context) => () => context.activeExplorer()?.runMenuItem(chosen);
@@ -18,4 +19,4 @@ export const rowMenuCommands = {
   'cloudhsm.row.showSurrounding': item({ kind: 'around' }),
   'cloudhsm.row.copy': item({ kind: 'copy' }),
   'cloudhsm.row.copyLink': item({ kind: 'copyLink' }),
-};
+} satisfies Partial<Record<CommandId, CommandFactory>>;

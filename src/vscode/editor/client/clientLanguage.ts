@@ -8,6 +8,7 @@ import { describeClientFailure } from '../../../log/client/describeClientFailure
 import { decodeClientLines } from '../../../log/client/lines/decodeClientLine';
 import { isLinkable } from '../../../log/client/links/clientMentions';
 import { plainLabel } from '../plainLabel';
+import { commandLink } from '../../commandIds';
 
 /** Actions are asked for at each move of the cursor, and a line may be a whole JSON document. */
 const maxActionLength = 1 << 14;
@@ -40,7 +41,7 @@ function auditLogActions(document: vscode.TextDocument, range: vscode.Range): vs
   const title = vscode.l10n.t('Show Beside the Audit Log…');
   const action = new vscode.CodeAction(title, vscode.CodeActionKind.QuickFix);
   const line = new vscode.Location(document.uri, range);
-  action.command = { title, command: 'cloudhsm.mergeLogs', arguments: [line] };
+  action.command = commandLink(title, 'cloudhsm.mergeLogs', line);
   return [action];
 }
 

@@ -1,8 +1,9 @@
 import * as vscode from 'vscode';
 import type { TrailLookup } from './trailHover';
+import { commandLink, type CommandId } from '../../commandIds';
 
 /** Opens a log stream at its start or end. Takes a `TrailStreamLink`. */
-export const openTrailStreamCommand = 'cloudhsm.openTrailStream';
+export const openTrailStreamCommand: CommandId = 'cloudhsm.openTrailStream';
 
 /** A log stream that an event begins or ends. */
 export interface TrailStreamLink {
@@ -25,21 +26,13 @@ export class TrailLens implements vscode.CodeLensProvider {
       if (event?.stream === undefined) return [];
       const { cluster, hsm, end } = event.stream;
       const { time } = event;
-      const link: TrailStreamLink = {
-        document: document.uri.toString(),
-        cluster,
-        hsm,
-        end,
-        time,
-      };
+      const link: TrailStreamLink = { document: document.uri.toString(), cluster, hsm, end, time };
       const title =
         end === 'begins'
           ? vscode.l10n.t('Open stream {0}, which begins here', hsm)
           : vscode.l10n.t('Open stream {0}, which ends here', hsm);
       const range = new vscode.Range(line, 0, line, 0);
-      return [
-        new vscode.CodeLens(range, { title, command: openTrailStreamCommand, arguments: [link] }),
-      ];
+      return new vscode.CodeLens(range, commandLink(title, openTrailStreamCommand, link));
     });
   }
 }

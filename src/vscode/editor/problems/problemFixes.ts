@@ -3,6 +3,7 @@ import type { FetchedLookup, FetchedDocument } from '../endLenses';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { FindingDiagnostic } from './findingDiagnostic';
 import { partlyLoaded, problemCode, problemSource, uncheckedExcerpt } from './problemSource';
+import { commandLink, type CommandId } from '../../commandIds';
 
 /** Problems that retrying an incomplete fetch may resolve. */
 const resolvedByRetry: readonly string[] = [
@@ -35,20 +36,13 @@ export class ProblemFixes implements vscode.CodeActionProvider {
     const way = fetched && fetchCommand(fetched);
     const ofFindings = diagnostics
       .filter((problem) => problem instanceof FindingDiagnostic)
-      .flatMap((problem) => [
-        ...reviewFix(problem),
-        action(vscode.l10n.t('Add an exception to “{0}”…', problem.finding.rule.id), problem, {
-          command: 'cloudhsm.addException',
-          arguments: [{ finding: problem.finding }],
-        }),
-        hideFix(uri, problem),
-      ]);
+      .flatMap((problem) => [...reviewFix(problem), exceptionFix(problem), hideFix(uri, problem)]);
     const ofChecks = own.flatMap((problem) => {
       const code = problemCode(problem);
       if (code === uncheckedExcerpt) return [wholeLogFix(uri, problem), hideFix(uri, problem)];
       const fetch =
         way?.resolves.includes(code) === true
-          ? action(way.title, problem, { command: way.command, arguments: [uri] })
+          ? action(problem, commandLink(way.title, way.command, uri))
           : undefined;
       const again =
         fetched && code === 'sequence-gap' ? this.refetchFix(document, problem) : undefined;
@@ -58,7 +52,8 @@ export class ProblemFixes implements vscode.CodeActionProvider {
         ...(fetch ? [fetch] : []),
         ...(again ? [again] : []),
         hideFix(uri, problem),
-        action(vscode.l10n.t('Change what “{0}” counts as…', code), problem, {
+        action(problem, {
+          title: vscode.l10n.t('Change what “{0}” counts as…', code),
           command: 'workbench.action.openSettings',
           arguments: ['cloudhsm.check.rules'],
         }),
@@ -81,10 +76,8 @@ export class ProblemFixes implements vscode.CodeActionProvider {
     });
     const part = { from: Math.floor(Math.min(...times)), to: Math.floor(Math.max(...times)) + 1 };
     if (isNaN(part.from)) return undefined;
-    return action(vscode.l10n.t('Fetch the time of this gap again'), problem, {
-      command: 'cloudhsm.fetchGap',
-      arguments: [document.uri, part],
-    });
+    const title = vscode.l10n.t('Fetch the time of this gap again');
+    return action(problem, commandLink(title, 'cloudhsm.fetchGap', document.uri, part));
   }
 }
 
@@ -92,11 +85,17 @@ function reviewFix(problem: FindingDiagnostic): readonly vscode.CodeAction[] {
   const { incident } = problem;
   if (incident === undefined) return [];
   const title = vscode.l10n.t('Mark incident {0} as reviewed…', incident.id);
-  return [action(title, problem, { command: 'cloudhsm.addException', arguments: [[incident]] })];
+  return [action(problem, commandLink(title, 'cloudhsm.addException', [incident]))];
+}
+
+function exceptionFix(problem: FindingDiagnostic): vscode.CodeAction {
+  const title = vscode.l10n.t('Add an exception to “{0}”…', problem.finding.rule.id);
+  return action(problem, commandLink(title, 'cloudhsm.addException', { finding: problem.finding }));
 }
 
 /** A command that fetches more events, and the problems it may resolve. */
 interface FetchCommand extends vscode.Command {
+  readonly command: CommandId;
   readonly resolves: readonly string[];
 }
 
@@ -120,27 +119,19 @@ function fetchCommand({ hasOlder, isRange, missing }: FetchedDocument): FetchCom
 }
 
 function wholeLogFix(uri: vscode.Uri, problem: vscode.Diagnostic): vscode.CodeAction {
-  return action(vscode.l10n.t('Check as a whole log'), problem, {
-    command: 'cloudhsm.checkWholeLog',
-    arguments: [uri],
-  });
+  const title = vscode.l10n.t('Check as a whole log');
+  return action(problem, commandLink(title, 'cloudhsm.checkWholeLog', uri));
 }
 
 function hideFix(uri: vscode.Uri, problem: vscode.Diagnostic): vscode.CodeAction {
   const code = problemCode(problem);
-  return action(vscode.l10n.t('Hide “{0}” in this file', code), problem, {
-    command: 'cloudhsm.hideProblems',
-    arguments: [uri, code],
-  });
+  const title = vscode.l10n.t('Hide “{0}” in this file', code);
+  return action(problem, commandLink(title, 'cloudhsm.hideProblems', uri, code));
 }
 
-function action(
-  title: string,
-  problem: vscode.Diagnostic,
-  command: Omit<vscode.Command, 'title'>,
-): vscode.CodeAction {
-  const made = new vscode.CodeAction(title, vscode.CodeActionKind.QuickFix);
-  made.diagnostics = [problem];
-  made.command = { title, ...command };
-  return made;
+function action(problem: vscode.Diagnostic, command: vscode.Command): vscode.CodeAction {
+  const fix = new vscode.CodeAction(command.title, vscode.CodeActionKind.QuickFix);
+  fix.diagnostics = [problem];
+  fix.command = command;
+  return fix;
 }

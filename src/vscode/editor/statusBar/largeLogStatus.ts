@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import { activeTabUri } from '../../openTexts';
+import type { CommandId } from '../../commandIds';
 
 /**
  * Offers the explorer in the status bar while the active log is too large for extensions. A
@@ -24,7 +25,7 @@ export class LargeLogStatus implements vscode.Disposable {
       label: vscode.l10n.t('Large audit log: explore it'),
       role: 'button',
     };
-    this.item.command = 'cloudhsm.openLargeLog';
+    this.item.command = 'cloudhsm.openLargeLog' satisfies CommandId;
     this.subscription = vscode.Disposable.from(
       vscode.window.tabGroups.onDidChangeTabs(() => this.update()),
       vscode.window.tabGroups.onDidChangeTabGroups(() => this.update()),
