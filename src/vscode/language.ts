@@ -28,8 +28,8 @@ import { Problems, type Excerpts, type ProblemRules } from './editor/problems/pr
 import { References } from './editor/references/references';
 import { SelectionStatus } from './editor/statusBar/selectionStatus';
 import { colourLegend, ViewportColours } from './editor/viewportColours';
-import { TrailHover, type TrailLookup } from './editor/decoded/trailHover';
-import { TrailLens } from './editor/decoded/trailLens';
+import { TrailHover } from './editor/decoded/trailHover';
+import { TrailLens, type TrailLookup } from './editor/decoded/trailLens';
 import { WorkspaceSymbols } from './editor/symbols/workspaceSymbols';
 import { QueryCompletion, QueryLenses } from './queries/queryProviders';
 import { ResultColours, ResultDefinitions } from './queries/resultProviders';

@@ -23,6 +23,11 @@ export function openDocument(uri: vscode.Uri): vscode.TextDocument | undefined {
   return vscode.workspace.textDocuments.find((open) => !open.isClosed && sameUri(open.uri, uri));
 }
 
+/** The range between two offsets. */
+export function rangeBetween(document: vscode.TextDocument, from: number, to: number) {
+  return new vscode.Range(document.positionAt(from), document.positionAt(to));
+}
+
 /** Calls back for each document that is open now, opens later or changes its language. */
 export function onEachDocument(look: (document: vscode.TextDocument) => void): vscode.Disposable {
   const subscription = vscode.workspace.onDidOpenTextDocument(look);

@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { waitFor } from './openTexts';
 
 /** A page that has not answered by then is not waited for. */
 const maxEchoMs = 1000;
@@ -14,10 +15,7 @@ export function expectEchoes(panel: vscode.WebviewPanel): vscode.Disposable {
 export function echo(): Thenable<unknown> {
   const webview = [...panels].find(({ active }) => active)?.webview;
   if (webview === undefined) return vscode.commands.executeCommand('noop');
-  let listener: vscode.Disposable;
-  return new Promise<void>((resolve) => {
-    listener = webview.onDidReceiveMessage(({ type }) => type === 'echo' && resolve());
-    void webview.postMessage({ type: 'echo' });
-    setTimeout(resolve, maxEchoMs);
-  }).finally(() => void listener.dispose());
+  const echoed = waitFor(webview.onDidReceiveMessage, maxEchoMs, ({ type }) => type === 'echo');
+  void webview.postMessage({ type: 'echo' });
+  return echoed;
 }

@@ -72,6 +72,11 @@ export function createPick<Item extends vscode.QuickPickItem>(
   return pick;
 }
 
+/** Shows the dialog for opening files or folders. Empty on Cancel. */
+export async function pickFiles(options: vscode.OpenDialogOptions): Promise<readonly vscode.Uri[]> {
+  return (await withKeyboard(() => vscode.window.showOpenDialog(options))) ?? [];
+}
+
 /** Asks in a modal dialog. False on Cancel or Escape. */
 export async function confirm(question: string, detail: string, yes: string): Promise<boolean> {
   return (await vscode.window.showWarningMessage(question, { modal: true, detail }, yes)) === yes;

@@ -7,7 +7,7 @@ import { ambiguousTimeMessage } from '../../log/time/ambiguousTimes';
 import { baseName } from '../documents/files/tabName';
 import { insightsLanguage } from '../editor/languages';
 import { plainLabel } from '../editor/plainLabel';
-import { hasMistakes, rangeBetween } from '../queries/queryDocuments';
+import { hasMistakes } from '../queries/queryDocuments';
 import { type ClusterNode, connectionOf } from '../sidebar/nodes';
 import { systemClock } from '../../sources/clock';
 import { HumanError } from '../../sources/humanError';
@@ -35,6 +35,7 @@ import { type ShowProgress, withCancellableProgress } from './progress';
 import { pickCluster } from './pickers/clusterPick';
 import { orWarn } from './errorReporting';
 import { confirm, pickItem } from '../prompts';
+import { rangeBetween } from '../openTexts';
 
 /** The range of a new query, as text and in ms. */
 const firstRange = { typed: '7d', length: 7 * 86_400_000 };
@@ -271,7 +272,7 @@ export const chooseQueryRange: CommandFactory = (context) => async () => {
   if (place === undefined) {
     edit.insert(document.uri, new vscode.Position(0, 0), `# range: ${text}\n`);
   } else {
-    const value = rangeBetween(document, place);
+    const value = rangeBetween(document, place.from, place.to);
     edit.replace(document.uri, value, place.to === place.from ? ` ${text}` : text);
   }
   await vscode.workspace.applyEdit(edit);

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { decodedAddress } from '../documents/asText/decodedAddress';
+import { sourceUrisOf } from '../documents/asText/decodedAddress';
 import { keepingCursors, keepingPlaces } from '../documents/readingPlaces';
 import { streamAddress } from '../documents/streams/streamAddress';
 import type { StreamDocuments } from '../documents/streams/streamDocuments';
@@ -224,7 +224,7 @@ async function gapAtCursor(): Promise<readonly [vscode.Uri, TimeRange]> {
 /** The streams behind `target` or the active editor, whether raw, decoded or merged. */
 function fetchedTargets(streams: StreamDocuments, target: vscode.Uri | undefined): vscode.Uri[] {
   const shown = target ?? vscode.window.activeTextEditor?.document.uri;
-  const uris = shown === undefined ? [] : (decodedAddress(shown)?.sources ?? [shown]);
+  const uris = shown === undefined ? [] : sourceUrisOf(shown);
   const targets = uris.filter((uri) => streams.get(uri) !== undefined);
   if (targets.length === 0)
     throw new HumanError(vscode.l10n.t('Open a log stream from the CloudHSM sidebar first.'));

@@ -3,7 +3,7 @@ import { getOrAdd } from '../../log/maps';
 import { isSameList, type NamedListing } from '../../log/listings/listing';
 import { sampleConnectionName } from '../../sources/connections/connection';
 import { textUris } from '../openTexts';
-import { decodedAddress } from './asText/decodedAddress';
+import { sourceUrisOf } from './asText/decodedAddress';
 import { FolderListings } from './folderListings';
 import { streamAddress } from './streams/streamAddress';
 import type { KnownListings } from './knownListings';
@@ -69,8 +69,7 @@ export class LogListings implements vscode.Disposable {
   private forgetClosed(): void {
     const documents = vscode.workspace.textDocuments.filter(({ isClosed }) => !isClosed);
     const open = [...documents.map(({ uri }) => uri), ...textUris()];
-    const logs = open.flatMap((uri) => decodedAddress(uri)?.sources ?? uri);
-    const wanted = new Set(logs.map((log) => parentOf(log).toString()));
+    const wanted = new Set(open.flatMap(sourceUrisOf).map((log) => parentOf(log).toString()));
     for (const [key, folder] of this.folders) {
       if (wanted.has(key)) continue;
       folder.dispose();

@@ -2,6 +2,7 @@
 import * as vscode from 'vscode';
 import { eventClue, eventReach, knownNameAt } from '../../log/embedded/eventClue';
 import type { Extent } from '../../log/embedded/mappedText';
+import { rangeBetween } from '../openTexts';
 
 /** A text that goes `eventReach` beyond the extent that is wanted. */
 export interface Piece extends Extent {
@@ -52,15 +53,13 @@ export function visiblePieces({ document, visibleRanges }: vscode.TextEditor): r
 }
 
 function cutPiece(document: vscode.TextDocument, { start, end }: Extent): Piece {
-  const rangeBetween = (from: number, to: number): vscode.Range =>
-    new vscode.Range(document.positionAt(from), document.positionAt(to));
-  const range = rangeBetween(start - eventReach, end + eventReach);
+  const range = rangeBetween(document, start - eventReach, end + eventReach);
   // A position cannot stand between CR and LF, so the start may have moved.
   const offset = document.offsetAt(range.start);
   return {
     text: document.getText(range),
     start: start - offset,
     end: end - offset,
-    rangeOf: (extent) => rangeBetween(offset + extent.start, offset + extent.end),
+    rangeOf: (extent) => rangeBetween(document, offset + extent.start, offset + extent.end),
   };
 }

@@ -1,28 +1,13 @@
 import * as vscode from 'vscode';
 import { knownNameAt } from '../../log/embedded/eventClue';
 import { type Piece, pieceWithClue } from './documentPieces';
-import { auditLanguage, clientLanguage, decodedLanguage, isOwnLanguage } from './languages';
-
-/** The documents that can get the menus of a log. The names serve files whose language another extension decides. */
-const searched: vscode.DocumentSelector = [
-  'json',
-  'jsonc',
-  'jsonl',
-  'csv',
-  'tsv',
-  'markdown',
-  'log',
-  'plaintext',
-  { pattern: '**/*.{json,jsonl,ndjson,csv,CSV,tsv,md,log,LOG,txt}' },
-];
-
-/** Characters to scan for events when a document opens. */
-export const headLength = 1 << 18;
-
-/** Whether a document may hold events, and has none of our languages. */
-export function mayHoldEvents(document: vscode.TextDocument): boolean {
-  return !isOwnLanguage(document.languageId) && vscode.languages.match(searched, document) > 0;
-}
+import {
+  auditLanguage,
+  clientLanguage,
+  decodedLanguage,
+  headLength,
+  mayHoldEvents,
+} from './languages';
 
 /** Gives hovers and the menus of a log to documents that hold events but keep their own language. */
 export class EventDocuments implements vscode.HoverProvider {

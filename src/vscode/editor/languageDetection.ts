@@ -1,9 +1,14 @@
 import * as vscode from 'vscode';
 import { hasEventClue } from '../../sources/files/packedClue';
-import { headLength, mayHoldEvents } from './eventDocuments';
 import { nextTurn } from '../lazy';
-import { auditLanguage, clientLanguage, isOwnLanguage } from './languages';
-import { onEachDocument } from '../openTexts';
+import {
+  auditLanguage,
+  clientLanguage,
+  headLength,
+  isOwnLanguage,
+  mayHoldEvents,
+} from './languages';
+import { onEachDocument, rangeBetween } from '../openTexts';
 
 /** Characters to scan for client lines, which may follow a lot of application output. */
 const clientHeadLength = 1 << 20;
@@ -91,8 +96,8 @@ export class LanguageDetection implements vscode.Disposable {
     // Keep the rest out of activation: the first read of the settings takes milliseconds.
     await nextTurn();
     const mayChange = mayBeRaw(document) && !this.chosen.includes(document.uri.toString());
-    const end = document.positionAt(mayChange ? clientHeadLength : headLength);
-    const text = document.getText(new vscode.Range(document.positionAt(0), end));
+    const length = mayChange ? clientHeadLength : headLength;
+    const text = document.getText(rangeBetween(document, 0, length));
     const mayBeLog = mayChange && (rawClue.test(text) || clientClue.test(text));
     const hasClue = hasEventClue(text);
     if ((!mayBeLog && !hasClue) || !this.host.enabled.valueFor(document.uri)) return;

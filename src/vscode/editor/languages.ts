@@ -1,4 +1,4 @@
-import type * as vscode from 'vscode';
+import * as vscode from 'vscode';
 
 /** The language of audit logs, as package.json declares it. */
 export const auditLanguage = 'cloudhsm-audit';
@@ -26,4 +26,25 @@ export const trailLanguage = 'cloudhsm-trail';
 
 export function isOwnLanguage(languageId: string): boolean {
   return languageId.startsWith('cloudhsm-');
+}
+
+/** The documents that can get the menus of a log. The names serve files whose language another extension decides. */
+const searched: vscode.DocumentSelector = [
+  'json',
+  'jsonc',
+  'jsonl',
+  'csv',
+  'tsv',
+  'markdown',
+  'log',
+  'plaintext',
+  { pattern: '**/*.{json,jsonl,ndjson,csv,CSV,tsv,md,log,LOG,txt}' },
+];
+
+/** Characters to scan for events when a document opens. */
+export const headLength = 1 << 18;
+
+/** Whether a document may hold events, and has none of our languages. */
+export function mayHoldEvents(document: vscode.TextDocument): boolean {
+  return !isOwnLanguage(document.languageId) && vscode.languages.match(searched, document) > 0;
 }

@@ -7,10 +7,9 @@ import {
   runnableQuery,
   type HeaderError,
   type RunnableQuery,
-  type Offsets,
 } from '../../sources/insights/queryDocument';
 import type { FindSource } from '../documents/streams/streamDocuments';
-import { onEachDocument } from '../openTexts';
+import { onEachDocument, rangeBetween } from '../openTexts';
 import { problemAt } from '../editor/problems/problemSource';
 
 /** Diagnostics and scan estimates for open query documents. */
@@ -54,8 +53,8 @@ export class QueryDocuments implements vscode.Disposable {
   mark(document: vscode.TextDocument, mistakes: readonly HeaderError[]): void {
     this.mistakes.set(
       document.uri,
-      mistakes.map(({ message, place }) =>
-        problemAt(rangeBetween(document, place), message, vscode.DiagnosticSeverity.Error),
+      mistakes.map(({ message, place: { from, to } }) =>
+        problemAt(rangeBetween(document, from, to), message, vscode.DiagnosticSeverity.Error),
       ),
     );
   }
@@ -104,8 +103,4 @@ export function hasMistakes(
 
 function keyOf(connection: string, logGroup: string): string {
   return JSON.stringify([connection, logGroup]);
-}
-
-export function rangeBetween(document: vscode.TextDocument, { from, to }: Offsets): vscode.Range {
-  return new vscode.Range(document.positionAt(from), document.positionAt(to));
 }

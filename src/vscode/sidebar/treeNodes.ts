@@ -16,7 +16,7 @@ import {
   type StreamNode,
   listOf,
 } from './nodes';
-import { nodeId } from './treeItems';
+import { connectionId, nodeId } from './treeItems';
 
 interface TreeNodesOptions {
   /** The source of a connection or of the sample; throws `HumanError`. */
@@ -43,7 +43,6 @@ export class TreeNodes {
   /** @param aws undefined for the sample */
   connection(name: string, aws: AwsConnection | undefined): ConnectionNode {
     const { source, favourites, report } = this.options;
-    const id = JSON.stringify([name]);
     const node: ConnectionNode = {
       kind: 'connection',
       name,
@@ -57,7 +56,7 @@ export class TreeNodes {
         nameOf: ({ cluster }) => cluster.name,
         keyOf: ({ cluster }) => cluster.logGroup,
         favourites: () => favourites.under(node),
-        filter: this.filters.get(id),
+        filter: this.filters.get(connectionId(name)),
         report,
       }),
       facts: new ClusterFactsList(() => source(name).health?.(), report),

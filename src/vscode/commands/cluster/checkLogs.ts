@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { noLogsUri, type NoLogsAddress } from '../../documents/cluster/noLogsAddress';
+import { noLogsUri } from '../../documents/cluster/noLogsAddress';
 import type { ClusterNode, ConnectionNode } from '../../sidebar/nodes';
 import { defaultLogGroupPrefix } from '../../../sources/connections/connection';
 import type { CommandFactory, Context } from '../context';
@@ -10,6 +10,7 @@ import { pickConnectionRow } from '../pickers/rowPick';
 import { plainLabel } from '../../editor/plainLabel';
 import { orWarn } from '../errorReporting';
 import { healthOf } from '../../../sources/logSource';
+import type { ClusterAddress } from '../../documents/explorerAddress';
 
 /** Checks why a cluster has no logs, step by step, and shows the report. */
 export const checkLogs: CommandFactory =
@@ -28,7 +29,7 @@ export const checkLogs: CommandFactory =
 async function askedAddress(
   context: Context,
   node: ClusterNode | ConnectionNode | undefined,
-): Promise<NoLogsAddress | undefined> {
+): Promise<ClusterAddress | undefined> {
   if (node?.kind === 'cluster') {
     return { connection: node.connection.name, logGroup: node.cluster.logGroup };
   }

@@ -12,7 +12,7 @@ import type { CommandFactory } from '../context';
 import { showAt } from '../goTo/showAt';
 import { withCancellableProgress } from '../progress';
 import { pickConnectionRow, pickListRow } from '../pickers/rowPick';
-import { withKeyboard } from '../../prompts';
+import { pickFiles } from '../../prompts';
 
 /** Opens the CloudTrail events of a cluster or a whole connection, one line per event. */
 export const openTrail: CommandFactory =
@@ -55,15 +55,15 @@ function trailInEditor(): vscode.Uri | undefined {
 }
 
 async function askForFile(): Promise<vscode.Uri | undefined> {
-  const options = {
+  const [file] = await pickFiles({
     title: vscode.l10n.t('Open CloudTrail records decoded'),
     openLabel: vscode.l10n.t('Open Decoded'),
     filters: {
       [vscode.l10n.t('CloudTrail records')]: ['json', 'gz', 'jsonl', 'ndjson', 'log', 'txt'],
       [vscode.l10n.t('All files')]: ['*'],
     },
-  };
-  return (await withKeyboard(() => vscode.window.showOpenDialog(options)))?.[0];
+  });
+  return file;
 }
 
 const dayMs = 24 * 60 * 60 * 1000;

@@ -13,7 +13,7 @@ import { withCancellableProgress } from '../progress';
 import { shownSafety } from '../record/shownSafety';
 import { rawSources } from './rawSource';
 import { openDocument } from '../../openTexts';
-import { withKeyboard } from '../../prompts';
+import { pickFiles } from '../../prompts';
 
 /** Writes the raw logs, their decoded events, a manifest and checksums to a new folder. */
 export const exportEvidence: CommandFactory = (context) => async () => {
@@ -62,16 +62,14 @@ export const exportEvidence: CommandFactory = (context) => async () => {
 };
 
 async function askForFolder(defaultUri: vscode.Uri): Promise<vscode.Uri | undefined> {
-  const folders = await withKeyboard(() =>
-    vscode.window.showOpenDialog({
-      title: vscode.l10n.t('Export evidence into a new folder in'),
-      openLabel: vscode.l10n.t('Export Here'),
-      canSelectFiles: false,
-      canSelectFolders: true,
-      defaultUri,
-    }),
-  );
-  return folders?.[0];
+  const [folder] = await pickFiles({
+    title: vscode.l10n.t('Export evidence into a new folder in'),
+    openLabel: vscode.l10n.t('Export Here'),
+    canSelectFiles: false,
+    canSelectFolders: true,
+    defaultUri,
+  });
+  return folder;
 }
 
 /** `cloudhsm-evidence-20260312T031207Z`: valid on every file system. */

@@ -4,7 +4,7 @@ import { isEmptyListing } from '../../../log/listings/readListing';
 import { withoutLinks } from '../../../log/text/withoutLinks';
 import { HumanError } from '../../../sources/humanError';
 import { readAddedFile } from '../../documents/addedListings';
-import { withKeyboard } from '../../prompts';
+import { pickFiles } from '../../prompts';
 import type { CommandFactory } from '../context';
 import { showState } from '../views/explore';
 
@@ -15,14 +15,12 @@ export const addListing: CommandFactory = (context) => async () => {
     throw new HumanError(
       vscode.l10n.t('Explore the cluster or its logs first, then add the list.'),
     );
-  const files = await withKeyboard(() =>
-    vscode.window.showOpenDialog({
-      title: vscode.l10n.t('Add the Output of “key list” or “user list”'),
-      openLabel: vscode.l10n.t('Add'),
-      canSelectMany: true,
-    }),
-  );
-  const listings = (files ?? []).map(({ fsPath }) => readAddedFile(fsPath));
+  const files = await pickFiles({
+    title: vscode.l10n.t('Add the Output of “key list” or “user list”'),
+    openLabel: vscode.l10n.t('Add'),
+    canSelectMany: true,
+  });
+  const listings = files.map(({ fsPath }) => readAddedFile(fsPath));
   const usable = listings.filter((listing) => !isEmptyListing(listing));
   for (const { file } of usable) await context.listings.add(logs, file);
   const hasUsers = usable.some(({ users }) => users.length > 0);

@@ -8,7 +8,7 @@ import { plainLabel } from '../../editor/plainLabel';
 import type { Context } from '../context';
 import { folderOf } from '../export/exportTarget';
 import { memoryKey, type VerifiedLogs } from './verifiedLogs';
-import { pickItem, withKeyboard } from '../../prompts';
+import { pickFiles, pickItem } from '../../prompts';
 
 /** The last one that was `used`, and the checkpoint that was `written` with the last report. */
 type Role = 'used' | 'written';
@@ -94,16 +94,13 @@ export async function askForReference(
   for (;;) {
     const { reference, isFolder } = (await pickItem(items, { title, placeHolder })) ?? {};
     if (isFolder === undefined) return reference;
-    const [chosen] =
-      (await withKeyboard(() =>
-        vscode.window.showOpenDialog({
-          title,
-          openLabel: vscode.l10n.t('Verify'),
-          canSelectFiles: !isFolder,
-          canSelectFolders: isFolder,
-          defaultUri: folderOf(logs.files[0]),
-        }),
-      )) ?? [];
+    const [chosen] = await pickFiles({
+      title,
+      openLabel: vscode.l10n.t('Verify'),
+      canSelectFiles: !isFolder,
+      canSelectFolders: isFolder,
+      defaultUri: folderOf(logs.files[0]),
+    });
     if (!isForReport) return chosen;
     if (chosen === undefined) continue;
     if (await isUsable(chosen)) return chosen;

@@ -12,8 +12,7 @@ import type { DecodedAddress } from '../../documents/asText/decodedAddress';
 import { clusterUri } from '../../documents/explorerAddress';
 import { baseName } from '../../documents/files/tabName';
 import { pieceWithClue } from '../../editor/documentPieces';
-import { mayHoldEvents } from '../../editor/eventDocuments';
-import { clientLanguage, isAudit } from '../../editor/languages';
+import { clientLanguage, isAudit, mayHoldEvents } from '../../editor/languages';
 import type { TabRequest } from '../../explorer/tabRequest';
 import { ReadAction } from '../../../answers/reading/readableLogs';
 import { clientLineId } from '../../../answers/explorerModel/client/clientTimeline';
@@ -33,7 +32,7 @@ import {
   isTrailFile,
 } from './explorerTarget';
 import { openText } from './openAsText';
-import { textUris } from '../../openTexts';
+import { sameUri, textUris } from '../../openTexts';
 import { firstItem } from '../../../sources/listPage';
 import { executeCommand } from '../../commandIds';
 
@@ -125,7 +124,7 @@ function mergedAddress(chosen: readonly Chosen[]): DecodedAddress {
 }
 
 function isSame(chosen: Chosen, uri: vscode.Uri): boolean {
-  return chosen instanceof vscode.Uri && chosen.toString() === uri.toString();
+  return chosen instanceof vscode.Uri && sameUri(chosen, uri);
 }
 
 function leadingTo(state: State): CommandFactory {

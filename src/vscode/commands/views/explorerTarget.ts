@@ -24,7 +24,8 @@ import { activeFile } from '../activeLog';
 import type { Context } from '../context';
 import { pickClusterRow } from '../pickers/rowPick';
 import { statOf } from '../../documents/files/atomicFiles';
-import { pickItem, withKeyboard } from '../../prompts';
+import { pickFiles, pickItem } from '../../prompts';
+import { sameUri } from '../../openTexts';
 
 /** The argument that a menu passes to a command. */
 export type Chosen = vscode.Uri | ClusterNode | StreamNode;
@@ -52,7 +53,7 @@ export function rowUri(row: ClusterNode | StreamNode): vscode.Uri {
 export async function explorerTarget({ sources, search }: DecodedAddress): Promise<ExplorerTarget> {
   const parts = sources.map(partOfWhole);
   const [first] = parts;
-  if (first === undefined || parts.some(({ uri }) => uri.toString() !== first.uri.toString())) {
+  if (first === undefined || parts.some(({ uri }) => !sameUri(uri, first.uri))) {
     return { uri: logsUri(mergedSources(sources)), search };
   }
   const streams = [...new Set(parts.flatMap(({ stream }) => stream ?? []))];
@@ -166,15 +167,11 @@ export async function askForLogs(
     { label: vscode.l10n.t('A Cluster…'), ask: () => pickClusterRow(context, title) },
     {
       label: vscode.l10n.t('Files…'),
-      ask: () =>
-        withKeyboard(() => vscode.window.showOpenDialog({ title, filters, canSelectMany: true })),
+      ask: () => pickFiles({ title, filters, canSelectMany: true }),
     },
     {
       label: vscode.l10n.t('All Logs in a Folder…'),
-      ask: () =>
-        withKeyboard(() =>
-          vscode.window.showOpenDialog({ title, canSelectFolders: true, canSelectFiles: false }),
-        ),
+      ask: () => pickFiles({ title, canSelectFolders: true, canSelectFiles: false }),
     },
   ];
   const choice = await pickItem(choices, { title });

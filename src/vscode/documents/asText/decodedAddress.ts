@@ -49,6 +49,11 @@ export function decodedAddress(uri: vscode.Uri): DecodedAddress | undefined {
     : { sources, search };
 }
 
+/** The URIs of the logs in a tab: the sources of a decoded view, or else its own. */
+export function sourceUrisOf(tab: vscode.Uri): readonly vscode.Uri[] {
+  return decodedAddress(tab)?.sources ?? [tab];
+}
+
 /**
  * The events that an address selects from its logs.
  * @param now Unix ms

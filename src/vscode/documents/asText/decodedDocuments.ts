@@ -7,13 +7,14 @@ import { distinctNames } from '../files/tabName';
 import { explorerScheme, tailScheme, decodedScheme } from '../schemes';
 import {
   decodedAddress,
+  sourceUrisOf,
+  wantedEvents,
   type DecodedAddress,
   type IncidentLookup,
-  wantedEvents,
 } from './decodedAddress';
 import { MergedPlaces } from './mergedPlaces';
 import { waitForLineCount } from '../readingPlaces';
-import type { FileContent, FileContents } from '../files/readonlyFiles';
+import { maxCharacters, type FileContent, type FileContents } from '../files/readonlyFiles';
 import { hostSlicing, inSlices } from '../../../log/slices';
 import { reloadDelay, minReloadDelayMs, type BuildTime } from './reloadDelay';
 import type { SourceLogs, SourceLog } from './sourceLogs';
@@ -72,11 +73,6 @@ export interface ColumnSetting {
   readonly value: readonly EventColumn[];
   readonly onDidChange: vscode.Event<unknown>;
 }
-
-/**
- * VS Code hides documents over 50 MB from extensions, which would break hovers and Go to Raw Event.
- */
-const maxCharacters = 45_000_000;
 
 /**
  * Serves decoded views (one event per line) as `cloudhsm-decoded` files and updates them when their
@@ -165,10 +161,7 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
     return this.documents.get(uri.toString())?.logs ?? [];
   }
 
-  /** The URIs of the logs in a tab: its own, or the sources of a decoded view. */
-  sourcesOf(tab: vscode.Uri): readonly vscode.Uri[] {
-    return sourcesOf(tab);
-  }
+  readonly sourcesOf = sourceUrisOf;
 
   /** Updates a view and waits for its document to catch up, so that their line numbers agree. */
   async current(uri: vscode.Uri): Promise<DecodedView | undefined> {
@@ -341,7 +334,7 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
 
   private watchSources(): void {
     this.watch.watch(
-      [...this.documents.keys()].flatMap((key) => sourcesOf(vscode.Uri.parse(key, true))),
+      [...this.documents.keys()].flatMap((key) => sourceUrisOf(vscode.Uri.parse(key, true))),
     );
   }
 
@@ -356,19 +349,14 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
     if (this.documents.delete(uri.toString())) this.watchSources();
     const documents = vscode.workspace.textDocuments.filter(({ isClosed }) => !isClosed);
     const open = [...documents.map((document) => document.uri), ...textUris()];
-    const shown = new Set(open.flatMap((one) => sourcesOf(one).map(String)));
-    for (const source of sourcesOf(uri)) {
+    const shown = new Set(open.flatMap((one) => sourceUrisOf(one).map(String)));
+    for (const source of sourceUrisOf(uri)) {
       if (shown.has(source.toString())) continue;
       this.sources.forget(source);
       this.refreshed.delete(source.toString());
       if (streamAddress(source) !== undefined) this.streams.forget(source);
     }
   }
-}
-
-/** The sources of a decoded view, or else the URI itself. */
-function sourcesOf(uri: vscode.Uri): readonly vscode.Uri[] {
-  return decodedAddress(uri)?.sources ?? [uri];
 }
 
 /** Whether a view was built from these logs and columns. */

@@ -8,7 +8,7 @@ import { HumanError } from '../../../sources/humanError';
 import type { StoredSearch } from '../../../sources/search/searchResultStore';
 import { searchLogs } from '../../../sources/search/logSearch';
 import { incompleteSearchMessage } from '../../../sources/search/searchMessages';
-import type { FileContent, FileContents } from '../files/readonlyFiles';
+import { maxCharacters, type FileContent, type FileContents } from '../files/readonlyFiles';
 import { LruCache } from '../lruCache';
 import { eventTexts } from '../../../sources/eventOrder';
 import type { FindSource } from '../streams/streamDocuments';
@@ -17,8 +17,6 @@ import { verbatimLog } from '../../../answers/input/verbatimLog';
 
 /** The number of texts cached in memory. */
 const maxKept = 32;
-/** VS Code hides documents over 50 MB from extensions. */
-const maxCharacters = 45_000_000;
 
 interface Excerpt extends FileContent {
   readonly missing?: string | undefined;

@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { getOrAdd } from '../../../log/maps';
 
 /**
  * Watches the source files of decoded views. Document events are not enough: VS Code drops
@@ -11,22 +12,15 @@ export class SourceWatch implements vscode.Disposable {
 
   /** Replaces the set of watched files. */
   watch(sources: readonly vscode.Uri[]): void {
-    const files = new Map(
-      sources.flatMap((source) =>
-        source.scheme === 'file' ? [[source.toString(), source] as const] : [],
-      ),
-    );
+    const onDisk = sources.filter(({ scheme }) => scheme === 'file');
+    const files = new Map(onDisk.map((source) => [source.toString(), source]));
     for (const [key, watch] of this.watches) {
       if (files.has(key)) continue;
       watch.dispose();
       this.watches.delete(key);
     }
     for (const [key, source] of files) {
-      if (!this.watches.has(key))
-        this.watches.set(
-          key,
-          watchFile(source, () => this.changed(source)),
-        );
+      getOrAdd(this.watches, key, () => watchFile(source, () => this.changed(source)));
     }
   }
 

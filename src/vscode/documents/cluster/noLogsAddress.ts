@@ -2,17 +2,12 @@ import * as vscode from 'vscode';
 import { tabName } from '../files/tabName';
 import { noLogsScheme } from '../schemes';
 import { clusterAt, clusterLabel } from '../../../sources/logGroup';
+import type { ClusterAddress } from '../explorerAddress';
 
 const extension = '.md';
 
-/** The log group to diagnose and its connection. */
-export interface NoLogsAddress {
-  readonly connection: string;
-  readonly logGroup: string;
-}
-
 /** The query holds the whole address, so the tab survives a reload. */
-export function noLogsUri({ connection, logGroup }: NoLogsAddress): vscode.Uri {
+export function noLogsUri({ connection, logGroup }: ClusterAddress): vscode.Uri {
   const name = clusterLabel(clusterAt(logGroup));
   return vscode.Uri.from({
     scheme: noLogsScheme,
@@ -22,7 +17,7 @@ export function noLogsUri({ connection, logGroup }: NoLogsAddress): vscode.Uri {
 }
 
 /** Parses a report's URI; undefined for any other URI, including its folders. */
-export function noLogsAddress({ scheme, path, query }: vscode.Uri): NoLogsAddress | undefined {
+export function noLogsAddress({ scheme, path, query }: vscode.Uri): ClusterAddress | undefined {
   if (scheme !== noLogsScheme || !path.endsWith(extension)) return undefined;
   const parts = new URLSearchParams(query);
   const connection = parts.get('connection');

@@ -5,14 +5,15 @@ import type { AwsConnection } from '../../../sources/connections/connection';
 import type { CheckOutcome, CheckStep } from '../../../sources/noLogs/checkStep';
 import { checkLogs, verdict } from '../../../sources/noLogs/logCheck';
 import type { LogSource } from '../../../sources/logSource';
-import { noLogsAddress, type NoLogsAddress } from './noLogsAddress';
+import { noLogsAddress } from './noLogsAddress';
 import type { FileContent } from '../files/readonlyFiles';
 import type { FindSource } from '../streams/streamDocuments';
 import { LoadedDocuments } from './loadedDocuments';
 import { formatUtc } from '../../../log/time/moments';
 import { clusterAt, clusterLabel } from '../../../sources/logGroup';
+import type { ClusterAddress } from '../explorerAddress';
 
-export type NoLogsDocuments = LoadedDocuments<NoLogsAddress, FileContent>;
+export type NoLogsDocuments = LoadedDocuments<ClusterAddress, FileContent>;
 
 /**
  * Serves the "Why Are There No Logs?" reports as `cloudhsm-no-logs` Markdown files.

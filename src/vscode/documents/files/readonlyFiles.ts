@@ -16,6 +16,9 @@ export interface FileContent {
   readonly changed: number;
 }
 
+/** VS Code hides documents over 50 MB from extensions, which would break hovers and Go to Raw Event. */
+export const maxCharacters = 45_000_000;
+
 function refuse(uri: vscode.Uri): never {
   throw vscode.FileSystemError.NoPermissions(uri);
 }

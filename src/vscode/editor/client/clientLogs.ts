@@ -1,9 +1,10 @@
-import * as vscode from 'vscode';
+import type * as vscode from 'vscode';
 import { hostSlicing, inSlices, type Steps } from '../../../log/slices';
 import { ClientFailures, type ClientFailure } from '../../../log/client/clientFailures';
 import { ClientReader } from '../../../log/client/indexing/clientReader';
 import { withoutColours } from '../../../log/text/printable';
 import { announcer, withoutSecrets } from '../../../log/text/secrets';
+import { rangeBetween } from '../../openTexts';
 
 /** The result of analysing a client log. */
 export interface ClientLog {
@@ -43,8 +44,7 @@ function* readingSteps(document: vscode.TextDocument): Steps<ClientLog | undefin
   const failures = new ClientFailures();
   const secrets: number[] = [];
   const encoder = new TextEncoder();
-  const head = new vscode.Range(document.positionAt(0), document.positionAt(headLength));
-  const reader = new ClientReader(`${document.getText(head)}\n`);
+  const reader = new ClientReader(`${document.getText(rangeBetween(document, 0, headLength))}\n`);
   let above: string | undefined;
   for (let from = 0; from < document.lineCount; from += linesPerStep) {
     yield;

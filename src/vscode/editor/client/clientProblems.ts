@@ -4,14 +4,11 @@ import type { PlacedLine } from '../../../log/client/errorReport';
 import { describeClientFailure } from '../../../log/client/describeClientFailure';
 import { withoutLinks } from '../../../log/text/withoutLinks';
 import { clientLanguage } from '../languages';
-import { problemAt } from '../problems/problemSource';
+import { maxProblems, problemAt } from '../problems/problemSource';
 import type { ClientLogs } from './clientLogs';
 import { onEachDocument } from '../../openTexts';
 
 const debounceMs = 400;
-
-/** VS Code's limit per file. */
-const maxProblems = 1000;
 
 /** Reports distinct failures and exposed passwords in open client logs as Problems. */
 export class ClientProblems implements vscode.Disposable {

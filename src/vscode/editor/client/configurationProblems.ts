@@ -8,7 +8,7 @@ import {
 } from '../../../log/client/configuration';
 import { clientConfiguration } from '../languages';
 import { problemAt } from '../problems/problemSource';
-import { onEachDocument } from '../../openTexts';
+import { onEachDocument, rangeBetween } from '../../openTexts';
 
 /** The lookups needed to validate a configuration. */
 export interface ConfigurationChecks {
@@ -118,5 +118,5 @@ export class ConfigurationProblems implements vscode.CodeLensProvider, vscode.Di
 }
 
 function rangeOf(document: vscode.TextDocument, { offset, length }: Setting): vscode.Range {
-  return new vscode.Range(document.positionAt(offset), document.positionAt(offset + length));
+  return rangeBetween(document, offset, offset + length);
 }

@@ -1,11 +1,9 @@
 import * as vscode from 'vscode';
 import { cellInLine } from '../../../log/text/tableCells';
 import { describeTrail } from '../../../log/trail/describeTrail';
-import { type TrailText, trailColumns } from '../../../log/trail/trailText';
+import { trailColumns } from '../../../log/trail/trailText';
 import { descriptionMarkdown } from '../descriptionMarkdown';
-
-/** Returns the content of an open CloudTrail document. */
-export type TrailLookup = (uri: vscode.Uri) => TrailText | undefined;
+import type { TrailLookup } from './trailLens';
 
 /** Explains the cell under the mouse in a CloudTrail document. */
 export class TrailHover implements vscode.HoverProvider {

@@ -1,6 +1,9 @@
 import * as vscode from 'vscode';
-import type { TrailLookup } from './trailHover';
 import { commandLink, type CommandId } from '../../commandIds';
+import type { TrailText } from '../../../log/trail/trailText';
+
+/** Returns the content of an open CloudTrail document. */
+export type TrailLookup = (uri: vscode.Uri) => TrailText | undefined;
 
 /** Opens a log stream at its start or end. Takes a `TrailStreamLink`. */
 export const openTrailStreamCommand: CommandId = 'cloudhsm.openTrailStream';

@@ -40,7 +40,7 @@ export class HiddenProblems implements vscode.Disposable {
     return document !== undefined && this.wholeLogs.has(document);
   }
 
-  /** Shows the problems that an excerpt is spared, until its document closes. */
+  /** Turns on the checks that are skipped in an excerpt, until its document closes. */
   checkAsWhole(document: vscode.TextDocument): void {
     this.wholeLogs.add(document);
     this.changes.fire();

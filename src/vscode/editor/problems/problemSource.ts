@@ -18,6 +18,9 @@ export const otherText = 'other-text';
 /** The diagnostic code for content that could not be decoded. */
 export const notUnderstood = 'not-understood';
 
+/** VS Code's limit per file. */
+export const maxProblems = 1000;
+
 /** A problem's code, as used in the settings and docs/checks.md. */
 export function problemCode({ code }: vscode.Diagnostic): string {
   return String(typeof code === 'object' ? code.value : code);

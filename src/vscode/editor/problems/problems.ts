@@ -18,12 +18,13 @@ import { rangeOf } from '../eventRange';
 import { isAudit } from '../languages';
 import { isSkippedInExcerpt, uncheckedExcerptMessage } from './excerptRules';
 import {
+  maxProblems,
+  notUnderstood,
   otherText,
   partlyLoaded,
   problemAt,
   problemCode,
   uncheckedExcerpt,
-  notUnderstood,
 } from './problemSource';
 import { openDocument, sameUri } from '../../openTexts';
 
@@ -44,9 +45,6 @@ export interface Excerpts {
 }
 
 const debounceMs = 400;
-
-/** VS Code's limit per file. */
-const maxProblems = 1000;
 
 /** A rule's configured level. */
 type Level = Severity | 'hint' | 'off';

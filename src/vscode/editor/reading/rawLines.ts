@@ -1,8 +1,9 @@
-import * as vscode from 'vscode';
+import type * as vscode from 'vscode';
 import { headLength, wrappingContainer } from '../../../log/containers/containers';
 import { labelPlace } from '../../../log/containers/lines/repeatedPrefix';
 import { escapedEvent } from '../../../log/containers/records/escapedEvents';
 import { knownLabel } from '../../../log/text/fieldLine';
+import { rangeBetween } from '../../openTexts';
 
 const escapedTime = new RegExp(`^${escapedEvent}`);
 
@@ -26,8 +27,7 @@ export function isRawAt(document: vscode.TextDocument, position: vscode.Position
 function isWrapped(document: vscode.TextDocument): boolean {
   let known = detected.get(document);
   if (known?.version !== document.version) {
-    const head = new vscode.Range(document.positionAt(0), document.positionAt(headLength));
-    const container = wrappingContainer(document.getText(head));
+    const container = wrappingContainer(document.getText(rangeBetween(document, 0, headLength)));
     // The AWS CLI only adds columns before and after an event.
     const changesLines = container !== undefined && container.name !== 'aws-cli-text';
     known = { version: document.version, isWrapped: changesLines };

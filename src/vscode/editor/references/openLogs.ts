@@ -5,7 +5,7 @@ import type { ViewedLog, ViewedLogs } from '../decoded/decodedViews';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { isAudit } from '../languages';
 import { notice } from '../statusBar/notice';
-import { textUris, waitFor } from '../../openTexts';
+import { rangeBetween, sameUri, textUris, waitFor } from '../../openTexts';
 
 /** The logs to search. */
 export interface OpenLogs {
@@ -48,7 +48,7 @@ export async function othersOfCluster(
   own: vscode.Uri,
 ): Promise<OpenLogs> {
   const cluster = clusterInPath(own.path);
-  const isOther = (uri: vscode.Uri): boolean => uri.toString() !== own.toString();
+  const isOther = (uri: vscode.Uri): boolean => !sameUri(uri, own);
   const { logs, unread } = await openLogs(
     documents,
     views,
@@ -140,8 +140,7 @@ function isLog({ path }: vscode.Uri): boolean {
 /** Whether a document is an audit log. Waits for language detection if it was just opened. */
 async function isRecognised(document: vscode.TextDocument): Promise<boolean> {
   if (isAudit(document)) return true;
-  const head = new vscode.Range(document.positionAt(0), document.positionAt(headLength));
-  if (!looksLikeAuditLog(document.getText(head))) return false;
+  if (!looksLikeAuditLog(document.getText(rangeBetween(document, 0, headLength)))) return false;
   // Detection never fires if the user chose another language.
   await waitFor(vscode.workspace.onDidOpenTextDocument, languageMs, () => isAudit(document));
   return isAudit(document);
