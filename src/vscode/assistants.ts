@@ -47,7 +47,7 @@ export class Assistants {
     await this.host.globalState.update(consentKey, true);
   }
 
-  /** Leaves out the clusters of connections that were removed. */
+  /** Builds the server command for each shared log. Skips clusters whose connection was removed. */
   async launches(shared = this.shared): Promise<readonly ServerLaunch[]> {
     const program = vscode.Uri.joinPath(this.host.extensionUri, 'dist/cli.js').fsPath;
     const { uri } = this.rules;

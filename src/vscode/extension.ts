@@ -56,7 +56,9 @@ export function deactivate(): Promise<void> {
 
 /**
  * Registers proxies that load their bundles on first use: `workbench.ts` for the sidebar, files and
- * commands, `language.ts` for editor features. Keep this file's static imports light.
+ * commands, `language.ts` for editor features. Keep this file's static imports light: every window
+ * activates the extension, because logs are recognised by content, any extension may claim their files,
+ * and a `.gz` has no language.
  *
  * Takes two event loop turns, so as not to block typing or other extensions: first what an open log
  * needs, then virtual files and commands. VS Code awaits the result before using those.

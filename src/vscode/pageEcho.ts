@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { waitFor } from './openTexts';
 
-/** A page that has not answered by then is not waited for. */
+/** The longest wait for a page's reply. */
 const maxEchoMs = 1000;
 const panels = new Set<vscode.WebviewPanel>();
 

@@ -6,10 +6,10 @@ import { echo } from './pageEcho';
 
 type PickOptions = Omit<vscode.QuickPickOptions, 'ignoreFocusOut' | 'canPickMany'>;
 
-/** When the palette or a prompt closes, VS Code tells the active webview this much later to take the focus. */
+/** VS Code returns the focus to the active webview this long after the palette or a prompt closes. */
 const refocusMs = 50;
 
-/** Opens a prompt or dialog once no such message is on its way: it would take the keyboard from it. */
+/** Opens a prompt or dialog after VS Code has refocused the active webview, which would otherwise steal its focus. */
 export async function withKeyboard<Answer>(open: () => Answer | Thenable<Answer>): Promise<Answer> {
   const input = vscode.window.tabGroups.activeTabGroup.activeTab?.input;
   if (input instanceof vscode.TabInputCustom || input instanceof vscode.TabInputWebview) {
@@ -61,7 +61,7 @@ export function askForAnswer(
   });
 }
 
-/** For a list that changes while it is open. The caller shows it `withKeyboard`, and disposes it. */
+/** Creates a quick pick whose items can change. The caller shows it through `withKeyboard`, and disposes it. */
 export function createPick<Item extends vscode.QuickPickItem>(
   title: string,
 ): vscode.QuickPick<Item> {

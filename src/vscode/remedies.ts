@@ -12,8 +12,8 @@ export async function showError(error: HumanError, retry?: () => unknown): Promi
 }
 
 /**
- * For an error that is shown where there can be no button: if it asks the user to sign in or to
- * correct the region, a notification offers that.
+ * Shows a notification with a button if an error's remedy is to sign in or to change the region.
+ * Use it where the error itself appears without buttons.
  * @param retry omit it if the caller tries again by itself
  */
 export function offerRemedy(error: unknown, retry?: () => unknown): void {

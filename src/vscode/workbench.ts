@@ -53,7 +53,6 @@ const shutdownTimeoutMs = 4000;
 export interface WorkbenchHost {
   readonly log: vscode.LogOutputChannel;
   readonly extensionUri: vscode.Uri;
-  /** Logs an error. */
   readonly report: (error: unknown) => void;
   readonly version: string;
   /** The extension's id, which links name. */
@@ -71,7 +70,6 @@ export interface WorkbenchHost {
 export interface Workbench extends Context {
   readonly locale: Locale;
   readonly logListings: LogListings;
-  /** Logs an error. */
   readonly report: (error: unknown) => void;
   /** Runs a handler of `commandTable.ts` and shows any error. */
   run(id: HandlerId, args: readonly unknown[]): Promise<unknown>;
@@ -342,7 +340,7 @@ const commandTable = lazy(
   () => import(/* webpackChunkName: "commands" */ './commands/commandTable.js'),
 );
 
-/** A tab, link or query can be older than the second log group of its name. */
+/** Warns that a name is ambiguous: a tab, link or query may predate another account's log group of that name. */
 function warnOfSharedName(logGroup: string, account: string): void {
   const sentence =
     'Reading {0} in account {1}. Another account has a log group of that name: open it from the list of clusters.';

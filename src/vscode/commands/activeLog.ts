@@ -64,7 +64,7 @@ export async function activeLog(
 }
 
 /**
- * For commands that act on one event.
+ * Checks that a command on a single event has one to act on.
  * @throws HumanError in an explorer that shows no selected row
  */
 export function requireSelection(context: Pick<Context, 'activeExplorer'>): void {
@@ -93,7 +93,7 @@ function inExplorer(tab: ExplorerTab): ActiveLog {
   const { address, explored } = tab.document;
   const { logs } = tab;
   const { isReading, isFollowing, soFar } = explored.reading;
-  // The tab takes in what was read a moment later. A live one never catches up for long.
+  // The tab's model lags behind its loader. Ignore that in a live tab, which is nearly always behind.
   const isBehind =
     !isFollowing &&
     soFar.logs.some(({ log, notes }, at) => log !== logs[at]?.log || notes !== logs[at].notes);

@@ -13,7 +13,6 @@ function isCancellation(error: unknown): boolean {
 /**
  * Wraps a command to show its errors: a `HumanError` with a button for its remedy, anything else
  * with a link to the log. Cancellation is ignored.
- * @param report logs an error
  */
 export function withErrorReporting<Args extends unknown[], Result>(
   command: (...args: Args) => Result,
@@ -37,7 +36,7 @@ export const showLog: CommandFactory =
   () =>
     log.show();
 
-/** For an answer that a command can do without: logs a `HumanError`, and returns undefined. */
+/** Runs a request whose result is optional. Logs a `HumanError` as a warning and returns undefined. */
 export async function orWarn<Value>(
   { log }: Context,
   signal: AbortSignal,

@@ -41,9 +41,7 @@ function revealEnd(editor: vscode.TextEditor, audit: AuditDocuments): void {
   editor.revealRange(new vscode.Range(start, end));
 }
 
-/**
- * Refetches the document's streams or CloudTrail events. Also revives a tab that failed to open.
- */
+/** Refetches the document's streams or CloudTrail events. Also revives a tab that failed to open. */
 export const reloadStream: CommandFactory =
   ({ streams, trail }) =>
   async (target?: vscode.Uri) => {

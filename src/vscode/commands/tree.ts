@@ -16,7 +16,7 @@ import { pickAmong, pickListRow, pickLogRow } from './pickers/rowPick';
 import { tryConnection } from './tryConnection';
 import { askText } from '../prompts';
 
-/** The Command Palette passes no row. With none selected, as from a key, commands ask for one. */
+/** The cluster or stream that is selected in the tree. The Command Palette and keys pass no row. */
 function selectedLog({ tree: { selected } }: Context): ClusterNode | StreamNode | undefined {
   return selected?.kind === 'cluster' || selected?.kind === 'stream' ? selected : undefined;
 }

@@ -14,7 +14,7 @@ import { streamAddress } from './streams/streamAddress';
 import { groupName } from '../../sources/cloudwatch/arn';
 
 const storageKey = 'listings';
-/** A file is written in many steps. In ms. */
+/** One save can fire several change events. */
 const debounceMs = 300;
 
 /** Only the path of a listing is stored, never its labels. */
@@ -22,7 +22,7 @@ interface StoredListing {
   /** The URIs of the cluster, or of the files and folders, that it was added to. */
   readonly logs: readonly string[];
   readonly path: string;
-  /** If the user has set it. */
+  /** When the list was made, if the user has entered that. */
   readonly time?: ListingTime | undefined;
 }
 
@@ -36,7 +36,7 @@ export class AddedListings implements vscode.Disposable {
   private readonly changes = new vscode.EventEmitter<void>();
   readonly onDidChange = this.changes.event;
   private readonly files = new Map<string, OpenFile>();
-  /** Those of untitled documents, whose names are soon used again. */
+  /** The listings of untitled documents. They are not stored, because VS Code reuses those documents' names. */
   private transient: readonly StoredListing[] = [];
   private debounce: NodeJS.Timeout | undefined;
 
@@ -108,7 +108,7 @@ export class AddedListings implements vscode.Disposable {
   }
 }
 
-/** Client logs beside a cluster do not count, and a stream stands for its cluster. */
+/** The URIs that key a tab's listings. A stream maps to its cluster; a cluster's client logs are ignored. */
 function placesOf(logs: vscode.Uri, spell = (logGroup: string) => logGroup): readonly string[] {
   const address = explorerAddress(logs);
   if (address === undefined) return [];
@@ -122,7 +122,7 @@ function placesOf(logs: vscode.Uri, spell = (logGroup: string) => logGroup): rea
 
 /** A folder's listings apply to every log in it. */
 function appliesTo(logs: readonly vscode.Uri[]): (stored: StoredListing) => boolean {
-  // A list may have been added before a second account had the log group's name.
+  // Also match the plain name: a log group is addressed by its ARN only once another account shares that name.
   const places = logs.flatMap((log) => [...placesOf(log), ...placesOf(log, groupName)]);
   return (stored) =>
     stored.logs.some((own) => places.some((place) => `${place}/`.startsWith(`${own}/`)));

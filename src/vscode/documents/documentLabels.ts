@@ -9,29 +9,29 @@ import type { AuditLog } from '../../log/table/auditLog';
 import { systemClock } from '../../sources/clock';
 import { isOfSample, type LogListings, parentOf } from './logListings';
 
-/** Growing logs are joined again after this multiple of the time that it last took. */
+/** Throttles the joins of a growing log: the next waits this many times as long as the last one took. */
 const restFactor = 10;
 
 interface Join {
   readonly listings: readonly NamedListing[];
-  /** Differs whenever the logs do. */
+  /** A value that changes whenever the logs change. */
   readonly version: unknown;
   readonly run: AbortController;
-  /** Until the run ends, those of the join before. */
+  /** The key labels. While the join runs, these are the previous join's. */
   names: ClusterNames | undefined;
-  /** Unix ms. */
+  /** Until this time (Unix ms), a change to the logs starts no new join. */
   restsUntil: number;
 }
 
 /**
- * Joins listings to the logs of open documents, in the background. The life of a handle spans HSMs,
+ * Joins listings to the logs of open documents, in the background. A key's events span HSMs,
  * so a file is joined with the other logs in its folder, as in the explorer.
  */
 export class DocumentLabels implements vscode.Disposable {
   private readonly changes = new vscode.EventEmitter<void>();
   /** Fires when providers should ask again. */
   readonly onDidChange = this.changes.event;
-  /** By folder, or by a document that is no file. */
+  /** Keyed by the folder's URI, or by the document's if it is joined alone. */
   private readonly joins = new Map<string, Join>();
   private readonly subscription: vscode.Disposable;
 
@@ -47,7 +47,7 @@ export class DocumentLabels implements vscode.Disposable {
     );
   }
 
-  /** The labels as far as they are known. It never waits, and reads no log without a key list. */
+  /** Returns the labels known so far, and starts a join if they are stale. Reads no log unless there is a key list. */
   namesOf(uri: vscode.Uri, log: AuditLog): ClusterNames | undefined {
     const listings = this.listings.of(uri);
     if (!listings.some(namesKeys)) return undefined;
@@ -72,7 +72,7 @@ export class DocumentLabels implements vscode.Disposable {
     vscode.Disposable.from(this.subscription, this.changes).dispose();
   }
 
-  /** The folder of a file, unless the file has listings of its own, or was not looked at. */
+  /** The folder whose logs are joined with a file; undefined if the file has its own listings or was not scanned. */
   private sharedFolder(uri: vscode.Uri): ReturnType<LogListings['folderOf']> {
     const folder = this.listings.folderOf(uri);
     const isShared = folder?.files.includes(uri.fsPath) === true;

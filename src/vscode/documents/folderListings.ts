@@ -7,21 +7,21 @@ import { isEmptyListing } from '../../log/listings/readListing';
 import { backgroundSlicing, inSlices } from '../../log/slices';
 import { readListingFile } from '../../sources/files/listingFile';
 
-/** A log may lie among downloads, so only files that are named like text are looked at. */
+/** Only files with the name of a text file are scanned, because the log may be in a folder of downloads. */
 const textFile = /^[^.]+$|^[^.].*\.(?:jsonl?|ndjson|csv|tsv|txt|out|log|hsmaudit|gz|\d+)$/i;
-/** Of a larger folder only the likeliest files are looked at. */
+/** The most files to scan in a folder. Those that match `likelyName` go first. */
 const maxFiles = 1000;
 const likelyName = /key|user|list|label/i;
-/** A file is written in many steps. In ms. */
+/** One save can fire several change events. */
 const debounceMs = 300;
 
-/** The listings that lie directly in a folder. They are found in the background, and follow the files. */
+/** Finds the key lists and user lists directly in a folder, in the background, and watches them for changes. */
 export class FolderListings implements vscode.Disposable {
   /** Stays the same list until a listing changes. */
   listings: readonly NamedListing[] = [];
-  /** Grows whenever a file changes. */
+  /** Incremented whenever a file changes. */
   version = 0;
-  /** The files that were looked at: listings, logs and others. */
+  /** The files that were scanned: listings, logs and others. */
   files: readonly string[] = [];
   private readonly unread = new Set<string>();
   private readonly lifetime = new AbortController();
@@ -90,7 +90,7 @@ export class FolderListings implements vscode.Disposable {
   }
 }
 
-/** None if the folder cannot be read, although the log in it can. */
+/** Lists the files to scan. Empty if the folder cannot be listed, which can happen even if its log is readable. */
 async function textFilesIn(folder: string): Promise<readonly string[]> {
   const entries = await readdir(folder, { withFileTypes: true }).catch(() => []);
   // A link could lead to a pipe, which would block.

@@ -30,7 +30,7 @@ export class KnownListings implements vscode.Disposable {
     return [...byFile.values()].filter((listing) => !isEmptyListing(listing));
   }
 
-  /** Takes the listings of an explorer, until the result is disposed. */
+  /** Tracks the listings that an explorer has loaded, until the result is disposed. */
   follow(
     uri: vscode.Uri,
     reading: { readonly soFar: ReadLogs; readonly onDidChange: vscode.Event<unknown> },

@@ -8,7 +8,7 @@ import { FolderListings } from './folderListings';
 import { streamAddress } from './streams/streamAddress';
 import type { KnownListings } from './knownListings';
 
-/** The listings of a log that is open as text: those in its folder, of the sample, and those that an explorer knows. */
+/** Finds the listings for a log that is open as text: from its folder, the sample or `KnownListings`. */
 export class LogListings implements vscode.Disposable {
   private readonly changes = new vscode.EventEmitter<void>();
   readonly onDidChange = this.changes.event;
@@ -28,7 +28,7 @@ export class LogListings implements vscode.Disposable {
     );
   }
 
-  /** What is known so far. It never waits: `onDidChange` follows when more is found. */
+  /** Returns the listings found so far without waiting. `onDidChange` fires when more are found. */
   of(...logs: readonly vscode.Uri[]): readonly NamedListing[] {
     const own = logs.flatMap((log) =>
       isOfSample(log) ? this.sample() : (this.folderOf(log)?.listings ?? []),

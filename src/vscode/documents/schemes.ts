@@ -26,7 +26,10 @@ export const tailScheme = 'cloudhsm-tail';
 export const rangeScheme = 'cloudhsm-range';
 export const searchScheme = 'cloudhsm-search';
 
-/** The custom editors in package.json: one for `explorerScheme`, one for files. */
+/**
+ * The custom editors in package.json: one for `explorerScheme`, one for files. The second opens any file by its
+ * id. Its selector is short but must not be empty, or VS Code forgets the editor.
+ */
 export const explorerViewTypes = ['cloudhsm.explorer', 'cloudhsm.explorer.file'] as const;
 
 /**

@@ -44,7 +44,7 @@ function linkedMarkdown(part: PhrasePart, document: vscode.Uri | undefined): str
   return `[${partMarkdown(part)}](${lineAddress(document, part.line + 1)})`;
 }
 
-/** VS Code drops a link to a document that is no file, such as pasted text, so that takes a command. */
+/** The link to a line. VS Code drops links to documents other than files, so those use a command link. */
 function lineAddress(uri: vscode.Uri, lineNumber: number): string {
   if (uri.scheme === 'file') return uri.with({ fragment: `L${lineNumber}` }).toString();
   const range = {

@@ -4,13 +4,13 @@ import { eventClue, eventReach, knownNameAt } from '../../log/embedded/eventClue
 import type { Extent } from '../../log/embedded/mappedText';
 import { rangeBetween } from '../openTexts';
 
-/** A text that goes `eventReach` beyond the extent that is wanted. */
+/** A part of a document. `start` and `end` mark the requested text, with `eventReach` characters on each side. */
 export interface Piece extends Extent {
   readonly text: string;
   readonly rangeOf: (extent: Extent) => vscode.Range;
 }
 
-/** The piece around a position, if it has the clue of an event or the position is on a known name. */
+/** The text around a position, if it looks like part of an event or the position is on a known name. */
 export function pieceWithClue(
   document: vscode.TextDocument,
   position: vscode.Position,
@@ -27,10 +27,10 @@ const maxLineLength = 20_000;
 /** Characters on each side of the screen, so that scrolling shows lines that already have colours. */
 const margin = 2048;
 
-/** A filter or a program that only names an opcode or an error has nothing to colour. */
+/** Matches the codes of a real event. A filter or source code that only names an opcode is not coloured. */
 const hasCodes = /\(0x|op_code/;
 
-/** The pieces on the screen that have the clue of an event. */
+/** The visible parts of a document that look as if they contain events. */
 export function visiblePieces({ document, visibleRanges }: vscode.TextEditor): readonly Piece[] {
   const extents: Extent[] = [];
   for (const range of visibleRanges) {

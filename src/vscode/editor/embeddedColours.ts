@@ -6,8 +6,8 @@ import { isAudit } from './languages';
 import { isRawAt } from './reading/rawLines';
 
 /**
- * Colours the visible events that no grammar of ours colours. It uses decorations, because semantic
- * tokens would displace those of the document's own extension.
+ * Colours visible events that our grammars do not cover. It uses decorations: an injected grammar would slow down
+ * all JSON files, and semantic tokens would displace those of the document's own extension.
  */
 export class EmbeddedColours implements vscode.Disposable {
   private readonly decorations = fieldColours.map((colour) => ({
@@ -55,7 +55,7 @@ function isFirstOnLine(text: string, at: number): boolean {
   return /^[\s>]*$/.test(text.slice(text.lastIndexOf('\n', at) + 1, at));
 }
 
-/** The rest of a longer fence gets decorations on top of its grammar's colours. */
+/** How far back to look for the start of a code fence. Beyond that, its events get decorations too. */
 const maxFenceLength = 1 << 18;
 
 /** The fences marked `cloudhsm` that may reach into a range. */

@@ -6,7 +6,7 @@ import { descriptionMarkdown } from './descriptionMarkdown';
 import { type Piece, pieceWithClue } from './documentPieces';
 import { isRawAt } from './reading/rawLines';
 
-/** Explains a field of an event, or a known name, outside a raw log. What needs other events is left out. */
+/** Explains a field or a known name outside a raw log. It reads one event, so it omits what needs the others. */
 export function embeddedHover(piece: Piece, locale: Locale): vscode.Hover | undefined {
   const found = findFieldAt(piece.text, piece.start);
   if (found === undefined) return undefined;
@@ -16,7 +16,7 @@ export function embeddedHover(piece: Piece, locale: Locale): vscode.Hover | unde
   );
 }
 
-/** Adds what a raw log's hover cannot read: prefixed or escaped lines, and names between events. */
+/** Wraps a raw log's hover with a fallback for prefixed or escaped lines, and for names between events. */
 export function withEmbeddedHovers(
   raw: vscode.HoverProvider,
   locale: Locale,

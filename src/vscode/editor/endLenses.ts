@@ -17,8 +17,8 @@ export interface FetchedDocument {
 export type FetchedLookup = (uri: vscode.Uri) => FetchedDocument | undefined;
 
 /**
- * CodeLenses at the ends of a raw log, which decode it, and say how much of it was fetched. A stream
- * opens at its end, so both ends say that it is a part.
+ * The CodeLenses above and below a raw log: decode it, or fetch older or newer events. A stream opens scrolled to
+ * its end, so the link to older events appears at both ends.
  */
 export class EndLenses implements vscode.CodeLensProvider {
   readonly onDidChangeCodeLenses: vscode.Event<void>;

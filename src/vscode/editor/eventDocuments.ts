@@ -15,7 +15,7 @@ export class EventDocuments implements vscode.HoverProvider {
 
   /**
    * @param enabled the per-file setting
-   * @param explain loads the decoder, so it is called only after a clue
+   * @param explain loads the decoder, so it is called only if the text looks like an event
    */
   constructor(
     private readonly enabled: { valueFor(resource: vscode.Uri): boolean },
@@ -49,14 +49,14 @@ export class EventDocuments implements vscode.HoverProvider {
     if (document.languageId === clientLanguage && name?.startsWith('CN_') !== true)
       return undefined;
     const hover = await this.explain(piece);
-    // The first event may come later than detection looks.
+    // Language detection scans only the start of a document, so it may have missed this event.
     const isEvent = hover !== undefined && /usecs:|op_code/.test(piece.text);
     if (isEvent && document.offsetAt(position) > headLength && mayHoldEvents(document))
       this.add(document.uri);
     return hover;
   }
 
-  /** As URIs, because a remote window knows its files by another scheme. */
+  /** Sets the context key for the menus. It holds URIs, not strings: a remote window gives files another scheme. */
   private publish(): void {
     const uris = [...this.known.values()];
     void vscode.commands.executeCommand('setContext', 'cloudhsm.filesWithEvents', uris);

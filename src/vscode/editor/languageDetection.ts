@@ -16,7 +16,7 @@ const clientHeadLength = 1 << 20;
 /** A cheap test that rules out most files without loading the decoder. */
 const rawClue = /^[^]{0,4096}?(?:Opcode|op_code)/;
 
-/** The same for client logs. Other software words some failures alike, so a file must also speak of an HSM. */
+/** The same test for client logs. Other software prints similar errors, so the text must also mention an HSM. */
 const clientClue =
   /[Cc]loud[Hh][Ss][Mm]|HSM|Hsm|\] ThreadId\(|liquidSecurity|LIQUIDSECURITY|Cfm[23]|CKR_|[Cc]avium|pkcs11|PKCS ?#?11|kmsuser|CustomKeyStore|-coverage"|_mgmt_util|Node id \d/;
 
@@ -39,7 +39,7 @@ interface DetectionHost {
  * language chosen by the user, directly or in `files.associations`, and one assigned by a file's name.
  */
 export class LanguageDetection implements vscode.Disposable {
-  /** The language of each open document once it was looked at. An earlier change is another extension's. */
+  /** Each open document's language after detection. Earlier changes come from other extensions, not from the user. */
   private readonly languages = new Map<string, string>();
   private readonly subscription: vscode.Disposable;
 

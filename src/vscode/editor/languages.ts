@@ -28,7 +28,7 @@ export function isOwnLanguage(languageId: string): boolean {
   return languageId.startsWith('cloudhsm-');
 }
 
-/** The documents that can get the menus of a log. The names serve files whose language another extension decides. */
+/** The documents that are scanned for events. The pattern covers files whose language another extension sets. */
 const searched: vscode.DocumentSelector = [
   'json',
   'jsonc',

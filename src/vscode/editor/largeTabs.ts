@@ -9,7 +9,7 @@ export const maxSyncedBytes = 50 * 1024 * 1024;
 /** How long VS Code may take to sync a document to extensions. */
 const syncDelayMs = 1500;
 
-/** Firehose's objects have no extension. */
+/** The names of files that may be logs. Files that Firehose delivers have no extension. */
 const logName = /\.(hsmaudit|log|txt|jsonl?|ndjson|csv|t?gz)$|\/[^./]*$/i;
 
 /**

@@ -10,7 +10,7 @@ const delayMs = 40;
 /**
  * Keeps the colours of events on the screen up to date.
  * @param enabled the per-file setting
- * @param loadColours loads the decoder, so it is called only after a clue
+ * @param loadColours loads the decoder, so it is called only if the text looks like an event
  */
 export function watchVisibleEvents(
   enabled: ConfigValue<boolean>,

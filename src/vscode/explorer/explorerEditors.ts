@@ -54,12 +54,12 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
       : undefined;
   }
 
-  /** Notes that a tab has led to a text, so that the text can lead back. */
+  /** Remembers which tab opened a raw text, so that Open Log Decoded can return to it. */
   noteOrigin(text: vscode.Uri, tab: ExplorerTab): void {
     this.origins.set(text.toString(), tab);
   }
 
-  /** The open tab that last led to a text. */
+  /** The tab from which a raw text was last opened, unless it has closed. */
   originOf(text: vscode.Uri): ExplorerTab | undefined {
     return this.origins.get(text.toString());
   }

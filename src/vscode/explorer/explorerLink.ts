@@ -26,8 +26,8 @@ interface FilesLink extends LinkTarget {
 }
 
 /**
- * What a link to an event says. It names no endpoint, profile, path or action, so it can only choose
- * among the clusters that its reader can already open, and the files that its reader has opened.
+ * The content of a link to an event. Anybody can write a link, so it has no endpoint, profile, path or action: it
+ * can only select a cluster that the recipient already has access to, or files that they have opened.
  */
 export type ExplorerLink = ClusterLink | FilesLink;
 
@@ -112,7 +112,7 @@ function isValid(link: ExplorerLink): boolean {
   );
 }
 
-/** Percent-encodes with `~`. VS Code decodes a query before it hands it over, which would free a `&`. */
+/** Percent-encodes with `~`. VS Code decodes a query before it hands it over, so `%26` would split a value. */
 function escaped(value: string): string {
   return encodeURIComponent(value)
     .replace(/[~!'()*]/g, (sign) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`)

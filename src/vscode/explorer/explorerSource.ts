@@ -54,7 +54,7 @@ export interface ExplorerDocument extends vscode.CustomDocument {
 
 export interface ExplorerSourceHost {
   readonly sourceOf: FindSource;
-  /** Begins a reading of a log group through the disk cache. */
+  /** Creates a fetcher for a log group that uses the disk cache. */
   readonly readGroup: (
     connection: string,
     group: Omit<FolderOptions, 'alias'>,
@@ -64,7 +64,6 @@ export interface ExplorerSourceHost {
   readonly streams: Pick<StreamDocuments, 'get'>;
   readonly globalState: vscode.Memento;
   readonly listings: AddedListings;
-  /** Logs an error. */
   readonly report: (error: unknown) => void;
 }
 
@@ -203,9 +202,7 @@ export function inputOf(
   };
 }
 
-/**
- * Reloads logs when they change. The longer a reload takes, the longer the delay before the next.
- */
+/** Reloads logs when they change. The longer a reload takes, the longer the delay before the next. */
 function reloadOnChange(sources: readonly vscode.Uri[], reading: LogReading): vscode.Disposable {
   let timer: NodeJS.Timeout | undefined;
   let made: readonly BuildTime[] = [];

@@ -56,16 +56,16 @@ export class ExplorerTab implements vscode.Disposable {
   private text: string;
   /** Whether to restore the page's saved state. False once a command has set the search. */
   private mayRestore = true;
-  /** VS Code unloads the page of a hidden tab. */
+  /** Whether the page is loaded. VS Code unloads the page of a hidden tab. */
   private isReady = false;
-  /** VS Code queues messages while the page loads for the first time. */
+  /** True until the page first loads. VS Code queues messages until then. */
   private isLoading = true;
   private focus: PageCommand | undefined;
   private currentHsms: readonly string[] | undefined;
   private covering = new AbortController();
   private debounce: NodeJS.Timeout | undefined;
   isClosed = false;
-  /** A panel throws once it is disposed. */
+  /** Checks `isClosed` first, because a disposed panel throws. */
   private readonly isShown = (): boolean => !this.isClosed && this.panel.visible;
 
   constructor(
@@ -238,7 +238,7 @@ export class ExplorerTab implements vscode.Disposable {
     );
   }
 
-  /** Ends the lanes of all other HSMs at their last events. */
+  /** Sets which HSMs still exist. The timeline ends the lanes of the others at their last events. */
   setCurrentHsms(ids: readonly string[]): void {
     this.currentHsms = ids;
     this.work.search(this.text);
@@ -268,12 +268,12 @@ export class ExplorerTab implements vscode.Disposable {
         this.isShown,
       );
     }
-    // The latest request goes first. Rows that came after a linked event would push it out of view.
+    // The latest request is served first. Rows that loaded after a linked event would push it out of view.
     this.cover();
     this.work.update();
   }
 
-  /** Rows read their text from disk, and a file may be rotated without an event from its watcher. */
+  /** Logs an error, and reloads a file that has changed. Its watcher may miss a rotation, and rows read from disk. */
   private handleError(error: unknown): void {
     if (error instanceof ChangedFile) this.reading.reloadStale(this.work.taken, this.search);
     this.host.report(error);

@@ -26,7 +26,7 @@ import { executeCommand } from '../commandIds';
 export class FindingsTab implements TabView<FromFindings, FindingsState> {
   private readonly findings = new FindingsModel();
   private lengths: ListLengths | undefined;
-  /** Whether a question is waiting its turn. It will see the latest search and verdict. */
+  /** Whether an update is queued. It will use the latest search and verdict, so one is enough. */
   private isAsked = false;
 
   constructor(private readonly context: ViewContext<ToFindings>) {}
@@ -45,7 +45,7 @@ export class FindingsTab implements TabView<FromFindings, FindingsState> {
         rulesFault: host.rules.fault,
         refusal: model.facts.verdict === undefined ? model.logSet?.refusal : undefined,
       });
-    // A question would wait for the very work that this note is about.
+    // Without a verdict, show the placeholder now: a queued update would wait for the audit to finish.
     if (model.facts.verdict === undefined) this.post(atOnce(show()));
     else if (!this.isAsked) {
       this.isAsked = true;

@@ -20,7 +20,7 @@ export class InventoryTab implements TabView<FromInventory, InventoryState> {
   private selected: string | undefined;
   /** What the page shows. */
   private shown: { version: number; order: string; command: string | undefined } | undefined;
-  /** Whether a question is waiting its turn. It will see the latest search and record. */
+  /** Whether an update is queued. It will use the latest search and record, so one is enough. */
   private isAsked = false;
   /** Whether the page has been sent the count since it loaded. */
   private hasBadge = false;
@@ -41,7 +41,7 @@ export class InventoryTab implements TabView<FromInventory, InventoryState> {
 
   update(): void {
     const { model, isVisible, ask, report } = this.context;
-    // Until the next is built, the last table follows the search.
+    // Apply the search to the previous table while the new one is built.
     if (isVisible()) this.show();
     // The count on a hidden view's tab waits for the findings.
     const isDue =

@@ -25,10 +25,7 @@ export class LogReading implements vscode.Disposable {
   private following: AbortController | undefined;
   private readonly audiences = new Set<Audience>();
 
-  /**
-   * @param report logs an error
-   * @param turns shared by all that fetch from AWS
-   */
+  /** @param turns the queue that all tabs share for requests to AWS */
   constructor(
     readonly source: ReadableLogs,
     private readonly report: (error: unknown) => void,
@@ -50,7 +47,7 @@ export class LogReading implements vscode.Disposable {
    */
   cover(search: Search, outdated?: AbortSignal, isShown = () => true): Promise<void> {
     const { source, lifetime, turns } = this;
-    // A cluster's last turn may be a hidden tab's, which can wait for long.
+    // For a cluster, skip the queue: its last entry may belong to a hidden tab, which can wait a long time.
     if (!source.needs(search)) return source.canFetch ? Promise.resolve() : this.queue;
     const read = async (interrupted: AbortSignal): Promise<void> => {
       const signal = source.canFetch
@@ -69,7 +66,7 @@ export class LogReading implements vscode.Disposable {
     return this.queue;
   }
 
-  /** Reloads the files behind logs whose text can no longer be read, once, unless newer logs are coming. */
+  /** Reloads files that changed after they were indexed. Does so once per version, and not during a load. */
   reloadStale(logs: ReadLogs | undefined, search: Search): void {
     if (this.isReading || logs !== this.soFar || logs === this.stale) return;
     this.stale = logs;
@@ -77,7 +74,7 @@ export class LogReading implements vscode.Disposable {
     void this.cover(search);
   }
 
-  /** Adds events as they arrive, until the last audience leaves. */
+  /** Adds events as they arrive, until the last subscriber leaves. */
   follow(audience: Audience): void {
     const { audiences, source } = this;
     audiences.add(audience);

@@ -27,8 +27,8 @@ export interface ModelInput {
 const readingMs = 2000;
 
 /**
- * A message to the page takes many turns of the event loop to leave, and a slice would run in each. So work in the
- * background pauses after an answer, on logs with at least this many events.
+ * Pauses background work after a result is sent, on logs with at least `events` events. Sending a message to the
+ * page takes many turns of the event loop, and a slice of work in each would delay it.
  */
 const hostRest = {
   events: 100_000,
@@ -42,7 +42,7 @@ export const firstLines = 60;
 
 /**
  * Keeps a model in sync with its logs and search, one job at a time. A search has priority: it
- * suspends explaining and judging, which then resume.
+ * suspends the replay and the audit, which then resume.
  */
 export class ModelWork {
   /** The logs that the model currently shows. */
@@ -194,7 +194,7 @@ export class ModelWork {
         due.judge = true;
       };
     }
-    // A verdict on the earlier state would say for a moment that incidents may be missing.
+    // Update the model first, or the verdict would briefly warn about unread events that have since been loaded.
     const isOutdated = due.update && this.hasOtherUnread(input.logs());
     if (due.judge && !due.explain && !isReading && !isOutdated) {
       return async () => {

@@ -43,7 +43,7 @@ export function readingOverview(
   return { ...overview, coverage, empty: overview.empty && { ...overview.empty, actions } };
 }
 
-/** What lists without an audit log are, and what they need; undefined if there are none. */
+/** The message for key lists or user lists that were opened without an audit log; undefined if there are none. */
 function loneListText(listings: readonly Listing[]): string | undefined {
   const hasUsers = listings.some(({ users }) => users.length > 0);
   if (listings.some(({ keys, pages }) => keys.length + pages.length > 0))

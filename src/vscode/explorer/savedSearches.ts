@@ -26,7 +26,7 @@ export class SavedSearches {
     return this.setting.share((own) => ({ ...membersOf(own), [name]: search }));
   }
 
-  /** Those whose name contains the typed text. */
+  /** The saved searches whose name contains the typed text. */
   suggestions(typed: string): readonly Suggestion[] {
     const wanted = typed.trim().toLowerCase();
     return [...this.all]

@@ -7,7 +7,7 @@ import { asHumanError } from '../../sources/humanError';
 import type { TabLink } from './tabView';
 import type { TabTable } from './tabTable';
 
-/** What a tab says about itself: that it failed, or lacks the team's rules or a linked event. */
+/** A tab's own warnings: an internal failure, an unusable rules file, or a linked event that was not found. */
 export class TabNotes {
   /** The event that a link asked for, until the search changes. */
   linked: string | undefined;
@@ -18,19 +18,19 @@ export class TabNotes {
     private readonly table: TabTable,
   ) {}
 
-  /** Says why the page may be empty. It needs no overview, because making one may be what failed. */
+  /** Shows an error on the page. It is sent apart from the overview, because building that may be what failed. */
   showFailure(error: unknown): void {
     const reason = printable(asHumanError(error).message, 512);
     this.failure = l10n.t('These logs cannot be shown in full. {0}', reason);
     this.load();
   }
 
-  /** Tells a page that has just loaded. */
+  /** Sends the current failure, if any. A page that has just loaded needs it again. */
   load(): void {
     if (this.failure !== undefined) this.tab.send({ type: 'failure', sentence: this.failure });
   }
 
-  /** Forgets what held only for the last search or reading. */
+  /** Clears the warnings about the previous search or load. */
   clear(): void {
     if (this.failure !== undefined) this.tab.send({ type: 'failure', sentence: undefined });
     this.failure = this.linked = undefined;

@@ -11,7 +11,7 @@ export interface TabRequest {
   /** Whether to fetch the event if it is older than what the search reads, and to say if it is gone. */
   readonly isLinked?: boolean;
   readonly live?: LiveMode;
-  /** An action id for `ReadableLogs.want`. */
+  /** An action id for the tab's loader: see `ReadAction`. */
   readonly readAction?: string;
   readonly focus?: PageCommand;
   /** Defaults to Events if an `event` is given. */

@@ -39,7 +39,7 @@ export class TabTable {
   private isRevealDue = false;
   /** The details open on selection, and close when the selected row scrolls away with a new search. */
   private hasDetails = false;
-  /** What was revealed in a table whose end was still missing. The user may have moved on since. */
+  /** The line revealed before the table was complete. Revealing it again could undo the user's scrolling. */
   private revealedEarly: string | undefined;
   private top: string | undefined;
   private details: Details | undefined;
@@ -84,7 +84,7 @@ export class TabTable {
   }
 
   /**
-   * Leaves the place in the table for another search.
+   * Resets the scroll position for a new search.
    * @param isWider whether a filter was removed, which keeps the selected event in view
    */
   leave(isWider: boolean): void {

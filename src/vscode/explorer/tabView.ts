@@ -13,7 +13,6 @@ export interface TabLink {
   /** Shows a toast, which screen readers announce. */
   readonly say: (sentence: string) => void;
   readonly request: (request: TabRequest) => void;
-  /** Logs an error. */
   readonly report: (error: unknown) => void;
 }
 

@@ -28,7 +28,7 @@ export class TabViews {
   /** What each view depended on at its last update. */
   private readonly known = new Map<ModuleViewId, readonly unknown[]>();
   private shown: ViewId = 'events';
-  /** The view that a command chose, until the page is told. */
+  /** The view that a command chose, until it is sent to the page. */
   private wanted: ViewId | undefined;
 
   constructor(

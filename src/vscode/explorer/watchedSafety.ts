@@ -3,10 +3,10 @@ import type { Note } from '../../answers/explorerModel/shown';
 import { remark } from '../../answers/reading/readableLogs';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 
-/** An older answer is asked for again, in ms. */
+/** How long a result is cached. */
 const freshMs = 10 * 60_000;
 
-/** The safety of an explored log group. It takes seconds to read, so the rules do not wait for it. */
+/** Caches how well a log group is protected. Reading that takes seconds, so the rules do not wait for it. */
 export class WatchedSafety implements vscode.Disposable {
   private readonly changes = new vscode.EventEmitter<void>();
   readonly onDidChange = this.changes.event;
@@ -24,7 +24,7 @@ export class WatchedSafety implements vscode.Disposable {
     private readonly report: (error: unknown) => void,
   ) {}
 
-  /** The last answer. Asks again in the background if that is old, or once the log shows a key store. */
+  /** Returns the cached result. Refreshes it in the background if it is stale, or once the log shows a key store. */
   current(hasKeyStore: boolean): GroupSafety | undefined {
     if (this.now() - this.askedAt > freshMs || (hasKeyStore && !this.hasKeyStore)) {
       this.hasKeyStore ||= hasKeyStore;
@@ -34,7 +34,7 @@ export class WatchedSafety implements vscode.Disposable {
     return this.known;
   }
 
-  /** The Findings view lists the rules that went untested, with AWS's answer. */
+  /** A note if the cluster's account was not checked. Findings lists the untested rules, with AWS's error. */
   get notes(): readonly Note[] {
     if (this.known?.clusterCalls.isOwnerUnchecked !== true) return [];
     const text = vscode.l10n.t(
@@ -53,7 +53,7 @@ export class WatchedSafety implements vscode.Disposable {
     const { hasKeyStore } = this;
     try {
       const answer = await this.read(hasKeyStore, signal);
-      // A fuller answer has been asked for.
+      // A newer request, which includes the key store, supersedes this one.
       if (hasKeyStore !== this.hasKeyStore) return;
       this.known = answer;
       if (this.known !== undefined) this.changes.fire();

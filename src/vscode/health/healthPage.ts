@@ -41,9 +41,7 @@ export interface PageParts {
   readonly notes: readonly string[];
 }
 
-/**
- * Turns metrics and alarms into plain data for the page: one chart per metric, one series per HSM.
- */
+/** Turns metrics and alarms into plain data for the page: one chart per metric, one series per HSM. */
 export function healthPage(parts: PageParts): HealthPage {
   const series = parts.metrics?.series ?? [];
   const hsms = [...new Set(series.map(seriesName))].sort();

@@ -17,8 +17,8 @@ import type { Settled } from '../../sources/clusterHealth/settled';
 import type { HealthSummary } from '../../webview/health/messages';
 
 /**
- * Says how a cluster is now, by the same readings as the sidebar.
- * @param metrics up to now; undefined if they were not read, as for `alarms`
+ * Summarises a cluster's current health from the same readings as the sidebar.
+ * @param metrics a range that ends now; like `alarms`, undefined if it could not be read
  */
 export function summariseHealth(
   metrics: ClusterMetrics | undefined,

@@ -23,17 +23,14 @@ export interface ResultRow {
   readonly index: number;
 }
 
-/**
- * Serves query results as `cloudhsm-result` files. Never reruns a query, which would cost money.
- */
+/** Serves query results as `cloudhsm-result` files. Never reruns a query, which would cost money. */
 export class ResultDocuments implements FileContents {
   /** By id. */
   private readonly inMemory = new LruCache<Shown>(maxInMemory);
 
   /**
-   * @param kept storage that outlives the window
+   * @param openStore opens the storage that outlives the window
    * @param newId returns a unique id
-   * @param report logs an error
    */
   constructor(
     private readonly kept: () => Promise<Pick<QueryResultStore, 'keep' | 'result'>>,

@@ -25,7 +25,6 @@ interface BranchRowsOptions {
   readonly favourites: Favourites;
   /** Called when a node or its children have changed. */
   readonly changed: (node: Node) => void;
-  /** Logs an error. */
   readonly report: (error: unknown) => void;
   /** Unix ms. */
   readonly now: () => number;

@@ -38,10 +38,7 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
   /** How often `setExpanded` has changed each connection, by id. */
   private readonly toggles = new Map<string, number>();
 
-  /**
-   * @param openLog the click command for clusters and streams, which reads the selection
-   * @param report logs an error
-   */
+  /** @param openLog the click command for clusters and streams, which reads the selection */
   constructor(
     private readonly connections: TreeConnections,
     private readonly showSample: { readonly value: boolean },
@@ -149,7 +146,7 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
     await this.redraw(root);
   }
 
-  /** Reloads the lists whose error may have lost its cause. */
+  /** Reloads the failed lists whose errors may have been resolved. */
   async retryFailed(
     mayBeOver: (error: HumanError, connection: ConnectionNode) => boolean,
   ): Promise<void> {
@@ -166,7 +163,7 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
     await Promise.all(this.openedLists().map(retry));
   }
 
-  /** Follows which nodes are expanded, so that stale health and failed lists are read again. */
+  /** Tracks which nodes are expanded, so that stale health and failed lists are read again. */
   async expanded(node: Node, isExpanded = true): Promise<void> {
     if (isExpanded) this.opened.add(nodeId(node));
     else this.opened.delete(nodeId(node));
@@ -175,7 +172,7 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
     if (!isExpanded && hasList && listOf(node).error !== undefined) await this.refresh(node);
   }
 
-  /** Follows the settings. A connection that has not changed keeps its rows. */
+  /** Rebuilds the top rows from the settings. A connection that has not changed keeps its rows. */
   connectionsChanged(): void {
     const before = this.roots ?? [];
     this.roots = this.freshConnections().map(

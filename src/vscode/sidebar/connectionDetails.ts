@@ -18,10 +18,7 @@ export class ClusterFactsList {
   all: readonly ClusterFacts[] | undefined;
   error: HumanError | undefined;
 
-  /**
-   * @param open returns undefined if the source only has logs
-   * @param report logs an error
-   */
+  /** @param open returns undefined if the source only has logs */
   constructor(
     private readonly open: () => Promise<HealthSource> | undefined,
     private readonly report: (error: unknown) => void,

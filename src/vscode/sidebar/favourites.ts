@@ -70,7 +70,7 @@ export class Favourites {
   }
 }
 
-/** A row goes by its name or its ARN, as other accounts gain and lose log groups of that name. */
+/** Both ids that a favourite may be stored under. A log group is addressed by its ARN while accounts share its name. */
 function idsOf(node: ClusterNode | StreamNode): readonly string[] {
   const { connection, cluster } = node.kind === 'cluster' ? node : node.parent;
   const stream = node.kind === 'stream' ? [node.stream.name] : [];

@@ -18,7 +18,7 @@ const actions: Readonly<Record<ActionNode['command'], readonly [string, string]>
   signIn: ['Sign in…', 'sign-in'],
 };
 
-/** A message, followed by a row for each remedy. */
+/** A message row, followed by a row for each remedy. Unlike a notification, rows can be removed with their cause. */
 export function withRemedies(message: MessageNode): (MessageNode | ActionNode)[] {
   const { parent } = message;
   const remedies = remedyCommands(message).map((command): ActionNode => ({

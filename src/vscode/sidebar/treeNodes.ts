@@ -22,7 +22,6 @@ interface TreeNodesOptions {
   /** The source of a connection or of the sample; throws `HumanError`. */
   readonly source: (connection: string) => LogSource;
   readonly favourites: Favourites;
-  /** Logs an error. */
   readonly report: (error: unknown) => void;
 }
 

@@ -12,7 +12,7 @@ import type { ExplorerTab } from '../../explorer/explorerTab';
 import { withCancellableProgress } from '../progress';
 import { pickItem } from '../../prompts';
 
-/** @throws HumanError if the active editor shows no audit events, nor client lines that the command takes */
+/** @throws HumanError if the active editor shows no log, or only client logs without `takesClients` */
 export async function chosenEvents(
   context: LogContext,
   { takesClients = false } = {},
@@ -36,9 +36,9 @@ export async function chosenEvents(
 const pollMs = 200;
 
 /**
- * Like `chosenEvents`, with client lines, but waits while the explorer reads what is needed.
+ * Waits until the explorer has loaded what an export needs, and returns its events. Accepts client logs.
  * @param tab the explorer in which the command began, if any; the user may leave it meanwhile
- * @param needed the events that the search finds, or also who sent them, which takes all streams
+ * @param needed `matches` for the search's results; `senders` also infers users, which needs every stream
  */
 export async function waitForEvents(
   context: LogContext,

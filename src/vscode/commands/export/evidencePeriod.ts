@@ -1,4 +1,4 @@
-/** Lets evidence cover the period of the report that it is handed over with. */
+/** Remembers the period of the last report, so that evidence can be exported for the same period. */
 import * as vscode from 'vscode';
 import { searchOfTime } from '../../../log/search/searchText';
 import type { SearchedTime } from '../../../log/search/searchTimes';
@@ -12,7 +12,7 @@ import { chosenEvents, contiguousEvents } from './chosenEvents';
 
 interface LastPeriod {
   readonly name: string;
-  /** Finds the period's events; '' for the whole log. */
+  /** The search that selects the period; '' for the whole log. */
   readonly search: string;
 }
 
@@ -29,7 +29,7 @@ export async function rememberPeriod(
 }
 
 /**
- * What is shown or, if the user prefers, the period of the last report on these logs.
+ * Asks whether to export the displayed events or the period of the last report, if the two differ.
  * @returns undefined on Escape
  */
 export async function evidenceEvents(context: Context): Promise<ChosenEvents | undefined> {

@@ -7,8 +7,8 @@ import { originsOf } from '../record/verifiedLogs';
 import { withKeyboard } from '../../prompts';
 
 /**
- * The folder to propose for what is written about a tab's logs: the one that holds their file or
- * folder, or else the workspace or home folder. Inside a folder of logs, it would be read with them.
+ * Proposes a folder for an export: the parent of the tab's file or folder, or else the workspace or home folder. A
+ * file saved inside a folder of logs would later be read as one of them.
  */
 export function folderOf(shown: vscode.Uri | undefined): vscode.Uri {
   const source = shown && originsOf(shown).find((origin) => origin instanceof vscode.Uri);

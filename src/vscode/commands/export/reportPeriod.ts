@@ -7,13 +7,13 @@ import { parseTimeRange, type TimeSpan } from '../../../log/time/timeRange';
 import { askText, pickItem } from '../../prompts';
 
 export interface ReportPeriod extends TimeSpan {
-  /** For the name of a file. */
+  /** The period as it appears in the report's file name. */
   readonly name: string;
 }
 
 type LogTimes = Pick<ClusterRecord, 'first' | 'last'>;
 
-/** Of each unit. Earlier ones can be typed. */
+/** How many quarters, and how many months, are listed. Earlier ones can be typed. */
 const maxOffered = 4;
 
 /**

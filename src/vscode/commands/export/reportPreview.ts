@@ -13,7 +13,7 @@ import { executeCommand } from '../../commandIds';
 
 /**
  * Says where a report and its checkpoint were saved, and offers to show the report rendered.
- * It says of the verification what the report's first page does.
+ * The message repeats the verification result from the report's first page.
  */
 export async function offerReport(
   target: vscode.Uri,
@@ -69,7 +69,10 @@ export function printButton(report: vscode.Uri, platform = process.platform) {
   return { title: vscode.l10n.t('Open in Browser to Print'), run };
 }
 
-/** A period can have incidents that the Findings tab lacks, because later events make them part of a habit. */
+/**
+ * Lets the user review the report's open incidents. The Findings tab may lack some of them, because events after
+ * the period make them routine.
+ */
 async function askForReviews(incidents: readonly Incident[]): Promise<void> {
   let items = incidents.map((incident) => ({
     label: plainLabel(incident.headline, 200),

@@ -95,7 +95,7 @@ async function subjectOf(
   return picked && { uri: clusterUri(picked.connection, picked.cluster.logGroup), isCluster: true };
 }
 
-/** Null for what was fetched or is not saved: no reader of the report could open that. */
+/** A log's path for the report; null for a fetched or unsaved log, which its readers could not open. */
 function fileNameOf(source: vscode.Uri | undefined): string | null {
   return isStoredFile(source) ? vscode.workspace.asRelativePath(source) : null;
 }

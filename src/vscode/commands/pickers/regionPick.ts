@@ -73,7 +73,7 @@ export async function searchAndPickRegions(
   );
   const yes = vscode.l10n.t('Look in All Regions');
   if (!(await withKeyboard(() => confirm(question, detail, yes)))) return [];
-  // Before the list opens, because a prompt for an MFA code would close it.
+  // Sign in before the list opens, because a prompt for an MFA code would close it.
   const search = await withCancellableProgress(vscode.l10n.t('Signing in'), async (signal) => {
     const opened = await openRegionSearch(connection, context.clientOptions);
     signal.throwIfAborted();
@@ -169,7 +169,7 @@ function formatTally(results: readonly RegionResult[], total: number): string {
   return [checked, ...unchecked].join(' · ');
 }
 
-/** In a dialog, because a notification would stay after the user has found the clusters. */
+/** Uses a modal dialog, because a notification would stay after the user has found the clusters. */
 async function showNothingFound(results: readonly RegionResult[], connection: AwsConnection) {
   if (results.some(({ outcome }) => outcome === 'cancelled')) return;
   const { error } = results.find(({ region }) => region === connection.region) ?? {};

@@ -106,7 +106,7 @@ export async function pickAmong<One extends Row>(
   });
 }
 
-/** Labels rows as the tree does. */
+/** Makes a tree item's label or description safe for a quick pick. */
 function plainText(text: unknown): string {
   return plainLabel(typeof text === 'string' ? text : '');
 }

@@ -125,7 +125,7 @@ async function askToReopen(incident: Incident): Promise<RulesEdit | undefined> {
   return (text) => withoutReviews(text, ids, incident.cluster);
 }
 
-/** For a window without a folder. */
+/** Asks where to keep the rules file, in a window that has no folder for the default one. */
 async function askForFile(teamRules: TeamRules): Promise<vscode.Uri | undefined> {
   const folder = folderOf(vscode.window.activeTextEditor?.document.uri);
   const uri = await withKeyboard(() =>

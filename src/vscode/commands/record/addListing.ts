@@ -8,7 +8,7 @@ import { pickFiles } from '../../prompts';
 import type { CommandFactory } from '../context';
 import { showState } from '../views/explore';
 
-/** Adds lists of keys or users to the active explorer's logs, and shows what they name. */
+/** Adds lists of keys or users to the active explorer's logs, and opens the Keys or Users view. */
 export const addListing: CommandFactory = (context) => async () => {
   const logs = context.activeExplorer()?.document.uri;
   if (logs === undefined)

@@ -1,4 +1,4 @@
-/** Asks how long findings are normal, and on request which of them, and why. */
+/** The prompts for adding an exception: its duration and, optionally, its findings and a reason. */
 import * as vscode from 'vscode';
 import { formatNames, formatSome } from '../../../cluster/findings/phrases';
 import { withException, type WrittenException } from '../../../cluster/findings/rules/editRules';
@@ -41,7 +41,7 @@ export async function askForExceptions(
   return { exceptions: exceptionsOf(all, until, reason ?? unexplained), summary };
 }
 
-/** The first is the default. */
+/** Builds the durations to offer, each with its exceptions. The first is the default. */
 async function choicesOf({ teamRules, clock }: Context, { findings, effectsOf }: ExceptionOffer) {
   const narrow = findings.map((one) => one.narrow);
   const wide = findings.map((one) => one.wide ?? one.narrow);

@@ -1,4 +1,4 @@
-/** Asks what to verify logs against, and remembers the answers. */
+/** Asks for a reference (a checkpoint or a copy to verify logs against), and remembers the answers. */
 import * as vscode from 'vscode';
 import { isTooNew } from '../../../cluster/checkpoints/checkpointTest';
 import { withoutLinks } from '../../../log/text/withoutLinks';
@@ -10,13 +10,13 @@ import { folderOf } from '../export/exportTarget';
 import { memoryKey, type VerifiedLogs } from './verifiedLogs';
 import { pickFiles, pickItem } from '../../prompts';
 
-/** The last one that was `used`, and the checkpoint that was `written` with the last report. */
+/** Which reference is remembered: the one last `used`, or the checkpoint `written` with the last report. */
 type Role = 'used' | 'written';
 type Memory = Pick<Context, 'memory'>;
 
 interface Choice extends vscode.QuickPickItem {
   readonly reference?: vscode.Uri;
-  /** For a choice that opens a dialog. */
+  /** Whether the choice opens a folder dialog or a file dialog; undefined if it opens neither. */
   readonly isFolder?: boolean;
 }
 
@@ -29,7 +29,7 @@ export async function rememberReference(
   await memory.update(memoryKey(logs, `reference.${role}`), reference.toString());
 }
 
-/** Where a reference has its checkpoint, if it has one. */
+/** The checkpoint file of a reference. In a folder, it may not exist. */
 export async function checkpointIn(reference: vscode.Uri): Promise<vscode.Uri> {
   const isFolder = (((await statOf(reference))?.type ?? 0) & vscode.FileType.Directory) !== 0;
   return isFolder ? vscode.Uri.joinPath(reference, 'checkpoint.json') : reference;
@@ -71,7 +71,7 @@ export async function askForReference(
     detail: vscode.l10n.t('For the first report. It will say that the log was not verified.'),
   };
   const known = await remembered(context, logs, isUsable);
-  // A report that is written again at once would warn of its own checkpoint.
+  // Default to no verification if the checkpoint is so new that the report would warn about it.
   const file = known[0]?.reference && (await statOf(known[0].reference));
   const isFresh = file !== undefined && isTooNew({ age: context.clock() - file.mtime });
   const items: readonly Choice[] = [

@@ -109,7 +109,7 @@ async function showAsText(
   await vscode.commands.executeCommand('workbench.action.files.setActiveEditorReadonlyInSession');
 }
 
-/** What the state lacks and how its listings fit, as lines that begin with `!`. */
+/** Formats warnings about unread input and about the listings, as lines that begin with `!`. */
 function warningsOf(set: LogSet): string {
   const unread = set.logs.flatMap((log) =>
     unreadOf(log).map((sentence) => noteText({ file: log.fileName ?? log.name, sentence })),

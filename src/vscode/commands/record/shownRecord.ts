@@ -15,7 +15,7 @@ import { contiguousEvents } from '../export/chosenEvents';
 import { withCancellableProgress } from '../progress';
 
 interface ShownRecord {
-  /** That of each log in the set. */
+  /** The URI of each log in the set. */
   readonly sources: readonly vscode.Uri[];
   readonly set: LogSet;
   readonly record: ClusterRecord;
@@ -64,7 +64,7 @@ export function wholeCluster(
   });
 }
 
-/** Reads documents as the explorer would: a saved one from its file, whose checksum a report gives. */
+/** Rereads open documents as the explorer would. Saved ones come from disk, because a report prints their checksums. */
 async function asExplored(
   logs: readonly SourceLog[],
   { logs: documents, streams, listings }: Context,

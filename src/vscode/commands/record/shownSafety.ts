@@ -7,7 +7,7 @@ import { streamAddress } from '../../documents/streams/streamAddress';
 import type { Context } from '../context';
 import { clusterAt } from '../../../sources/logGroup';
 
-/** Asks about the log group that logs were fetched from; undefined for files. */
+/** Asks AWS how well the logs' log group is protected; undefined for files. */
 export async function shownSafety(
   { sourceOf }: Pick<Context, 'sourceOf'>,
   sources: readonly vscode.Uri[],

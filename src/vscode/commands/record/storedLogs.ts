@@ -29,7 +29,7 @@ interface Comparison<Reference, Result> {
 
 /**
  * Compares logs with a reference, reading them from where they are stored and not from a cache.
- * @returns also what the command line prints on standard error
+ * @returns the result, and the notes that the command line would print on standard error
  */
 export async function compareStored<Reference extends SavedCheckpoint | Copy, Result>(
   { sourceOf }: Context,

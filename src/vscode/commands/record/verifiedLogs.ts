@@ -67,7 +67,7 @@ export function storedOrigin(shown: vscode.Uri): VerifiedLogs | undefined {
   };
 }
 
-/** The key under which something is remembered about these logs. */
+/** The key in the global state for a value that belongs to these logs. */
 export function memoryKey({ clusters, files }: VerifiedLogs, name: string): string {
   const origins = [...clusters.map(({ logGroup }) => logGroup), ...files.map(String)];
   return `${name}.${origins.sort()[0]}`;
@@ -86,7 +86,7 @@ export function shownUri(context: Context): vscode.Uri | undefined {
   return isAudit(document) || decodedAddress(document.uri) !== undefined ? document.uri : undefined;
 }
 
-/** A stream, a time range or a search stands for its whole cluster or file. */
+/** The files and clusters behind a tab. A stream, time range or search resolves to its whole cluster or file. */
 export function originsOf(uri: vscode.Uri): readonly (vscode.Uri | ClusterAddress)[] {
   const explored = uri.scheme === explorerScheme ? explorerAddress(uri) : undefined;
   if (explored !== undefined)

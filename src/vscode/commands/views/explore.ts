@@ -93,7 +93,7 @@ async function cursorId(
   return found && idOfRow(AuditLog.of(found.eventText).table, 0);
 }
 
-/** Goes back to the explorer that led to a text. It keeps its search if that shows the cursor's event. */
+/** Returns to the explorer from which a raw text was opened. Keeps its search if that matches the cursor's event. */
 async function returnToOrigin(context: Context, text: vscode.Uri): Promise<boolean> {
   const explorers = await context.explorers();
   const tab = explorers.originOf(text);
@@ -195,7 +195,7 @@ export const mergeOpenLogs: CommandFactory = (context) => async () => {
   if (sources.length > 1 || more.length > 0) await showLogs(context, [...sources, ...more]);
 };
 
-/** The walkthrough passes `sample`, since a link cannot hold a URI. */
+/** Creates a command that opens a view. The walkthrough passes `sample`, since its links cannot hold a URI. */
 export function showView(view: NonNullable<TabRequest['view']>): CommandFactory {
   return (context) => async (chosen?: Chosen | 'sample') =>
     showState(context, () => ({ view }), chosen === 'sample' ? await sampleUri(context) : chosen);

@@ -49,7 +49,7 @@ export function rowUri(row: ClusterNode | StreamNode): vscode.Uri {
     : streamUri({ connection, logGroup: row.parent.cluster.logGroup, stream: row.stream.name });
 }
 
-/** Streams get a tab of their own that reads their whole cluster, which the findings need. */
+/** Chooses the explorer for some logs. Streams get their own tab, which loads their whole cluster for the findings. */
 export async function explorerTarget({ sources, search }: DecodedAddress): Promise<ExplorerTarget> {
   const parts = sources.map(partOfWhole);
   const [first] = parts;

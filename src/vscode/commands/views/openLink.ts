@@ -60,7 +60,7 @@ async function linkedCluster(context: Context, link: ClusterLink): Promise<vscod
     named,
     group,
   );
-  // After its question about the link, VS Code gives the focus back to an open explorer.
+  // The pick must outlast a focus change: VS Code refocuses an open explorer after the user confirms the link.
   const connection = await pickName(names, { placeHolder }, region);
   return connection === undefined ? undefined : clusterUri(connection, logGroup);
 }

@@ -175,7 +175,7 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
     return now.view;
   }
 
-  /** The open views of this log alone. `MergedPlaces` keeps the position in merged views. */
+  /** The open views of this log alone. `MergedViewCursors` keeps the position in merged views. */
   ownViewsOf(source: vscode.Uri): readonly vscode.Uri[] {
     return this.viewsOf(source).filter((uri) => decodedAddress(uri)?.sources.length === 1);
   }
@@ -205,7 +205,7 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
     return made.document;
   }
 
-  /** File names distinguish logs whose HSMs are unknown. */
+  /** Opens the logs of a view. If there are several, adds file names to distinguish logs whose HSMs are unknown. */
   private async named(
     uri: vscode.Uri,
     { sources, search }: DecodedAddress,
@@ -311,9 +311,7 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
     this.refreshIn(source, minReloadDelayMs);
   }
 
-  /**
-   * Refreshes the views of a growing file. Throttled, not debounced: the writes may never pause.
-   */
+  /** Refreshes the views of a growing file. Throttled, not debounced: the writes may never pause. */
   private refreshGrown(source: vscode.Uri): void {
     const key = source.toString();
     const views = this.viewsOf(source);

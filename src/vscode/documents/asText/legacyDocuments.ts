@@ -26,7 +26,7 @@ interface Excerpt extends FileContent {
 export class LegacyDocuments implements FileContents {
   private readonly excerpts = new LruCache<Promise<Excerpt>>(maxKept);
 
-  /** @param kept reads a stored result from disk */
+  /** @param readStored reads a stored result from disk */
   constructor(
     private readonly findSource: FindSource,
     private readonly kept: (address: FoundAddress) => Promise<StoredSearch | undefined>,

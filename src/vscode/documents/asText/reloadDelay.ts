@@ -15,7 +15,7 @@ export interface BuildTime {
 
 /**
  * The delay in ms before the views of a changed file are rebuilt.
- * @param made the last completed build of each view
+ * @param builds the last completed build of each view
  * @param begun the start of a later build, which may still be running, in Unix ms
  * @param now Unix ms
  */

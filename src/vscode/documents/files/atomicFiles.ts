@@ -53,7 +53,7 @@ export async function exists(uri: vscode.Uri): Promise<boolean> {
   return (await statOf(uri)) !== undefined;
 }
 
-/** False for what was fetched or was never saved. */
+/** Whether a URI is on a writable file system. False for fetched and untitled documents. */
 export function isStoredFile(uri: vscode.Uri | undefined): uri is vscode.Uri {
   return uri !== undefined && vscode.workspace.fs.isWritableFileSystem(uri.scheme) === true;
 }

@@ -9,7 +9,7 @@ import { scratchPrefix } from '../schemes';
 /**
  * Writes a private temporary file that is deleted when its last tab closes. Unlike an untitled
  * document, it has a name and closes without a prompt.
- * @param report called if the deletion fails
+ * @param logError called if the deletion fails
  */
 export async function scratchText(
   name: string,

@@ -7,9 +7,7 @@ import { HumanError } from '../../../sources/humanError';
 import type { RangeRead } from '../../../sources/fetch/rangeReader';
 import type { StreamStore } from './streamStore';
 
-/**
- * The fetched part of a stream or time range. Events are kept as stored, separated by blank lines.
- */
+/** The fetched part of a stream or time range. Events are kept as stored, separated by blank lines. */
 export abstract class FetchedLog {
   abstract readonly text: string;
   abstract readonly eventCount: number;
@@ -88,7 +86,7 @@ export abstract class FetchedLog {
   }
 
   /**
-   * Reads a time range. What is spooled is not refetched.
+   * Reads a time range. Cached events are not refetched.
    * @param again the part to refetch even so
    */
   protected readRange(

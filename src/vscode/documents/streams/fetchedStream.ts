@@ -11,8 +11,8 @@ import { FetchedLog } from './fetchedLog';
 import { StreamText } from './streamText';
 
 /**
- * A stream that opens at its newest events and loads older and newer ones on demand. Pages are
- * spooled so that a window reload restores what was shown.
+ * A stream that opens at its newest events and loads older and newer ones on demand. It pages by itself, without
+ * the explorer's loader, because it needs no other stream. Pages are cached so that a window reload restores them.
  */
 export class FetchedStream extends FetchedLog {
   private fetched = new StreamText();
@@ -145,7 +145,7 @@ export class FetchedStream extends FetchedLog {
     }
   }
 
-  /** Marks a page as read and spools it. */
+  /** Marks a page as read and caches it. */
   private keep(gap: Gap, side: GapSide, page: EventPage, readAt: number): void {
     const taken = takePage(gap, side, page);
     const kept = { stream: this.stream, ...taken, readAt: this.serviceTime(readAt) };
@@ -165,9 +165,7 @@ export class FetchedStream extends FetchedLog {
     return this.origin.read(this.stream, { ...options, ...(signal !== undefined && { signal }) });
   }
 
-  /**
-   * The start of what is shown, in Unix ms. The boundary millisecond may be only partly spooled.
-   */
+  /** The start of what is shown, in Unix ms. The boundary millisecond may be only partly cached. */
   private get shownFrom(): number {
     const { high, to } = this.olderGap;
     return high.pending.length > 0 ? to - 1 : to;

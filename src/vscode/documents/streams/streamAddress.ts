@@ -24,12 +24,10 @@ export interface StreamAddress {
 
 /** Marks a log group name that has no leading slash. */
 const noSlash = '~';
-/** Stands for a space in a stream's name, where a plain one begins the range. */
+/** Replaces a space in a stream's name, because a plain space separates the name from the time range. */
 const noBreakSpace = '\u00a0';
 
-/**
- * The path reads connection › log group › stream. Names are encoded, so even `a/b%2F` round-trips.
- */
+/** The path reads connection › log group › stream. Names are encoded, so even `a/b%2F` round-trips. */
 export function streamUri({ connection, logGroup, stream, range }: StreamAddress): vscode.Uri {
   const named = groupName(logGroup);
   const group = named.startsWith('/') ? named.slice(1) : `${noSlash}/${named}`;
@@ -43,7 +41,7 @@ export function streamUri({ connection, logGroup, stream, range }: StreamAddress
   });
 }
 
-/** An ARN's partition, region and account. VS Code adds what differs to tabs of the same title. */
+/** Path segments for an ARN's partition, region and account. VS Code shows them when two tabs have the same title. */
 export function ownerSegments(logGroup: string): readonly string[] {
   const [, partition, , region = '', account] = logGroup.split(':');
   return account === undefined ? [] : [`@${partition}`, region, account];
@@ -98,7 +96,7 @@ export function encodeSegment(name: string): string {
     .replace(unprintable, encodeURIComponent);
 }
 
-/** The key under which something is stored for a document. In it, a stream's names are fully encoded. */
+/** A document's key in stored state. A stream's names are fully percent-encoded in it. */
 export function storageKeyOf(uri: vscode.Uri): string {
   if (streamAddress(uri) === undefined) return uri.toString();
   const space = uri.path.indexOf(' ', uri.path.lastIndexOf('/'));

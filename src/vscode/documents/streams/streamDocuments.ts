@@ -13,9 +13,7 @@ import { getOrAdd } from '../../../log/maps';
 /** Finds a connection's source by name. Throws `HumanError` if there is none. */
 export type FindSource = (connection: string) => LogSource;
 
-/**
- * Serves fetched streams and time ranges as `cloudhsm-log` files. Raw and decoded tabs share them.
- */
+/** Serves fetched streams and time ranges as `cloudhsm-log` files. Raw and decoded tabs share them. */
 export class StreamDocuments implements FileContents, vscode.Disposable {
   private readonly streams = new Map<string, FetchedLog>();
   private readonly changes = new vscode.EventEmitter<vscode.Uri>();
@@ -62,9 +60,7 @@ export class StreamDocuments implements FileContents, vscode.Disposable {
     this.changes.fire(uri);
   }
 
-  /**
-   * Drops streams whose connection was edited or removed: their text may be from another account.
-   */
+  /** Drops streams whose connection was edited or removed: their text may be from another account. */
   connectionsChanged(): void {
     for (const [key, stream] of [...this.streams]) {
       if (!stream.isOutdated) continue;
@@ -74,9 +70,7 @@ export class StreamDocuments implements FileContents, vscode.Disposable {
     }
   }
 
-  /**
-   * Drops a closed stream, even one that this window never loaded. Reopening it fetches it again.
-   */
+  /** Drops a closed stream, even one that this window never loaded. Reopening it fetches it again. */
   forget(uri: vscode.Uri): void {
     this.get(uri)?.close();
     this.streams.delete(uri.toString());

@@ -7,7 +7,7 @@ export interface StreamStore {
   /** Reads a time range of a stream, fetching only what the cache may lack. */
   readonly read: (connection: string, options: Omit<RangeReadOptions, 'key'>) => Promise<RangeRead>;
   /**
-   * Spools a page in the background. A failure is not shown to the user: the page is just fetched
+   * Caches a page in the background. A failure is not shown to the user: the page is just fetched
    * again.
    */
   readonly keep: (connection: string, page: Omit<KeptPage, 'key'>) => void;

@@ -10,7 +10,7 @@ import { isLinkable } from '../../../log/client/links/clientMentions';
 import { plainLabel } from '../plainLabel';
 import { commandLink } from '../../commandIds';
 
-/** Actions are asked for at each move of the cursor, and a line may be a whole JSON document. */
+/** Longer lines get no action. VS Code asks on every cursor move, and a line may be a whole JSON document. */
 const maxActionLength = 1 << 14;
 
 /**

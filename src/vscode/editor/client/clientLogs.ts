@@ -18,7 +18,7 @@ interface CachedClientLog {
   readonly log: Promise<ClientLog | undefined>;
 }
 
-/** The beginning tells the form of the log and its time zone. */
+/** Characters to scan for the log's format and time zone. */
 const headLength = 1 << 16;
 
 /** One or two milliseconds of work. */

@@ -62,7 +62,7 @@ export class DecodedHover implements vscode.HoverProvider {
   }
 }
 
-/** Leaves a page to the last description that links to it. */
+/** Removes repeated links to a documentation page, keeping the last. */
 function linkPagesOnce(descriptions: readonly HoverDescription[]): readonly HoverDescription[] {
   return descriptions.map((one) =>
     one === descriptions.findLast(({ page }) => page?.url === one.page?.url)

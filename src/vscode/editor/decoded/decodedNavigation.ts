@@ -46,7 +46,7 @@ export class DecodedNavigation implements vscode.DefinitionProvider, vscode.Refe
     if (line !== undefined) return new vscode.Location(document.uri, new vscode.Position(line, 0));
     const named = view.logs[target.log];
     const source = this.sourceOf(document.uri, target.log);
-    // Positions in an unwrapped or partly read log do not match its source, and no editor opens a member.
+    // Positions in an unwrapped or partly read log do not match its source, and no editor opens an archived file.
     if (
       named === undefined ||
       source === undefined ||

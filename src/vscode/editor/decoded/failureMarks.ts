@@ -2,9 +2,7 @@ import * as vscode from 'vscode';
 import { decodedLanguage } from '../languages';
 import type { DecodedLookup } from './decodedViews';
 
-/**
- * Marks the failed events of a decoded view: a bar before the line and a mark in the scroll bar.
- */
+/** Marks the failed events of a decoded view: a bar before the line and a mark in the scroll bar. */
 export function markFailures(lookup: DecodedLookup): vscode.Disposable {
   const decoration = vscode.window.createTextEditorDecorationType({
     isWholeLine: true,

@@ -3,7 +3,7 @@ import * as vscode from 'vscode';
 import { checkByCode, type CheckCode } from '../../../cluster/check/checks';
 import { otherText, notUnderstood, uncheckedExcerpt } from './problemSource';
 
-/** A larger log keeps its incidents, because one removed event can make it look like an excerpt. */
+/** Larger excerpts are still audited, because removing one event can make any log look like an excerpt. */
 const maxUnauditedEvents = 50;
 
 /** The checks that find damage within one event, whatever surrounds it. */

@@ -24,7 +24,7 @@ interface RankedIncident {
 /** A finding in Problems. No error by default, because a finding only calls for review. */
 export class FindingDiagnostic extends vscode.Diagnostic {
   readonly finding: DescribedFinding;
-  /** Undefined for a mere change. */
+  /** Undefined for a change that belongs to no incident. */
   readonly incident: Incident | undefined;
 
   constructor(range: vscode.Range, finding: DescribedFinding, ranked: RankedIncident | undefined) {

@@ -2,9 +2,9 @@ import type * as vscode from 'vscode';
 import type { ClusterNames } from '../../../cluster/names/clusterNames';
 import type { AuditLog } from '../../../log/table/auditLog';
 
-/** What a provider asks for the labels of a document's keys. */
+/** Supplies the labels of a document's keys to hovers, hints and the outline. */
 export interface LabelSource {
-  /** The labels as far as they are known. It never waits. */
+  /** Returns the labels known so far, without waiting. */
   namesOf(uri: vscode.Uri, log: AuditLog): ClusterNames | undefined;
   /** Fires when providers should ask again. */
   readonly onDidChange: vscode.Event<void>;

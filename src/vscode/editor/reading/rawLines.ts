@@ -7,12 +7,12 @@ import { rangeBetween } from '../../openTexts';
 
 const escapedTime = new RegExp(`^${escapedEvent}`);
 
-/** Detecting a container takes much longer than a hover. */
+/** Cached per document version, because detecting a container takes much longer than a hover. */
 const detected = new WeakMap<vscode.TextDocument, { version: number; isWrapped: boolean }>();
 
 /**
- * Whether the index and the grammar can read a line of an audit log as it stands. A document can
- * have that language although a tool has changed all its lines, or some that were pasted into it.
+ * Whether a line is unmodified audit log text, which the index and the grammar can read. A document in our
+ * language may also have lines that a tool has prefixed or escaped.
  */
 export function isRawAt(document: vscode.TextDocument, position: vscode.Position): boolean {
   if (isWrapped(document)) return false;

@@ -14,7 +14,7 @@ export interface SavedBytes extends LogBytes {
 
 /**
  * Opens a file; undefined if it is unreadable.
- * @param mayReturn whether the document's text includes `\r`
+ * @param hasCrlf whether the document's text includes `\r`
  */
 export type OpenSaved = (path: string, mayReturn: boolean) => SavedBytes | undefined;
 

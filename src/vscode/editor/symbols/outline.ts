@@ -75,9 +75,7 @@ interface Listing {
   left: number;
 }
 
-/**
- * Lists sessions with a failure up to the limit, and combines the rest into one or two branches.
- */
+/** Lists sessions with a failure up to the limit, and combines the rest into one or two branches. */
 function failedSessions(
   log: AuditLog,
   sessions: readonly OutlineGroup[],
@@ -110,9 +108,7 @@ function* allEvents(log: AuditLog, names: EventNames): Steps<vscode.DocumentSymb
   });
 }
 
-/**
- * A group's symbol. Its range covers all its events if they are contiguous, otherwise the first.
- */
+/** A group's symbol. Its range covers all its events if they are contiguous, otherwise the first. */
 function* branch(
   log: AuditLog,
   names: EventNames,
