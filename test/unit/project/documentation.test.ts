@@ -57,6 +57,13 @@ describe('the documentation', () => {
     }
   });
 
+  it('names every command', () => {
+    const listed = read('docs/commands.md').split(/ *\| *|, |\*\*/);
+    const titles = JSON.parse(read('package.nls.json')) as Record<string, string>;
+    for (const [key, title] of Object.entries(titles))
+      if (key.startsWith('command.')) assert.ok(listed.includes(title), title);
+  });
+
   it('names every key', () => {
     const text = read('docs/commands.md').toLowerCase();
     for (const { key } of contributes.keybindings) assert.ok(text.includes(`\`${key}\``), key);
