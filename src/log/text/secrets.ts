@@ -18,7 +18,7 @@ const value = String.raw`(?!\*{4,}(?!\S)|${continuation}\s*$)(?:${inEscapedQuote
 const quotedUser = String.raw`["'][A-Za-z][\w.-]{0,63}:`;
 const spacedPassword = String.raw`(?![\s/])[^"@]{1,256}`;
 
-/** Every rule needs one of these in any case, the `@` of `user:…@library`, or a `library`, which has one of `formClues`. */
+/** Every pattern needs one of these in any case, the `@` of `user:…@library`, or a `library` (see `formClues`). */
 export const secretClues = [
   ...['pass', 'pswd', 'pwd', 'pin', 'secret', 'cred', '_pw', '-pw', 'identified'],
   ...['toCharArray', 'SecureString', 'value:', 'migrate using', 'sqlplus', ' -k ', '-lp '],
@@ -58,7 +58,7 @@ const next = String.raw`\\?["'],\s*\\?["']`;
  */
 const name = String.raw`(?:(?:passw(?:or)?d|pass[_-]?phrase|pswd|pwd|secret|credential|creds)[\w.-]{0,40}|(?:pass|pin|[_-]pw|_cred)(?:in|out|code|value|number|\d{1,3})?(?:[_.-][\w.-]{1,40})?)(?![\w-])(?<!\b(?:CKR|CN|RET)_\w{1,60}|\bSEC_ERROR_BAD_PASSWORD(?=: The )|Exception|Error|\.(?:java|go|py|rs|c|js))`;
 const wholeName = String.raw`[\w.-]{0,64}?${name}`;
-/** The `_` rules out prose. */
+/** An environment variable that holds a secret. The `_` rules out prose. */
 const variable = String.raw`\w{0,64}_(?:pass(?:w(?:or)?d|phrase)?|pwd?|pin|secret|credentials)\\?["']?`;
 /** The member that holds the value of a named entry, in YAML, JSON or XML. */
 const valueMember = String.raw`\b(?:Parameter|Default)?value(?:${quote})?\s*[:=]\s*`;
@@ -81,7 +81,7 @@ const tracedPin = String.raw`\bp(?:Old|New)?Pin(?:\[\w{1,16}\]|\b)`;
 
 /** `PIN: incorrect` is a message: a PIN of CloudHSM is `user:password`, never one word. */
 const pinState = String.raw`(?<=(?<![\w.-])pin: )(?:incorrect|invalid|locked|expired|required)[.,;:]?`;
-/** Prose has words of letters alone. */
+/** Requires a digit or a symbol in the next word, which rules out prose. */
 const noWord = String.raw`(?=[a-z]{0,64}[\d_&@#$%!*])`;
 
 /** A name at the start of a line, as in a configuration file. */
@@ -91,127 +91,166 @@ const firstWord = String.raw`(?!CKR_|\*{4})[^\s"'“‘\x60\\;]+`;
 /** A word that may continue it: no option, path, operator, other setting, code or known program. */
 const laterWord = String.raw` +(?![-/|&<>\\^\x60]|\.\/|[^\s;]*=|CKR_|Cfm\d|cloudhsm|(?:java|node|python3?|openssl|keytool|sudo)\b|pkcs11)`;
 
-const secrets = [
+/** Applied in this order. The first group of each is kept, and the rest of its match is masked. */
+export const secretPatterns = {
   // "HSM_PASSWORD=… …", 'pass:… …', -u "user:… …": the quote opens before the name
-  new RegExp(
+  quotedAssignment: new RegExp(
     String.raw`((?<![^\s[(,=:\\])(["'])(?:[^\s"']{0,200}?${name}[=:]|(?<=\s(?:-u|--user)[ =].)[\w.-]{1,64}:))(?![\s"']|CKR_)(?:\\.|(?!\2)[^\\])+(?=\2|$)`,
     'gi',
   ),
   // Authorization: Basic …
-  secretAfter(String.raw`authorization[\s"'\\:=,>[]{1,12}(?:Basic|Bearer)\s+`),
+  authorizationHeader: secretAfter(String.raw`authorization[\s"'\\:=,>[]{1,12}(?:Basic|Bearer)\s+`),
   // p11-kit: pPin = (10) "…"; pkcs11-spy with its dump on the same line
-  new RegExp(
+  tracedPinValue: new RegExp(
     String.raw`(${tracedPin}(?:(?<=\]) = | = (?=\(\d)| (?=\S+:\S)| (?:\S+ \/ \d+|\[size[^\]]*\]) +))\S.*`,
   ),
   // C_Login(0x1, CKU_USER, user:…, 10)
-  secretAfter(String.raw`\bC_Login ?\([^()"',]{1,64},[^()"',]{1,64}, ?(?=[\w.-]{1,64}:\S)`, 'g'),
+  tracedLogin: secretAfter(
+    String.raw`\bC_Login ?\([^()"',]{1,64},[^()"',]{1,64}, ?(?=[\w.-]{1,64}:\S)`,
+    'g',
+  ),
   // const password: string = "…", var pin string = "…"
-  secretAfter(String.raw`${name}(?:: ?| )&?\w{1,16} = (?=${quote})`),
+  typedDeclaration: secretAfter(String.raw`${name}(?:: ?| )&?\w{1,16} = (?=${quote})`),
   // keytool -storepasswd -new …, openssl enc -k …
-  secretAfter(String.raw`(?:passwd\s(?:.{0,200}?\s)?-new|\bopenssl\s.{0,200}?\s-k)${gap}`),
+  toolOption: secretAfter(
+    String.raw`(?:passwd\s(?:.{0,200}?\s)?-new|\bopenssl\s.{0,200}?\s-k)${gap}`,
+  ),
   // set "HSM_PASSWORD=… …": cmd takes everything up to the quote
-  new RegExp(String.raw`(\bset\s+\\?"${variable}=)[^"]+`, 'gi'),
-  // password: … …, pin = … …: so does a configuration file, up to the end of the line
-  new RegExp(
+  quotedCmdSet: new RegExp(String.raw`(\bset\s+\\?"${variable}=)[^"]+`, 'gi'),
+  // password: … …, pin = … …: the value reaches to the end of the line
+  configurationLine: new RegExp(
     String.raw`(${setting}(?::| +=) +)(?!CKR_|["'|>]|\*{4}|(?:${continuation}|${pinState})\s*$)\S.*`,
     'i',
   ),
-  // password=… …: so does a properties file, but a command may follow a variable
-  new RegExp(String.raw`(${setting}=)${firstWord}(?:${laterWord}[^\s;]+)+`, 'i'),
+  // password=… …: the value may have spaces, but a command may follow a variable
+  propertiesLine: new RegExp(String.raw`(${setting}=)${firstWord}(?:${laterWord}[^\s;]+)+`, 'i'),
   // Pwd=… …;, password=… … user=bob: within a line, only a few words that are no sentence
-  new RegExp(
+  connectionString: new RegExp(
     String.raw`(${name}=)${firstWord}(?<![,)\]}])(?:${laterWord}[^\s;:"]+){1,3}(?=\s*$|[;"]| [\w.-]+=)`,
     'gi',
   ),
   // <password>…</password>
-  new RegExp(String.raw`(<[\w:.-]{0,64}?${name}(?:\s[^<>]{0,200})?>)[^<]+(?=<\/|$)`, 'gi'),
-  new RegExp(String.raw`(${name}>\s{0,64}<!\[CDATA\[)(?:(?!\]\]>).)+`, 'gi'),
+  xmlElement: new RegExp(
+    String.raw`(<[\w:.-]{0,64}?${name}(?:\s[^<>]{0,200})?>)[^<]+(?=<\/|$)`,
+    'gi',
+  ),
+  xmlCdata: new RegExp(String.raw`(${name}>\s{0,64}<!\[CDATA\[)(?:(?!\]\]>).)+`, 'gi'),
   // <entry key="password">…</entry>, <name>password</name><value>…</value>
-  new RegExp(
+  xmlEntry: new RegExp(
     String.raw`(${name}(?:${quote}\s*>|<\/[\w-]{1,32}>\s*<[\w-]{0,32}value>))[^<\s][^<]*`,
     'gi',
   ),
   // "name": "HSM_PASSWORD", "value": …
-  secretAfter(String.raw`${name}(?:${quote})?(?:[\s,]|\\n){1,64}(?:${quote})?${valueMember}`),
-  new RegExp(
+  valueAfterName: secretAfter(
+    String.raw`${name}(?:${quote})?(?:[\s,]|\\n){1,64}(?:${quote})?${valueMember}`,
+  ),
+  valueBeforeName: new RegExp(
     String.raw`(${valueMember})"(?:[^"\\]|\\.){1,256}"(?=[\s,]+"?(?:name|key)"?\s*[:=]\s*"${wholeName}")`,
     'gi',
   ),
   // - value: …, "value": "…", on a line of its own: the entry's name may follow on the next
-  new RegExp(
+  valueOnOwnLine: new RegExp(
     String.raw`(^value: +|${afterPrefix}\s{0,64}(?:- +value: +|"value": ?(?=".*",\s*$)))(?!${blockMark}\s*$)\S.*`,
     'i',
   ),
   // HSM_PASSWORD=…, ${env:HSM_PASSWORD} = …, password: …, pin-value=…, char[] pin = …
-  secretAfter(
+  assignment: secretAfter(
     String.raw`${name}(?:\[\d*\])?\\*["']*(?:[\]}](?=\s*=))?\s*(?:=>|:=|=(?!>\s)|:(?![:=]))\s*(?:(?:new \w+\(|[bru])(?=["']))?(?!CKR_|${pinState}(?:"[,}]?)?(?!\S)|${blockMark}\s*$|[{[]\s*$)`,
   ),
   // ENV HSM_PASSWORD …, setx /m n3fips_password …, set -x CLOUDHSM_PIN …
-  secretAfter(String.raw`\b(?:ENV|setx|setenv)\s+\w*(?:PASSWORD|PIN)\s+(?!\/[mM](?!\S))`, 'g'),
-  secretAfter(
+  dockerEnv: secretAfter(
+    String.raw`\b(?:ENV|setx|setenv)\s+\w*(?:PASSWORD|PIN)\s+(?!\/[mM](?!\S))`,
+    'g',
+  ),
+  shellSet: secretAfter(
     String.raw`\b(?:setx(?:\.exe)?|setenv|set|export|ENV)${switches}\s+\\?["']?${variable}(?:\s+\/m)?\s+(?!=|\/m(?!\S))`,
   ),
   // Set-Item Env:HSM_PASSWORD …, -Name HSM_PASSWORD -Value …, reg add /v HSM_PASSWORD /d …
-  secretAfter(String.raw`[\s"']env:\\{0,2}${variable}\s+(?!=|-Value\s)`),
-  secretAfter(String.raw`${name}(?:${quote})?${switches}\s+(?:--?Value|\/d)\s+`),
+  powerShellEnv: secretAfter(String.raw`[\s"']env:\\{0,2}${variable}\s+(?!=|-Value\s)`),
+  valueOption: secretAfter(String.raw`${name}(?:${quote})?${switches}\s+(?:--?Value|\/d)\s+`),
   // setProperty("HSM_PASSWORD", …), ["--password", …]
-  secretAfter(
+  argumentAfterName: secretAfter(
     String.raw`(?:\(\s*${quote}|${quote}-|_)${wholeName}${quote}\s*,\s*(?!(?:${quote})?${valueMember})`,
   ),
   // setPassword("…"), "…".toCharArray(), ConvertTo-SecureString …
-  secretAfter(String.raw`${name}\(\s*(?=[bru]?${quote})[bru]?`),
-  /()"(?:[^"\\]|\\.){1,256}"(?=\.toCharArray\b)/g,
-  secretAfter(String.raw`ConvertTo-SecureString\s+(?:-(?:AsPlainText|Force|String)\s+){0,3}`),
+  setterArgument: secretAfter(String.raw`${name}\(\s*(?=[bru]?${quote})[bru]?`),
+  charArray: /()"(?:[^"\\]|\\.){1,256}"(?=\.toCharArray\b)/g,
+  secureString: secretAfter(
+    String.raw`ConvertTo-SecureString\s+(?:-(?:AsPlainText|Force|String)\s+){0,3}`,
+  ),
   // login("user:…"), C_Login(session, CKU_USER, "user:…"), login("PARTITION_1", "user", "…")
-  new RegExp(String.raw`(${loginCall})(?=[^()"']{0,80}["'])(?:"[^"]*"|'[^']*'|[^)])*`, 'gi'),
+  loginArguments: new RegExp(
+    String.raw`(${loginCall})(?=[^()"']{0,80}["'])(?:"[^"]*"|'[^']*'|[^)])*`,
+    'gi',
+  ),
   // keytool -storepass …, openssl -passin …, --new-password …, /password:…
-  secretAfter(String.raw`(?:^|[\s"'])(?:--?|–|—|\/)${wholeName}${gap}(?!--[a-z])(?<!-hpswd\s+)`),
+  namedOption: secretAfter(
+    String.raw`(?:^|[\s"'])(?:--?|–|—|\/)${wholeName}${gap}(?!--[a-z])(?<!-hpswd\s+)`,
+  ),
   // -hpswd takes no password, but people type one
-  secretAfter(String.raw`-hpswd${gap}(?!-(?:2fa|[su])(?!\S))`),
+  hpswdOption: secretAfter(String.raw`-hpswd${gap}(?!-(?:2fa|[su])(?!\S))`),
   // PIN user:password, but not OpenSSL's reason and file position; with password "…"
-  secretAfter(
+  pinInProse: secretAfter(
     String.raw`(?:\b|_)pin\s+(?:is\s+)?(?!(?:incorrect|invalid|locked|expired):|\w+:\S*\.[a-z]{1,3}:\d)(?=[^\s:]+:\S)`,
   ),
-  secretAfter(String.raw`\b(?:password|passphrase|pin|secret)\s+(?:is\s+)?(?=["'“][^\s,:}\]])`),
-  secretAfter(String.raw`\b(?:password|passphrase|pin)\s+is\s+${noWord}`),
+  quotedInProse: secretAfter(
+    String.raw`\b(?:password|passphrase|pin|secret)\s+(?:is\s+)?(?=["'“][^\s,:}\]])`,
+  ),
+  statedInProse: secretAfter(String.raw`\b(?:password|passphrase|pin)\s+is\s+${noWord}`),
   // A setting without `=`
-  secretAfter(String.raw`${afterPrefix}\s{0,64}${wholeName}\s+${noWord}(?!CKR_)`),
+  settingWithoutEquals: secretAfter(
+    String.raw`${afterPrefix}\s{0,64}${wholeName}\s+${noWord}(?!CKR_)`,
+  ),
   // Enter PIN for hsm1: …
-  secretAfter(
+  promptAnswer: secretAfter(
     String.raw`\benter\s[^:]{0,40}?(?:pin|password|phrase)\s[^:]{1,80}: ?(?=["']|\S+\s*$)`,
   ),
   // echo … | cloudhsm-cli login, echo … > pin.txt
-  secretAfter(
+  echoed: secretAfter(
     String.raw`\becho\s+(?:-[ne]{1,2}\s+)?(?![\s$-])(?=[^|>]{1,256}[|>].{0,200}?(?:login|${name}))`,
   ),
   // Oracle: IDENTIFIED BY "user:…", MIGRATE USING "…", sqlplus user/…
-  secretAfter(String.raw`\b(?:identified\s+by|migrate\s+using)\s+|\bsqlplus\s+(?:-\w+\s+)?\w+\/`),
+  oracleClause: secretAfter(
+    String.raw`\b(?:identified\s+by|migrate\s+using)\s+|\bsqlplus\s+(?:-\w+\s+)?\w+\/`,
+  ),
   // loginHSM CO admin …
-  secretAfter(String.raw`${userCommand}\s+${userType}\s+\S+${gap}(?!-hpswd\b)`),
+  userCommandArgument: secretAfter(
+    String.raw`${userCommand}\s+${userType}\s+\S+${gap}(?!-hpswd\b)`,
+  ),
   // ["loginHSM", "CO", "admin", …]
-  secretAfter(String.raw`${userCommand}${next}${userType}${next}[^\s"'\\]+\\?["'],\s*`),
+  userCommandInList: secretAfter(
+    String.raw`${userCommand}${next}${userType}${next}[^\s"'\\]+\\?["'],\s*`,
+  ),
   // -p …, unless it is a port: a password has at least seven characters
-  secretAfter(String.raw`(?:^|[\s"'])-l?p(?<!mkdir -p)${gap}${noPort}`, 'g'),
+  shortOption: secretAfter(String.raw`(?:^|[\s"'])-l?p(?<!mkdir -p)${gap}${noPort}`, 'g'),
   // -puser:…, -p"…", -p=…
-  secretAfter(String.raw`(?:^|[\s"'])-p(?=["'=][^\s,\]]|[\w.-]{1,64}:\S)${noPort}`, 'g'),
+  attachedShortOption: secretAfter(
+    String.raw`(?:^|[\s"'])-p(?=["'=][^\s,\]]|[\w.-]{1,64}:\S)${noPort}`,
+    'g',
+  ),
   // ["-p", …], as in a container's command
-  secretAfter(String.raw`["']-p\\?["'],\s*(?=\\?["']${noPort})`, 'g'),
+  shortOptionInList: secretAfter(String.raw`["']-p\\?["'],\s*(?=\\?["']${noPort})`, 'g'),
   // signtool /p …, but not cmd's set /p
-  secretAfter(String.raw`(?:^|\s)\/p(?<!set \/p)${gap}`),
+  slashOption: secretAfter(String.raw`(?:^|\s)\/p(?<!set \/p)${gap}`),
   // curl -u user:…
-  secretAfter(String.raw`\s(?:-u|--user)[ =]["']?[\w.-]{1,64}:(?=\S)`, 'g'),
+  userOption: secretAfter(String.raw`\s(?:-u|--user)[ =]["']?[\w.-]{1,64}:(?=\S)`, 'g'),
   // user:…@library, https://user:…@host; not an image's digest or a time
-  /((?:^|[\s"'=(,]|:\/\/)[A-Za-z][\w.-]{0,63}:)(?!\/\/|\*{4}@)[^\s"]{1,256}(?=@(?!sha256:)[\w/])/g,
-  new RegExp(String.raw`(${quotedUser})${spacedPassword}(?=@[\w/][^\s"']*["'])`, 'g'),
+  beforeAtSign:
+    /((?:^|[\s"'=(,]|:\/\/)[A-Za-z][\w.-]{0,63}:)(?!\/\/|\*{4}@)[^\s"]{1,256}(?=@(?!sha256:)[\w/])/g,
+  quotedBeforeAtSign: new RegExp(
+    String.raw`(${quotedUser})${spacedPassword}(?=@[\w/][^\s"']*["'])`,
+    'g',
+  ),
   // These extend a mask over spaces. They come last, because they can swallow another clue.
   // HSM_PASSWORD=…\ …
-  /()\*{4}(?:\\ (?:(?!\\ )\S)*)+/g,
+  escapedSpaces: /()\*{4}(?:\\ (?:(?!\\ )\S)*)+/g,
   // set HSM_PASSWORD=… …: cmd takes everything up to the next command
-  new RegExp(
+  restOfCmdSet: new RegExp(
     String.raw`((?:${afterPrefix}|[>&(\]"]|\/c) ?set\s+${variable}=)\*{4}[^&"]*[^&"\s]`,
     'gi',
   ),
-];
+};
+const secrets = Object.values(secretPatterns);
 
 const loginOption = secretAfter(String.raw`\s-p\s*`, 'g');
 
@@ -243,10 +282,13 @@ function maskedLines(text: string, first: string): string {
 /** A PKCS #11 library, or the label of CloudHSM's token. */
 const library =
   /(?:pkcs11|hsm)[\w-]{0,32}\.(?:so|dll|dylib)\b|pkcs ?#?11 (?:lib|module|token)|(?<![\w/.-]|::)(?:hsm1|cavium)(?![\w/.:-])/i;
-/** `user:password`, with seven characters or more. Not a named field, an address, a path, a version, an ARN, a PKCS #11 URI or a function in OpenSSL's error. */
+/**
+ * `user:password`, with seven characters or more. Not a named field, an address, a path, a version,
+ * an ARN, a PKCS #11 URI or a function in OpenSSL's error.
+ */
 const pinShape =
   /((?:(?<![^\s"'=(,[{])(?!(?=\w{1,32}:[a-z][\w.-]{0,63}:[^\s"',\]}]{7})(?<=\{\w{1,32}:[^{}]{0,256}))|(?<=[\s{](?!arn:)\w{1,32}:))(?!(?=(?:\w{1,64}:){1,2}[a-z]{1,32}(?: |:\S{1,256}\.c:))(?<=error:[\dA-F]{8}:[^:]{1,40}:?))[A-Za-z][\w.-]{0,63}(?<!label|lib|library|module|token|name|(?:\b|_|slot|key)id|type|hash|error|host|addr|pkcs11|sha256):)(?![/\\"'{[*]|\d{1,5}[/)+;]|v?\d+\.\d+\.|CK[A-Z]_|0x|(?:pkcs11:){1,2}(?:token|object|id|slot-id|model|serial)=(?!(?:(?!pin-value=)\S){0,200}?(?::\w|value%3D))|(?:true|false)\b)(?:[^\s"',\]}]|[,\]}](?=\w)){7,64}(?![^\s"',\]}])/gi;
-/** With more colons: an ARN, a module, a URL, a position, an address, a version, a time, or OpenSSL's error. */
+/** Harmless text with several colons: an ARN, module, URL, position, address, version, time or OpenSSL error. */
 const colonName =
   /^[au]rn:|^jdbc:|::|:\/|\.[a-z]\w*:\d|^[\w-]+:[\da-f]{1,4}:[\da-f:]+$|:\d+\.\d+\.|\d:\d\d:\d\d|:$|^(?:routines|module|library):/i;
 
@@ -281,7 +323,7 @@ const betweenNameAndValue = /\b(?:type|description)\\?"?: /i;
 const openBlock = new RegExp(String.raw`${name}["']?: *${blockMark}$`, 'i');
 const openCall = new RegExp(`${loginCall}$`, 'i');
 const openDump = new RegExp(String.raw`${tracedPin} (?:\S+ \/ \d+|\[size[^\]]*\])$`);
-/** Stands for the lines of a YAML block so far, in the column of its name. */
+/** Passed on in place of the lines of a secret YAML block, indented like the block's name. */
 const inBlock = '(password block)';
 /** Likewise for a value without quotes, which may go on in indented lines that are no `name: value`. */
 const inValue = '(password value)';
@@ -313,7 +355,7 @@ export function announcesSecret(line: string): boolean {
 }
 
 /**
- * What to give `withoutSecrets` for the next line, without secrets; undefined if nothing is announced.
+ * The context that masking the next line needs, itself masked; undefined if no secret can follow.
  * @param above the result for the line before
  */
 export function announcer(line: string, above: string | undefined): string | undefined {
