@@ -29,7 +29,7 @@ import { maskedValues } from './maskedValues';
 import { unaskedRules } from './unaskedRules';
 
 export interface AuditOptions extends VerdictScope {
-  /** Keeps only what rests on matching events. The rules still see all events. */
+  /** Keeps only the findings that involve a matching event. The rules still see all events. */
   readonly where?: Search | undefined;
   /** The comparison of these logs with a checkpoint. */
   readonly checkpoint?: CheckpointTest | undefined;
@@ -74,7 +74,7 @@ export function* verdictOf(
 /** The faults that were found in reading some logs. The replay adds those of single events. */
 export function* faultsOf(set: LogSet): Steps<readonly Fault[]> {
   const lists = new Set(set.logs.map(({ input }) => input?.faults ?? []));
-  // The editor indexes documents and log streams itself.
+  // A log that the editor has indexed has no `input`, so its stray text is looked for here.
   const strays = set.logs.flatMap(({ input, log, name: stream, fileName: file, arn, days }) => {
     if (input !== undefined) return [];
     const part = rawPart(log, new TextBytes(log.content), log.content.length, { record: 0 });
@@ -86,7 +86,7 @@ export function* faultsOf(set: LogSet): Steps<readonly Fault[]> {
   return [...lists, strays, noted, maskedValues(set), copies].flat();
 }
 
-/** Narrows the verdict on a set to what rests on matching events, without applying the rules again. */
+/** Keeps the findings that involve a matching event, without applying the rules again. */
 export function* verdictWhere(
   set: LogSet,
   verdict: Verdict,

@@ -19,7 +19,7 @@ import type { CheckCode } from '../../cluster/check/checks';
 export interface CheckRequest extends CheckOptions {
   /** The stream that the user has given for files that name none. */
   readonly stream?: string | undefined;
-  /** Limits the findings to matching events, and to those that reach into a period. Both may depend on the logs' times. */
+  /** Limits the findings to a search and a period. Both may be relative to the logs' times. */
   readonly select?: (times: LogTimes) => {
     search: Search | undefined;
     period: SearchedTime | undefined;
@@ -33,7 +33,7 @@ export interface Checked {
   readonly findings: readonly PlacedFinding[];
   /** Without duplicates. */
   readonly events: number;
-  /** With a search or a period: 0 if it matches no event. */
+  /** The number of events that match the search and the period, if either is given. */
   readonly matches?: number;
 }
 
@@ -88,7 +88,7 @@ export async function checkOf(
   return { findings, events: events - distinct.repeats, ...(isReported && { matches }) };
 }
 
-/** More files that begin late than a cluster can have HSMs are parts of its logs. */
+/** A cluster's limit. If more files than this begin mid-sequence, they are parts of a few HSMs' logs. */
 const maxHsms = 28;
 
 /** What a file looks like if several HSMs have written it. */
@@ -100,8 +100,8 @@ const signsOfMixing: readonly CheckCode[] = [
 ];
 
 /**
- * The objects of an archive without stream names each mix HSMs, and may be too short to show it.
- * Their gaps would be those of no HSM, so they are checked as the one log that they are.
+ * Rechecks the files that name no stream as one log, if they look like the objects of an archive.
+ * Each of those mixes HSMs but may be too short to show it, so alone it would have false gaps.
  */
 function withArchiveAsOne(
   found: ReadonlyMap<CheckedStream, readonly PlacedFinding[]>,
@@ -140,7 +140,7 @@ function addToStreams(
   });
 }
 
-/** A gap is found at the event after it, so a finding lasts from the event that it was compared with. */
+/** Selects findings by search and period. A finding spans its event and the related one, as a gap does. */
 function reportedFindings(
   search: Search | undefined,
   period: SearchedTime | undefined,

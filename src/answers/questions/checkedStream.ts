@@ -24,7 +24,7 @@ export type ReportedFindings = (
   stream: string | undefined,
 ) => (finding: CheckFinding) => boolean;
 
-/** Watching the check of a shorter stream would take longer than the check. */
+/** A shorter stream is checked without progress reports, which would take longer than the check. */
 const fewEvents = 10_000;
 
 interface Piece {
@@ -44,7 +44,7 @@ export class CheckedStream {
     readonly run: RunAtOnce,
   ) {}
 
-  /** The events of several files without a stream, as one. */
+  /** Combines the files that name no stream. */
   static together(streams: readonly CheckedStream[], run: RunAtOnce): CheckedStream {
     const all = new CheckedStream(undefined, run);
     all.isKnown = false;

@@ -22,7 +22,7 @@ export interface CheckpointRequest {
   /** Unix ms. */
   readonly now: number;
   readonly previous?: SavedCheckpoint | undefined;
-  /** UTC days before it are carried forward without a look at them. Later events are not added. */
+  /** Earlier UTC days are copied from `previous` without a comparison. Later events are not added. */
   readonly period?: SearchedTime;
   readonly onBatch?: (batch: Batch) => void;
   readonly run?: StepRunner;

@@ -48,7 +48,7 @@ type Reader = (row: number) => Value;
 
 const noKeys: readonly never[] = [];
 
-/** A level for the period and for each field. */
+/** A node in the tree of counts, which has one level for the period and one for each field. */
 interface Group {
   readonly inside: Map<Value, Group>;
   row?: CountRow;
@@ -56,7 +56,8 @@ interface Group {
 
 /**
  * Counts events by fields and period, each duplicate once. An event on a key pair counts for both
- * keys, and the keys of a reused handle count separately if their labels differ. Rows are in time order, and within a period the largest come first.
+ * keys, and the keys of a reused handle count separately if their labels differ.
+ * Rows are in time order, and within a period the largest come first.
  */
 export function* countOf(
   set: LogSet,

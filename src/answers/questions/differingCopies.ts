@@ -35,7 +35,7 @@ export function* differingCopiesOf(set: LogSet): Steps<readonly Fault[]> {
       });
     }
   }
-  // Memory goes only to the events that have a duplicate.
+  // To save memory, remember only the events that have a duplicate.
   yield* eachEvent((_, time, isFirst) => isFirst || firstByTime.set(time, undefined));
   const differing: Fault[] = [];
   yield* eachEvent((copy, time, isFirst) => {
@@ -80,7 +80,7 @@ function differs(one: Copy, other: Copy): boolean {
 
 type Column = (table: EventTable, row: number) => unknown;
 
-/** Events of two HSMs can have the same time. */
+/** The columns that identify an event. Its time alone does not, because two HSMs can share it. */
 const identity: readonly Column[] = [
   (table, row) => table.exactSequence(row),
   (table, row) => table.exactSession(row),

@@ -14,18 +14,18 @@ import { isUnread } from '../note';
 import type { InputNotes } from '../input/inputNotes';
 import type { LogFile } from '../input/logFile';
 
-/** One side of a comparison. */
+/** Logs whose events are grouped by boot and day: one side of a comparison. */
 export interface FiledLogs {
   readonly boots: readonly FiledBoot[];
   readonly cluster: string | undefined;
   /** The number of events that belong to no day. */
   readonly untimed: number;
   readonly hasUnread: boolean;
-  /** Whether all that is unread is in damaged archives that lie in a folder of logs. */
+  /** Whether the only unread inputs are damaged archives in a folder of logs. */
   readonly lacksOnlyArchives: boolean;
 }
 
-/** Files the events of logs as they are read. */
+/** Groups events by boot and day as their logs are read. */
 export class Filing {
   private readonly filed = new FiledEvents();
   private readonly clusters = new Set<string>();
@@ -65,7 +65,7 @@ export class Filing {
         ),
       );
     }
-    // Nobody can mend a log group, so its unknown entries are left out like any other text.
+    // Entries of an unknown form cannot be removed from a log group, so they do not count as unread.
     const unread = notes.all.filter((note) => isUnread(note) && note.code !== 'other-form');
     const lacksOnlyArchives = unread.every(
       ({ code, file }) => code === 'damaged' && notes.findDamagedArchive(file) !== undefined,
@@ -90,7 +90,7 @@ export function fileLog(
   return filed.add(table, { content, bytes }, stream);
 }
 
-/** The text of the first audit event, by which a log is judged. */
+/** The text of the first audit event, which shows whether a tool has rewritten the log. */
 export function firstAuditText(log: AuditLog): string | undefined {
   for (let row = 0; row < log.length; row++)
     if (log.table.kind(row) !== Kind.certificate) return log.eventText(row);
@@ -98,7 +98,7 @@ export function firstAuditText(log: AuditLog): string | undefined {
 }
 
 /**
- * Judges a file by its first audit event.
+ * Checks that the first audit event of a batch is as the HSM wrote it.
  * @returns false if the batch has none
  * @throws DamagedFile if the file has lost the text that the HSM wrote
  */

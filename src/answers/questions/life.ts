@@ -39,7 +39,7 @@ export function keySubject(text: string): HistorySubject {
 export interface History {
   /** The version of `schemas/life-N.schema.json` that the tables follow: 2 with listings. */
   readonly version: 1 | 2;
-  /** That a label is not unique, or why no key has it. */
+  /** Says that the label is not unique, or why no key has it. */
   readonly note: string | undefined;
   readonly isUnknownLabel: boolean;
   readonly lives: RecordTable;
@@ -48,7 +48,7 @@ export interface History {
 }
 
 /**
- * @param period limits the events, but not the lives
+ * @param period limits the events, but not the lifetimes
  * @throws HumanError if the logs are not those of one cluster
  */
 export function* historyOf(

@@ -15,9 +15,9 @@ import { logOf, type TrailEvent } from '../../log/trail/trailEvent';
 import type { GroupSettings } from '../../sources/logGroup';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 
-/** With less, events can expire between two monthly verifications. */
+/** With a shorter retention, events can expire between two monthly verifications. */
 const minVerifiableDays = 30;
-/** The normal delay of CloudHSM's delivery is not documented. In µs. */
+/** The longest delay of delivery that counts as normal, in µs. AWS documents none. */
 const maxDelay = 86_400_000_000;
 
 /**
@@ -64,7 +64,7 @@ export function observedSafety(
   };
 }
 
-/** @param known the calls that CloudTrail itself has given */
+/** Reports deletions and changes of retention in saved CloudTrail files, except the `known` calls. */
 export function savedLogCalls(
   { names }: ClusterRecord,
   known: readonly TrailEvent[] = [],
@@ -113,7 +113,7 @@ function* weakSettings({ logGroup: subject, settings }: GroupSafety): Iterable<O
   }
 }
 
-/** Goes by the time in an event's text. Whoever writes a stream again chooses CloudWatch's own. */
+/** Finds streams that are newer than their first printed time. CloudWatch's event times can be forged. */
 function* lateStreams({ streams }: GroupSafety, { hsms }: ClusterRecord): Iterable<Observation> {
   for (const { name: hsm, creationTime = NaN } of streams.value) {
     const time = creationTime * 1000;

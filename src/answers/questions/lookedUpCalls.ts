@@ -7,7 +7,7 @@ import { printable } from '../../log/text/printable';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import { clusterId } from '../../sources/clusterHealth/healthSource';
 
-/** Gives a record the calls that CloudTrail was asked for, as files of them would. */
+/** Adds the calls that were looked up in CloudTrail to a record, as if they came from saved files. */
 export function withLookedUpCalls(
   record: ClusterRecord,
   safety: GroupSafety | undefined,

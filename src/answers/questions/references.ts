@@ -21,7 +21,7 @@ import { noteText } from '../note';
 import { newHash } from './filedLogs';
 
 const manifestName = 'manifest.json';
-/** In bytes: nearly a million blocks. */
+/** The largest checkpoint after decompression, in bytes: nearly a million blocks. */
 const maxUnpacked = 1 << 28;
 
 interface Reference {
@@ -31,7 +31,7 @@ interface Reference {
 
 export interface SavedCheckpoint extends Reference {
   readonly checkpoint: Checkpoint;
-  /** Of the file. */
+  /** The checksum of the checkpoint's file. */
   readonly sha256: string;
 }
 
@@ -43,7 +43,7 @@ export interface Copy extends Reference {
 
 /**
  * Opens a checkpoint, or else a copy of the logs.
- * @param notes those of a copy
+ * @param notes receives the problems in reading a copy
  * @param copies resolves the name to logs
  */
 export async function referenceOf(
@@ -60,7 +60,7 @@ export async function referenceOf(
 
 /**
  * @param operands the names that were resolved to `logs`
- * @throws HumanError if logs of the reference are read with others, whose lost events they would supply
+ * @throws HumanError if `logs` include the reference's own files, which would hide a loss of events
  */
 export function assertApart(
   { place }: Reference,

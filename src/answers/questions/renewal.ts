@@ -9,7 +9,7 @@ import type { SavedCheckpoint } from './references';
 import { verificationOfFiled } from './verify';
 
 interface RenewalRequest {
-  /** Of the checkpoint's file. */
+  /** The name of the checkpoint's file. */
   readonly name: string;
   readonly saved: SavedCheckpoint;
   /** Unix ms. */
@@ -19,7 +19,7 @@ interface RenewalRequest {
 
 export interface Renewal {
   readonly test: CheckpointTest;
-  /** It keeps the earlier hashes of what has changed. Undefined if some input could not be read. */
+  /** The new checkpoint, in which changed events keep their old hashes. Undefined if input was unread. */
   readonly next: Checkpoint | undefined;
 }
 

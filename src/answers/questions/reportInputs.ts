@@ -49,7 +49,7 @@ export async function filesOf(
   return files;
 }
 
-/** Of the events in UTF-8, each followed by an empty line, as Export Evidence writes a stream. */
+/** Hashes the events in UTF-8, each followed by an empty line, as Export Evidence writes a stream. */
 function* eventsChecksum(log: AuditLog): Steps<Checksum> {
   const hash = createHash('sha256');
   let bytes = 0;

@@ -1,4 +1,4 @@
-/** Describes how a log is written, without anything that it says: for a bug report. */
+/** Describes a log's format without its content, for a bug report. */
 import * as l10n from '@vscode/l10n';
 import { getOrAdd, groupedBy } from '../../log/maps';
 import type { RecordFacts } from '../../cluster/findings/activity/recordFacts';
@@ -33,7 +33,7 @@ const firmwareWords: ReadonlySet<string> = new Set(
   ),
 );
 
-/** Has no name, handle, id or time from the logs. @param version of the product */
+/** Lists the layouts of events, with no name, handle, id or time. `version` is the product's. */
 export function* shapesOf(set: LogSet, version: string): Steps<string> {
   const { assumptions, facts: known } = yield* verdictOf(set, defaultRules.rules);
   const names = new Set<string | undefined>();

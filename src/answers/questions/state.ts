@@ -16,7 +16,7 @@ export interface StateOptions {
 }
 
 export interface StateAnswer {
-  /** Without listings, what they would add is null. */
+  /** The members that come from listings are null if there are none. */
   readonly state: Inventory;
   /** The version of `schemas/state-N.schema.json` for JSON and CSV: 2 with listings. See `inSchema`. */
   readonly version: 1 | 2;

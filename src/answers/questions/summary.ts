@@ -13,7 +13,7 @@ import type { LogFile } from '../input/logFile';
 
 export interface FileSummary {
   readonly read: FileResult;
-  /** Those that were selected, including any that another file has too. */
+  /** The selected events, including any that another file has too. */
   events: number;
   /** Events that could not be parsed. */
   unclear: number;
@@ -28,7 +28,7 @@ export interface Count {
 
 /** What the events of one shape count towards. */
 interface CountedKind {
-  /** Those of its opcode and its response. */
+  /** The counters of its opcode and its response. */
   readonly counts: readonly Count[];
   readonly isCertificate: boolean;
   readonly isFailure: boolean;

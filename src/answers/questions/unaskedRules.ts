@@ -13,7 +13,7 @@ const groupRules: readonly RuleId[] = [
   'no-deletion-protection',
 ];
 
-/** The rules that only AWS can decide, where it was not asked. They share a reason, and so a line. */
+/** Lists the rules that need calls to AWS as not tested. They share a reason, so they print as one line. */
 export function unaskedRules(record: ClusterRecord): Observed {
   const { names } = record;
   const rules = names.calls === undefined ? [...callRules, ...groupRules] : groupRules;

@@ -15,6 +15,7 @@ import {
 } from '../../cluster/checkpoints/ranges';
 import { jsonString } from '../../log/export/jsonText';
 import { formatHex } from '../../log/text/exactNumber';
+import { formatFromTo } from '../../log/text/lists';
 import { printable } from '../../log/text/printable';
 import { formatInteger } from '../../log/text/quantities';
 import { isoMicroseconds, formatUtcDay, isoTime } from '../../log/time/moments';
@@ -70,7 +71,7 @@ function rangeJson({ verdict, reason, boot, day, sequences, events, differences 
 }
 
 /**
- * @param alarm colours the lines that tell of a change
+ * @param alarm colours the lines that report a change
  * @param room the width of the terminal
  */
 export function* verificationText(
@@ -120,14 +121,12 @@ export function* verificationText(
 
 function cellsOf({ first, last, events }: RangeRun): readonly string[] {
   const { kind, hsm, rebootCounter = '' } = first.boot;
-  const span = (from = '', to = ''): string =>
-    from === to ? from : l10n.t('{0} to {1}', from, to);
   return [
     verdictWord(first.verdict),
     kind === 'certificates' ? l10n.t('certificates') : printable(hsm ?? l10n.t('unnamed'), 64),
     rebootCounter,
-    span(formatDay(first.day), formatDay(last.day)),
-    span(formatHex(first.sequences?.[0]), formatHex(last.sequences?.[1])),
+    formatFromTo(formatDay(first.day), formatDay(last.day)),
+    formatFromTo(formatHex(first.sequences?.[0]), formatHex(last.sequences?.[1])),
     formatInteger(events),
     ...(first.reason === undefined ? [] : [reasonWords(first.reason)]),
   ];

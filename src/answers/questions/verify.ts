@@ -94,13 +94,7 @@ export async function verificationOfFiled(
   { reference, logs, files }: Sides,
   { against, period: { from, to } = allTimes, run = atOnce }: VerifyRequest,
 ): Promise<Verification> {
-  if (reference.boots.length === 0)
-    throw new HumanError(l10n.t('Nothing was compared, because the reference has no events.'));
-  // A file without events is probably the wrong file. A log group without events was emptied.
-  const isGroup = files.some(({ retention }) => retention !== undefined);
-  if (logs.boots.length === 0 && (logs.hasUnread || !isGroup))
-    throw new HumanError(l10n.t('Nothing was compared, because no events were read.'));
-  assertOneCluster(reference.cluster, logs.cluster);
+  assertComparable({ reference, logs, files });
   const saved = 'checkpoint' in against ? against : undefined;
   const { expiry, shortened } = (await groupExpiry(files, logs, saved?.checkpoint)) ?? {};
   const since = from === -Infinity ? undefined : startOfDay(Math.floor(from / 1000));
@@ -116,24 +110,42 @@ export async function verificationOfFiled(
     }),
     l10n.t('Comparing the events'),
   );
-  const copy = 'hasUnread' in reference ? reference : undefined;
   const events = eventsByVerdict(ranges);
-  const isOpen =
-    events.same === 0 ||
-    (copy?.untimed ?? 0) > 0 ||
-    ranges.some(({ reason }) => reason && reason !== 'before-since' && reason !== 'after-until');
-  let result: Verification['result'] = isOpen ? 'incomplete' : 'unchanged';
-  if (events.changed + events.missing > 0) result = 'changed';
-  // Damage may look like a change. A damaged archive does not matter if every event was found without it.
-  const isProven = result === 'unchanged' && logs.lacksOnlyArchives;
-  if ((logs.hasUnread && !isProven) || copy?.hasUnread === true) result = 'incomplete';
+  const result = decideResult(ranges, logs, 'hasUnread' in reference ? reference : undefined);
   const cluster = logs.cluster ?? reference.cluster;
   return { result, cluster, saved, since, until, expiry, shortened, events, ranges };
 }
 
+function assertComparable({ reference, logs, files }: Sides): void {
+  if (reference.boots.length === 0)
+    throw new HumanError(l10n.t('Nothing was compared, because the reference has no events.'));
+  // A file without events is probably the wrong file. A log group without events was emptied.
+  const isGroup = files.some(({ retention }) => retention !== undefined);
+  if (logs.boots.length === 0 && (logs.hasUnread || !isGroup))
+    throw new HumanError(l10n.t('Nothing was compared, because no events were read.'));
+  assertOneCluster(reference.cluster, logs.cluster);
+}
+
+function decideResult(
+  ranges: readonly Range[],
+  logs: FiledLogs,
+  copy: FiledLogs | undefined,
+): Verification['result'] {
+  const { same, changed, missing } = eventsByVerdict(ranges);
+  if (copy?.hasUnread === true) return 'incomplete';
+  // Damage may look like a change.
+  if (changed + missing > 0) return logs.hasUnread ? 'incomplete' : 'changed';
+  // A damaged archive does not matter if every event was found without it.
+  if (logs.hasUnread && !logs.lacksOnlyArchives) return 'incomplete';
+  const hasUncompared =
+    (copy?.untimed ?? 0) > 0 ||
+    ranges.some(({ reason }) => reason && reason !== 'before-since' && reason !== 'after-until');
+  return same === 0 || hasUncompared ? 'incomplete' : 'unchanged';
+}
+
 /**
- * Until when a checkpoint should have an HSM's events, in Unix µs. It may be of an older export, so
- * only an HSM that it lacks altogether is held against the time when it was made.
+ * The time (Unix µs) up to which a checkpoint should have an HSM's events. That is its last event,
+ * since it may be of an older export. For an HSM that it lacks, it is the time of its creation.
  */
 function coveredUntil(checkpoint: Checkpoint): (boot: BootName) => number {
   const delivered = (checkpoint.made - settleMs) * 1000;

@@ -72,7 +72,7 @@ function inOrder(events: DayEvents, some: Rows, more: Rows): Rows {
   return [...some, ...more].sort((one, other) => events.key(one) - events.key(other));
 }
 
-/** Rows of the copy, except for `added`. */
+/** Rows by result. `added` has rows of the verified log, and the others have rows of the copy. */
 type Sorting = Record<'same' | 'changed' | 'masked' | 'gone' | 'added', number[]> & {
   /** For each changed row, the one that was found in its place. */
   readonly replacements: Map<number, number>;

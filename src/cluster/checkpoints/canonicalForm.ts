@@ -66,7 +66,7 @@ export function byBytes(one: string, other: string): number {
 
 /** The most bytes that `BlockHasher.input` takes. */
 export const inputLength = 1 << 17;
-/** For a length, two line feeds, and copying four bytes at a time. */
+/** Spare bytes for an event's length, two line feeds, and copying four bytes at a time. */
 const margin = 16;
 
 /** The first four bytes of each label. No tool's prefix begins with these, or with a capital. */

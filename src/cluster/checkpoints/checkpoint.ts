@@ -43,7 +43,7 @@ export interface Boot extends BootName {
   readonly blocks: readonly Block[];
 }
 
-/** What a checkpoint remembers, since CloudWatch tells only the present period. */
+/** The log group's retention. A checkpoint stores it, because CloudWatch reports only the present period. */
 export interface Expiry {
   /** The retention period; Infinity if events never expire. */
   readonly days: number;
@@ -62,7 +62,7 @@ export interface Checkpoint {
   readonly boots: readonly Boot[];
 }
 
-/** The times of its earliest and its latest event, in Unix µs. One that is dated ahead is not the latest. */
+/** The times of the earliest and the latest event, Unix µs. Events that are dated in the future are ignored. */
 export function timesOf({ boots, made }: Checkpoint): Pick<Extent, 'from' | 'to'> {
   const all = boots.flatMap((boot) => boot.blocks);
   const past = all.filter(({ from }) => from < made * 1000 + usecsPerDay);

@@ -1,6 +1,7 @@
 /** What a comparison with a checkpoint means for an audit. */
 import * as l10n from '@vscode/l10n';
 import { formatHex } from '../../log/text/exactNumber';
+import { formatFromTo } from '../../log/text/lists';
 import { formatInteger } from '../../log/text/quantities';
 import { formatUtcDay } from '../../log/time/moments';
 import { formatLength, formatName } from '../findings/phrases';
@@ -29,7 +30,7 @@ export interface CheckpointTest {
   readonly refusal?: string | undefined;
 }
 
-/** A change is one incident, which stays the same while the same ranges differ. */
+/** Reports all differences as one incident, whose id stays the same while the same ranges differ. */
 export function observedByCheckpoint(test: CheckpointTest, hash: ReturnType<NewHash>): Observed {
   const checkpoint = checkpointName(test);
   const differing = test.result === 'changed' ? test.ranges.filter(differs) : [];
@@ -66,7 +67,7 @@ function shortenedRetention({ shortened: sentence, sha256 }: CheckpointTest): Ob
     : [{ rule: 'retention-changed', subject: sha256, headline, sentence }];
 }
 
-/** The events that a checkpoint lacks although they are older. Without certificate events. */
+/** The audit events that are older than the checkpoint, but not in it. */
 export function lackedEvents(ranges: readonly Range[]):
   | {
       readonly events: number;
@@ -98,13 +99,9 @@ export function lackedSentence(ranges: readonly Range[]): string | undefined {
     [
       ...lacked.hsms.slice(0, 3).map(formatName),
       ...(lacked.hsms.length > 3 ? ['…'] : []),
-      span(formatDay(first), formatDay(last)),
+      formatFromTo(formatDay(first), formatDay(last)),
     ].join(', '),
   );
-}
-
-function span(from = '', to = ''): string {
-  return from === to ? from : l10n.t('{0} to {1}', from, to);
 }
 
 function checkpointName({ made }: CheckpointTest): string {
@@ -174,8 +171,8 @@ function differenceIn({ first, last, events }: RangeRun): string {
   const unnamed =
     kind === 'certificates' ? l10n.t('the certificate log') : l10n.t('an unnamed HSM');
   const log = hsm === undefined ? unnamed : formatName(hsm);
-  const days = span(formatDay(first.day), formatDay(last.day));
-  const numbers = span(formatHex(first.sequences?.[0]), formatHex(last.sequences?.[1]));
+  const days = formatFromTo(formatDay(first.day), formatDay(last.day));
+  const numbers = formatFromTo(formatHex(first.sequences?.[0]), formatHex(last.sequences?.[1]));
   const where = numbers === '' ? days : l10n.t('{0}, sequence {1}', days, numbers);
   if (events === 1)
     return first.verdict === 'changed'

@@ -110,44 +110,31 @@ function blocksOf(reference: ReferenceBoot | undefined): readonly Block[] {
 function* comparedDays(
   { name, reference, found, isUnsure }: BootPair,
   hasher: BlockHasher,
-  { since = -Infinity, until, expiry = -Infinity, hasUnread, coveredUntil }: ComparisonOptions,
+  { expiry = -Infinity, hasUnread = false, coveredUntil, ...period }: ComparisonOptions,
 ): Iterable<ComparedDay & { readonly events: DayEvents; readonly known: readonly Block[] }> {
-  const reason = hasUnread ? 'unread' : isUnsure ? 'unnamed' : undefined;
-  const context: DayContext = {
-    hasher,
-    expiry,
-    absent: reason === undefined ? { verdict: 'missing' } : { verdict: 'not-compared', reason },
-  };
+  const context: DayContext = { hasher, expiry, absent: judgeAbsence(hasUnread, isUnsure) };
   const copies = reference !== undefined && 'days' in reference ? [reference] : [];
   const blocks = groupedBy(blocksOf(reference), ({ day }) => day);
   const days = new Set([...blocks.keys(), ...[...copies, ...found].flatMap(daysOf)]);
-  // An event that is dated ahead expires with those that are numbered after it.
-  const lastOf = ({ runs }: Block): number => runs.at(-1)?.[1] ?? NaN;
   const old = blocksOf(reference).filter(({ from }) => from < expiry && name.rebootCounter);
-  const isAhead = (block: Block): boolean =>
-    old.some((one) => one.day < block.day - 1 && lastOf(one) > lastOf(block));
   const end = blocksOf(reference).reduce((most, { to }) => Math.max(most, to), 0);
   let numbers: readonly SequenceRun[] | undefined;
   for (const day of [...days].sort((one, other) => one - other)) {
     const known = blocks.get(day) ?? [];
     const copy = new DayEvents(name.kind, day, copies);
-    const isLater = day * usecsPerDay >= (until ?? Infinity);
-    if (isLater || (day + 1) * usecsPerDay <= since) {
-      const why = isLater ? 'after-until' : 'before-since';
+    const why = whySkipped(day, period);
+    if (why !== undefined) {
       const extents = copy.rows.length > 0 ? [copy.extent(copy.rows)] : known;
       const ranges = extents.map((extent) => rangeOf(extent, 'not-compared', why));
       yield { events: new DayEvents(name.kind, day, []), known, ranges, rest: [] };
       continue;
     }
     const events = new DayEvents(name.kind, day, found);
+    const isAhead = known.every((block) => isDatedAhead(block, old));
     const compared =
       copy.rows.length > 0
         ? againstCopy(copy, events, name.kind === 'numbered', context)
-        : againstBlocks(
-            known,
-            events,
-            known.every(isAhead) ? { ...context, expiry: Infinity } : context,
-          );
+        : againstBlocks(known, events, isAhead ? { ...context, expiry: Infinity } : context);
     // Without a reboot counter, sequence numbers repeat after every restart.
     if (compared.rest.length > 0 && name.kind === 'numbered' && name.rebootCounter !== undefined)
       numbers ??= numbersOf(reference);
@@ -166,11 +153,28 @@ function* comparedDays(
   }
 }
 
+/** Absent events are missing, unless they may be in unread input or in a log that names no HSM. */
+function judgeAbsence(hasUnread: boolean, isUnsure: boolean): DayContext['absent'] {
+  if (hasUnread) return { verdict: 'not-compared', reason: 'unread' };
+  return isUnsure ? { verdict: 'not-compared', reason: 'unnamed' } : { verdict: 'missing' };
+}
+
+function whySkipped(day: number, { since = -Infinity, until = Infinity }: ComparisonOptions) {
+  if (day * usecsPerDay >= until) return 'after-until';
+  return (day + 1) * usecsPerDay <= since ? 'before-since' : undefined;
+}
+
+/** Whether a block is dated after expired ones with higher sequence numbers. It expires with them. */
+function isDatedAhead(block: Block, expired: readonly Block[]): boolean {
+  const lastOf = ({ runs }: Block): number => runs.at(-1)?.[1] ?? NaN;
+  return expired.some((one) => one.day < block.day - 1 && lastOf(one) > lastOf(block));
+}
+
 function daysOf({ days }: FiledBoot): readonly number[] {
   return [...days.keys()];
 }
 
-/** All the sequence numbers that the reference has of a boot. None if they have restarted, and so name no event. */
+/** The sequence numbers of a reference boot; none if they repeat, because then they identify no event. */
 function numbersOf(reference: ReferenceBoot | undefined): readonly SequenceRun[] {
   if (reference === undefined) return [];
   const extentOf = (events: DayEvents) => events.extent(events.rows);

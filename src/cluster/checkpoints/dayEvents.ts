@@ -16,7 +16,7 @@ export class DayEvents {
   private readonly chunks: readonly Chunk[];
   private readonly chunkOfRow: Uint32Array;
 
-  /** @param parts whose events are taken together */
+  /** @param parts the boots whose events of that day are combined */
   constructor(
     private readonly kind: BootName['kind'],
     readonly day: number,
@@ -109,7 +109,7 @@ export class DayEvents {
     return hasher.end();
   }
 
-  /** Where the rows from `from` on cease to be within reach of one read. */
+  /** The end of the run of rows from `from` whose text fits in one read of the hasher's input. */
   private endOfRead(rows: Rows, from: number): number {
     const first = rows[from] ?? 0;
     const limit = this.start(first) + inputLength;

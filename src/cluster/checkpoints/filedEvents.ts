@@ -29,7 +29,7 @@ export interface FiledBoot extends BootName {
 
 const [numbered, unnumbered, certificates] = [0, 1, 2] as const;
 
-/** Files events by HSM, boot and day, in whatever order they come. It keeps no table. */
+/** Groups events by HSM, boot and day, in whatever order they come. It keeps no table. */
 export class FiledEvents {
   private readonly byKey = new Map<string, FiledBoot>();
 
@@ -62,10 +62,9 @@ export class FiledEvents {
         const boot = (boots[slot] ??= this.boot(nameOf(table, row, bootKinds[kind], otherwise)));
         const day = Math.floor(time / usecsPerDay);
         if (last?.boot !== boot || last.day !== day) {
-          const chunks = boot.days.get(day) ?? [];
-          const known = rowsByDay.get(chunks) ?? { rows: [], isNumbered: kind === numbered };
-          boot.days.set(day, chunks);
-          rowsByDay.set(chunks, known);
+          const chunks = getOrAdd(boot.days, day, () => []);
+          const isNumbered = kind === numbered;
+          const known = getOrAdd(rowsByDay, chunks, () => ({ rows: [], isNumbered }));
           last = { boot, day, rows: known.rows };
         }
         last.rows.push(row);

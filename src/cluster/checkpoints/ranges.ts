@@ -28,7 +28,7 @@ export interface Difference {
   readonly found: string | undefined;
 }
 
-/** What is known of events of one day. */
+/** The verdict on some events of one day. */
 export interface DayRange {
   readonly verdict: Verdict;
   readonly reason?: Reason;
@@ -107,7 +107,7 @@ export function rangeWithEvents(
   return { ...range, differences };
 }
 
-/** Ranges that one line describes. */
+/** Consecutive ranges that are printed as one line. */
 export interface RangeRun {
   readonly first: Range;
   last: Range;

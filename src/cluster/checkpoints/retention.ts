@@ -27,7 +27,7 @@ export function expiryOf(
 ): Expiry | undefined {
   if (present === undefined) return saved;
   const { days, at } = present;
-  // The earlier period held until some time since. It cannot have taken events and left older ones.
+  // The saved period may have applied until just now, but it deleted nothing newer than the oldest event.
   const sinceSaved = Math.min(at - (saved?.days ?? days) * msPerDay, oldest + maxLinger);
   return { days, before: Math.max(at - days * msPerDay, sinceSaved, saved?.before ?? -Infinity) };
 }

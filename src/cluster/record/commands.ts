@@ -21,7 +21,7 @@ export function documentedName(opcode: string): string {
 const byDocumentedName = indexBy(opcodes, ({ name }) => documentedName(name));
 
 function entryOf(opcode: string): Opcode | undefined {
-  return byDocumentedName.get(documentedName(opcode));
+  return byDocumentedName(documentedName(opcode));
 }
 
 export function commandOf({ opcode = '' }: Pick<ShapeFacts, 'opcode'>): Command {
@@ -44,7 +44,8 @@ export function createdTypeOf(opcode: string): string | undefined {
 
 /** The documented names of the opcodes that have one of these verbs. */
 export function opcodesWith(verbs: readonly Verb[]): readonly string[] {
-  return [...byDocumentedName.keys()].filter((name) => verbs.some((verb) => verb === verbOf(name)));
+  const names = new Set(opcodes.map(({ name }) => documentedName(name)));
+  return [...names].filter((name) => verbs.some((verb) => verb === verbOf(name)));
 }
 
 /** Whether an opcode records the wrapping key of an export or import. */

@@ -50,7 +50,7 @@ export function isOfLogins(terms: readonly Term[]): boolean {
   );
 }
 
-/** Each is true or false, also if its field is absent, so that it can be negated. */
+/** The conditions of which one must hold. Each is defined for an absent field too, so it can be negated. */
 function alternatives(wanted: TermCondition): readonly string[] | undefined {
   switch (wanted.kind) {
     case 'text':

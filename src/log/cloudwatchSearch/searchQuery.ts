@@ -69,7 +69,7 @@ function termsOf(search: Search | undefined): readonly (readonly (string | undef
     const names = wanted.values.map(wholeOpcodeName);
     return names.every((name) => name !== undefined) && names;
   });
-  // The part of a name that a wildcard leaves can be in any case, so no term would find them all.
+  // A name with a wildcard may be printed in any case, so no case-sensitive term finds all its matches.
   const names = first(
     (wanted) =>
       (wanted.kind === 'user' || wanted.kind === 'by') &&
@@ -122,7 +122,7 @@ export function matching<Message>(
     text === undefined ? events : events.filter((event) => messageOf(event).includes(text));
   const searches = [filter, where].filter((search) => search !== undefined);
   if (searches.length === 0 || found.length === 0) return found;
-  // Without a term that cannot be read, such as an impossible key, too much would match.
+  // Dropping an invalid term, such as an impossible key, would match too much.
   if (filter?.faults.some(({ isLeftOut }) => isLeftOut) === true) return [];
   const joined = new JoinedTexts(found.map(messageOf));
   const { log } = joined;

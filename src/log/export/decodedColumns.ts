@@ -21,7 +21,7 @@ export type EventColumn = (typeof eventColumns)[number];
 /** `copies` needs several logs, so only merged views have it. */
 export type DecodedColumn = EventColumn | 'copies';
 
-/** Of the command line's table, and of a copied line. */
+/** The columns of the command line's table, and of a copied line. */
 export const defaultColumns: readonly EventColumn[] = [
   'time',
   'outcome',
@@ -34,7 +34,7 @@ export const defaultColumns: readonly EventColumn[] = [
   'sequence',
 ];
 
-/** Of decoded views. The meaning comes early, so it fits a window of 1,280 px with the sidebar open. */
+/** The columns of decoded views. The meaning comes early, to fit in 1,280 px with the sidebar open. */
 export const viewColumns: readonly EventColumn[] = [
   'time',
   'outcome',

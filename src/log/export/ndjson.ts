@@ -115,7 +115,7 @@ class AuditMembers implements Members {
     };
   }
 
-  /** Also notes what its member would lose. */
+  /** Gets a field, and adds to the remainder whatever its JSON member cannot hold. */
   private field(id: FieldId): AuditField | undefined {
     const field = this.fields[id];
     if (field !== undefined) this.remainder.note(field);

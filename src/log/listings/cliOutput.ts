@@ -23,7 +23,7 @@ const answers: Wanted = {
     ('username' in one && 'locked' in one),
 };
 
-/** With the lines that continue it. */
+/** A command at a prompt, with its continuation lines. */
 const commandLine =
   /^.{0,256}?(?:aws-cloudhsm ?>|@cluster-\w+ ?>|cloudhsm-cli\b)(?:.*[\\`] *\r?\n){0,16}.*$/gm;
 const pageMembers = new Set([
@@ -33,7 +33,7 @@ const pageMembers = new Set([
   'next_token',
 ]);
 
-/** A longer listing is not also shown as a client log for an inconsistency: it has a line for each attribute. */
+/** Up to this length, a listing with an inconsistency is also a client log, with a line per attribute. */
 const maxClientLength = 1 << 20;
 
 /**

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { ExactNumber } from '../text/exactNumber';
 import { printable, quoted } from '../text/printable';
 
-/** A key that a listing names. Its handle means it in [from, to), Unix µs; both may be infinite. */
+/** A key that a listing names. It has its handle during [from, to), Unix µs; both may be infinite. */
 export interface LabelledKey {
   readonly handle: ExactNumber;
   /** Untrusted. */

@@ -25,7 +25,7 @@ interface Header {
   readonly label: number;
   /** The number of rows above the first key. */
   readonly row: number;
-  /** Whether the columns were told by their content. */
+  /** Whether the columns were recognised by their content, for lack of titles. */
   readonly isGuessed?: true;
 }
 
@@ -48,7 +48,7 @@ export function labelHeader(text: string): Header | undefined {
   return guessed && !looksLikeClientLog(head) ? guessed : undefined;
 }
 
-/** Other numbers are small or far larger: counts, ports, times. */
+/** A number of the size of a key handle. Counts and ports are smaller, and times far larger. */
 const likelyHandle = String.raw`(?:0x[\da-f]{5,16}|[1-9]\d{5,7})`;
 const handleRow = new RegExp(
   String.raw`^[| "']{0,4}${likelyHandle}["']?[,;\s]|[,;\t ]["']?${likelyHandle}["' |,;]{0,4}\r?$`,
@@ -61,7 +61,7 @@ function isBlank(cells: readonly string[]): boolean {
   return /^(?:```)?$/.test(cells.join(''));
 }
 
-/** Two columns without titles that say so: one of handles and one of text. */
+/** Recognises a table without usable titles by its two columns: one of handles and one of text. */
 function guessedColumns(head: string, separator: Delimiter): Header | undefined {
   const rows: (readonly string[])[] = [];
   let above = 0;

@@ -93,7 +93,7 @@ export interface Listing {
   /** Whether some of its keys or users could not be read. */
   readonly isCut?: true;
   readonly hasNextPage?: true;
-  /** The code of the notes on its problems, if they must not pass: an audit relies on CloudTrail. */
+  /** The note code that makes its problems faults. Set for CloudTrail events, on which an audit relies. */
   readonly fault?: 'damaged' | 'partial-calls';
   /** Whether it also holds lines or failures of a client. */
   readonly isClientLog: boolean;
@@ -103,7 +103,7 @@ export interface Listing {
   readonly looksLikeClientLog: boolean;
   /** Set for other output that people take for a listing. Its problem says what it is. */
   readonly isOtherOutput?: true;
-  /** Of the bytes that it was read from, in hexadecimal. */
+  /** The checksum of its file, in hexadecimal. */
   readonly sha256?: string | undefined;
 }
 
@@ -116,17 +116,17 @@ export interface ListingTime {
 }
 
 export interface NamedListing extends Listing {
-  /** As it was given. */
+  /** The file's name, as it was given. */
   readonly file: string;
   /** Undefined if it is unknown. */
   readonly time: ListingTime | undefined;
   /** The cluster that it is of, if that is known not to be the log's. */
   readonly otherCluster?: string | undefined;
-  /** For an answer of CloudTrail itself, which is no input: its start in Unix µs, and why it is incomplete. */
+  /** For a look-up in CloudTrail instead of a file: its start in Unix µs, and why it is incomplete. */
   readonly lookUp?: { readonly unread: string | undefined; readonly from: number } | undefined;
 }
 
-/** What is left of a file that lists nothing and is no client log. */
+/** The members of a listing that has no entries and is no client log. */
 export const noListing = {
   keys: [],
   pages: [],

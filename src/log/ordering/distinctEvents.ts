@@ -5,7 +5,7 @@ import type { AuditLog } from '../table/auditLog';
 import { hsmIdIn } from '../event/hsmId';
 import type { Vocabulary } from '../scan/vocabulary';
 
-/** Whose events these are: a log stream, or else a file, which may be that of any HSM. */
+/** The source of some events: a log stream, or else a file, which may be from any HSM. */
 export interface Writer {
   readonly name: string;
   readonly isStream: boolean;
@@ -21,18 +21,18 @@ const maxPages = 32;
 
 interface Page {
   readonly writer: Writer;
-  /** From `at` on, the mark of each sequence number, or 0. */
+  /** From `at` on, the hash of the event with each sequence number, or 0. */
   readonly marks: Int32Array;
   readonly at: number;
 }
 
-/** An HSM start within a piece, and the pages that it used last. */
+/** A boot within a piece, and the pages that it used last. */
 interface Start {
   readonly writer: Writer;
   readonly pagesByNumber: Map<number, Page[]>;
   number: number;
   pages: Page[];
-  /** Its own, if none of the others can hold one of its events. */
+  /** The boot's own page, if no other page can hold a duplicate of its events. */
   only: Page | undefined;
 }
 
@@ -40,7 +40,7 @@ interface Start {
  * Recognises events that were seen before, as in overlapping exports. Two events are the same if
  * their time, reboot counter, sequence number, session and opcode are, unless they belong to two
  * different log streams. An event without a sequence number is compared by its text, and one
- * without a time never repeats. It keeps a 32-bit mark of each event, and no table.
+ * without a time never repeats. It keeps a 32-bit hash of each event, and no table.
  */
 export class DistinctEvents {
   /** The number of repeated events so far. */
@@ -176,8 +176,8 @@ function markOf(time: number, session: number, opcode: number): number {
 }
 
 /**
- * The usual case: the rows after `first` are new, and belong on its page.
- * @param opcodes the marks of the shapes seen so far
+ * The fast path: adds the rows after `first` while they are new and belong on its page.
+ * @param opcodes the opcode hashes of the shapes seen so far
  * @returns the last row that it has taken
  */
 function fillPage(
@@ -205,7 +205,7 @@ function mayBeOne(one: Writer, other: Writer): boolean {
   return one === other || !one.isStream || !other.isStream;
 }
 
-/** 0 if the events have no sequence number. */
+/** Hashes a shape's opcode; 0 if its events have no sequence number. */
 function opcodeMark({ facts: { has, opcode = '' } }: Shape): number {
   if ((has & Has.sequence) === 0) return 0;
   let mark = 0;

@@ -84,7 +84,7 @@ export function eventTemplate(
   );
 }
 
-/** Replaces each part that the origin has by its mark. */
+/** Replaces each member that the origin has with its placeholder. */
 function markedOrigin({ cluster, stream, source, who }: EventOrigin, marks: Marks): EventOrigin {
   const { file, line, offset, length } = marks;
   return {

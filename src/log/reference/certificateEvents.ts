@@ -107,13 +107,5 @@ export const certificateResponses: readonly CertificateResponse[] = table<Certif
   },
 ]);
 
-const operationByName = indexBy(certificateOperations, ({ name }) => name);
-const responseByName = indexBy(certificateResponses, ({ name }) => name);
-
-export function certificateOperationByName(name: string): CertificateOperation | undefined {
-  return operationByName.get(name);
-}
-
-export function certificateResponseByName(name: string): CertificateResponse | undefined {
-  return responseByName.get(name);
-}
+export const certificateOperationByName = indexBy(certificateOperations, ({ name }) => name);
+export const certificateResponseByName = indexBy(certificateResponses, ({ name }) => name);

@@ -46,13 +46,5 @@ export const commandTypes: readonly CommandType[] = table<CommandType>([
   },
 ]);
 
-const byName = indexBy(commandTypes, ({ name }) => name);
-const byCode = indexBy(commandTypes, ({ code }) => code);
-
-export function commandTypeByName(name: string): CommandType | undefined {
-  return byName.get(name);
-}
-
-export function commandTypeByCode(code: bigint): CommandType | undefined {
-  return byCode.get(code);
-}
+export const commandTypeByName = indexBy(commandTypes, ({ name }) => name);
+export const commandTypeByCode = indexBy(commandTypes, ({ code }) => code);

@@ -90,13 +90,5 @@ export const logTypes: readonly LogType[] = table<LogType>([
   },
 ]);
 
-const byName = indexBy(logTypes, ({ name }) => name);
-const byCode = indexBy(logTypes, ({ code }) => code);
-
-export function logTypeByName(name: string): LogType | undefined {
-  return byName.get(name);
-}
-
-export function logTypeByCode(code: bigint): LogType | undefined {
-  return byCode.get(code);
-}
+export const logTypeByName = indexBy(logTypes, ({ name }) => name);
+export const logTypeByCode = indexBy(logTypes, ({ code }) => code);

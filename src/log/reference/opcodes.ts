@@ -13,13 +13,8 @@ export const opcodes: readonly Opcode[] = table([
   ...readOpcodes,
 ]);
 
-const byName = indexBy(opcodes, ({ name }) => name);
-const byCode = indexBy(opcodes, ({ code }) => code);
-
 /** Exact match. Names that occur only as misprints in the documentation are not included. */
-export function opcodeByName(name: string): Opcode | undefined {
-  return byName.get(name);
-}
+export const opcodeByName = indexBy(opcodes, ({ name }) => name);
 
 const withStem = opcodes.filter(({ stem }) => stem !== undefined);
 
@@ -29,9 +24,7 @@ export function relativeOf(name: string): Opcode | undefined {
 }
 
 /** Most opcode numbers are not public, so a miss does not mean that the opcode is unknown. */
-export function opcodeByCode(code: bigint): Opcode | undefined {
-  return byCode.get(code);
-}
+export const opcodeByCode = indexBy(opcodes, ({ code }) => code);
 
 /** A category guessed from an unknown opcode's name. Must be labelled as a guess. */
 export interface OpcodeGuess {

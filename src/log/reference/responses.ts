@@ -307,17 +307,10 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
   },
 ]);
 
-const byCode = indexBy(responses, ({ code }) => code);
-const byText = indexBy(responses, ({ name }) => name);
-
-export function responseByCode(code: bigint): HsmResponse | undefined {
-  return byCode.get(code);
-}
+export const responseByCode = indexBy(responses, ({ code }) => code);
 
 /**
  * Exact match, for responses whose number is not public. Never use the text to decide whether a
  * command failed.
  */
-export function responseByText(text: string): HsmResponse | undefined {
-  return byText.get(text);
-}
+export const responseByText = indexBy(responses, ({ name }) => name);

@@ -1,5 +1,5 @@
 import { tableById } from './table';
-import { interpretingPage, monitoringGuidance, opcodePage, userGuide } from './userGuide';
+import { interpretingPage, opcodePage, userGuide } from './userGuide';
 
 /** The source of a reference row. */
 export type Source = keyof typeof sources;
@@ -32,14 +32,6 @@ export const sources = tableById({
   'aws-metrics': {
     title: 'AWS CloudHSM User Guide: CloudWatch metrics',
     url: userGuide('hsm-metrics-cw'),
-  },
-  'aws-limits': {
-    title: 'AWS CloudHSM User Guide: Quotas',
-    url: userGuide('limits'),
-  },
-  'aws-monitoring-guidance': {
-    title: 'AWS Prescriptive Guidance: Monitoring AWS CloudHSM',
-    url: monitoringGuidance,
   },
   'aws-siem-sample': {
     title: 'AWS sample: SIEM on Amazon OpenSearch Service, CloudHSM loader',

@@ -11,15 +11,15 @@ export function tableById<Id extends string, Row extends object>(
   return Object.freeze(rows);
 }
 
-/** Indexes rows by key. Rows without a key are skipped; for duplicates the first row wins. */
+/** Builds an exact lookup by key. Rows without a key are skipped; for duplicates the first row wins. */
 export function indexBy<Row, Key extends string | bigint>(
   rows: readonly Row[],
   keyOf: (row: Row) => Key | undefined,
-): ReadonlyMap<Key, Row> {
+): (key: Key) => Row | undefined {
   const index = new Map<Key, Row>();
   for (const row of rows) {
     const key = keyOf(row);
     if (key !== undefined && !index.has(key)) index.set(key, row);
   }
-  return index;
+  return (key) => index.get(key);
 }

@@ -169,5 +169,5 @@ export function trailEventByName(
   name: string,
   isServiceEvent: boolean,
 ): TrailEventFact | undefined {
-  return (isServiceEvent ? serviceEventsByName : callsByName).get(name);
+  return isServiceEvent ? serviceEventsByName(name) : callsByName(name);
 }

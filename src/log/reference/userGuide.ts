@@ -13,9 +13,6 @@ export const interpreted = {
   confidence: 'documented',
 } as const;
 
-export const monitoringGuidance =
-  'https://docs.aws.amazon.com/prescriptive-guidance/latest/monitoring-cloudhsm/security-monitoring.html';
-
 /** The URL of an action in the CloudHSM API Reference. */
 export function apiPage(action: string): string {
   return `https://docs.aws.amazon.com/cloudhsm/latest/APIReference/API_${action}.html`;

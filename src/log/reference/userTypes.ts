@@ -87,21 +87,14 @@ export const userTypes: readonly UserType[] = table<UserType>([
   },
 ]);
 
-const byName = indexBy(userTypes, ({ name }) => name);
-const byCode = indexBy(userTypes, ({ code }) => code);
-
-export function userTypeByName(name: string): UserType | undefined {
-  return byName.get(name);
-}
+export const userTypeByName = indexBy(userTypes, ({ name }) => name);
 
 /** The traditional name of a role that CloudHSM CLI prints. */
 export function roleOfCliName(name: string): string | undefined {
   return userTypes.find(({ cliRole }) => cliRole === name)?.role;
 }
 
-export function userTypeByCode(code: bigint): UserType | undefined {
-  return byCode.get(code);
-}
+export const userTypeByCode = indexBy(userTypes, ({ code }) => code);
 
 /** Whether the printed number differs from the published one for this user type. */
 export function userTypeDisagrees({

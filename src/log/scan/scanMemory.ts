@@ -1,5 +1,6 @@
 import { compileWasm, instantiateWasm } from '../wasm';
 import { scanModule } from './scanModule';
+import type { TableColumns } from './tablePiece';
 
 /** The exports of assembly/scan.ts. */
 interface ScanExports extends Record<Region, { readonly value: number }> {
@@ -54,7 +55,7 @@ export class ScanMemory {
   readonly words: Uint32Array;
   readonly state: Uint32Array;
   readonly input: Uint8Array;
-  readonly columns: ScanColumns;
+  readonly columns: TableColumns;
 
   constructor() {
     const exports = instantiateWasm(compileWasm(scanModule)) as ScanExports;
@@ -78,19 +79,4 @@ export class ScanMemory {
       extras: new Uint32Array(buffer, exports.extras.value, extrasCapacity),
     };
   }
-}
-
-/** The columns of a `TablePiece`, in the scanner's memory. */
-export interface ScanColumns {
-  readonly starts: Uint32Array;
-  readonly lengths: Uint16Array;
-  readonly lines: Uint16Array;
-  readonly extrasAt: Uint16Array;
-  readonly times: Float64Array;
-  readonly sequences: Uint32Array;
-  readonly sessions: Uint32Array;
-  readonly reboots: Uint32Array;
-  readonly shapes: Uint32Array;
-  /** The extras of all rows, concatenated. */
-  readonly extras: Uint32Array;
 }

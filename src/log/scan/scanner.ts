@@ -1,6 +1,7 @@
 import { ScannedValues } from './scannedValues';
 import { writeLabels } from './scanLabels';
-import { extrasCapacity, ScanMemory, State, type ScanColumns } from './scanMemory';
+import { extrasCapacity, ScanMemory, State } from './scanMemory';
+import type { TableColumns } from './tablePiece';
 import type { Vocabulary } from './vocabulary';
 
 /** Why a scan stopped. */
@@ -24,7 +25,7 @@ export class Scanner {
   /** The buffer that `scan` reads. */
   readonly input: Uint8Array;
   /** The pending rows. */
-  readonly columns: ScanColumns;
+  readonly columns: TableColumns;
 
   constructor() {
     this.memory = new ScanMemory();

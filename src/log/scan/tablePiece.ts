@@ -29,9 +29,9 @@ const columnNames = [
   'extrasAt',
 ] as const;
 
-type Columns = Pick<TablePiece, (typeof columnNames)[number]>;
+export type TableColumns = Pick<TablePiece, (typeof columnNames)[number]>;
 
-/** The terms are in column order. */
+/** The size in bytes, with a summand for each column. */
 function bufferLength({ rows, extras, wide }: PieceLayout): number {
   return rows * (8 + 4 + 4 + 4 + (wide ? 8 : 4) + 2 + 2 + 2) + extras * 4;
 }
@@ -48,6 +48,7 @@ export class TablePiece {
   readonly starts: Uint32Array;
   readonly sequences: Uint32Array;
   readonly sessions: Uint32Array;
+  /** The optional values of all rows, concatenated. See `Shape`. */
   readonly extras: Uint32Array;
   readonly shapes: Uint16Array | Uint32Array;
   readonly reboots: Uint16Array | Uint32Array;
@@ -89,7 +90,7 @@ export class TablePiece {
     this.extrasAt = new Uint16Array(buffer, place(2 * rows), rows);
   }
 
-  /** A copy with room for more shapes and starts than 16 bits can number. */
+  /** A copy with room for more shapes and boots than 16 bits can number. */
   widened(): TablePiece {
     const wide = new TablePiece({ ...this.form, wide: true }, this.vocabulary);
     wide.fill(this);
@@ -97,7 +98,7 @@ export class TablePiece {
   }
 
   /** Copies the first rows and extras of other columns. */
-  fill(from: Columns): void {
+  fill(from: TableColumns): void {
     for (const name of columnNames) this[name].set(from[name].subarray(0, this[name].length));
   }
 }

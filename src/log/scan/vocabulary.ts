@@ -9,7 +9,7 @@ export interface Start {
   readonly counter: bigint | undefined;
 }
 
-/** Identifies a start across vocabularies. */
+/** Identifies a boot across vocabularies. */
 export function startKey(start: Start | undefined): string {
   return `${start?.counter ?? ''} ${start?.stream ?? ''}`;
 }
@@ -63,14 +63,17 @@ class Numbered<Value> {
 }
 
 /**
- * Maps the numbers in a table's columns to user names, starts and shapes. Logs may share one (see
+ * Maps the numbers in a table's columns to user names, boots and shapes. Logs may share one (see
  * `LogSeries`), so it can hold entries that a given table does not use.
+ *
+ * A table may have several: one for each thread, and a new one whenever the scanner has numbered
+ * about 8,000 values. So a number has meaning only in the vocabulary of its piece.
  */
 export class Vocabulary {
   private readonly names = new Numbered<string>();
   /** The numbers of user names that contain U+FFFD, left by invalid UTF-8. */
   readonly lostNames = new Set<number>();
-  /** Whether any start has a stream. */
+  /** Whether any boot has a stream. */
   hasStreams = false;
   private readonly starts = new Numbered<Start>();
   private readonly startKeys = new Numbered<string>();
@@ -79,12 +82,12 @@ export class Vocabulary {
   private readonly ownStarts = new Map<string, number>();
   private readonly ownShapes = new Map<string, number>();
 
-  /** The number of names, starts and shapes. It grows during indexing. */
+  /** The number of names, boots and shapes. It grows during indexing. */
   get size(): number {
     return this.names.size + this.starts.size + this.shapes.size;
   }
 
-  /** Exclusive upper bound of all name, start and shape numbers. */
+  /** Exclusive upper bound of all name, boot and shape numbers. */
   get numberLimit(): number {
     return Math.max(this.names.numberLimit, this.starts.numberLimit, this.shapes.numberLimit);
   }
@@ -118,7 +121,7 @@ export class Vocabulary {
     if (name.includes('\ufffd')) this.lostNames.add(number);
   }
 
-  /** The cached `startKey` of a start. */
+  /** The cached identity of a boot. */
   startKey(number: number): string {
     return this.startKeys.get(number) ?? startKey(undefined);
   }
@@ -133,7 +136,7 @@ export class Vocabulary {
     this.shapes.set(number, new Shape(facts));
   }
 
-  /** Whether a shape or a start has a number that does not fit in 16 bits. */
+  /** Whether a shape or a boot has a number that does not fit in 16 bits. */
   get hasWideNumbers(): boolean {
     return firstOwn + Math.max(this.ownShapes.size, this.ownStarts.size) > 0x10000;
   }

@@ -44,7 +44,7 @@ export class FormerNames {
     return this.sourcesOf(hsm).flatMap((source) => formerNamings.map((name) => name(source, hsm)));
   }
 
-  /** @param key identifies the test. A search asks again for each file, and each file adds names. */
+  /** Whether a former name passes a test. Cached by `key`, because a search asks again for each file. */
   matches(hsm: string, key: string, test: (name: string) => boolean): boolean {
     return getOrAdd(this.answers, `${key} ${hsm}`, () => this.of(hsm).some(test));
   }

@@ -20,7 +20,7 @@ export function meantSearch(text: string): string | undefined {
   };
   const meant = text.replace(comparison, rewrite);
   if (meant === text) return undefined;
-  // Any clock can tell whether a value is a time.
+  // Only the syntax is checked, so any reference time will do.
   const { faults } = parseSearch(meant, clockOfNow(Date.UTC(2100, 0) * 1000));
   return faults.some(({ isLeftOut, isReversed }) => isLeftOut && !isReversed) ? undefined : meant;
 }

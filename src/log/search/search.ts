@@ -36,7 +36,7 @@ export interface IncidentCondition {
   readonly kind: 'incident';
   readonly id: string;
   readonly events?: {
-    /** Where they are among the explorer's events. */
+    /** Their positions in the explorer's timeline. */
     readonly places: readonly number[];
     /** Recognises them in any reading of the same logs. */
     readonly has: (table: EventTable, row: number) => boolean;
@@ -74,7 +74,7 @@ export interface Search {
   readonly terms: readonly Term[];
   readonly time: SearchedTime;
   readonly faults: readonly SearchFault[];
-  /** Sentences on what its labels stand for. */
+  /** Sentences that say which keys its labels matched. */
   readonly notes?: readonly string[];
 }
 

@@ -1,6 +1,6 @@
-import * as l10n from '@vscode/l10n';
 import { editDistance } from '../text/editDistance';
 import { printable } from '../text/printable';
+import { eventCount } from '../text/quantities';
 import type { Search, TermCondition } from './search';
 import { fieldsByName, searchFieldOf, searchFields, type SearchField } from './searchFields';
 import { hasWildcard, searchTokens } from './searchTokens';
@@ -59,7 +59,7 @@ export function suggestions(
     const term = `${name}${termOf(known.field, known.value).slice(known.field.length)}`;
     return {
       label: printable(term, 80),
-      detail: [known.handles ?? [], formatCount(known.count)].flat().join(' · '),
+      detail: [known.handles ?? [], eventCount(known.count)].flat().join(' · '),
       insert: `${term}${end}`,
     };
   });
@@ -67,7 +67,7 @@ export function suggestions(
   return { from, items: [...fields, ...items].slice(0, maxSuggestions) };
 }
 
-/** Each field once, by its own name: `who` leads to `by:`. */
+/** Suggests the fields that start with a text. An alias suggests its field: `who` gives `by:`. */
 function fieldsFor(typed: string): readonly Suggestion[] {
   const fields = [...fieldsByName].flatMap(([name, field]) =>
     name.startsWith(typed) ? field : [],
@@ -84,10 +84,6 @@ function isOutcome({ value }: KnownValue, typed: string): boolean {
   return outcomeNamed(value) === 'success' && 'succeeded'.startsWith(typed);
 }
 
-function formatCount(count: number): string {
-  return count === 1 ? l10n.t('1 event') : l10n.t('{0} events', count.toLocaleString('en'));
-}
-
 /** A term that matches nothing, and the closest known value. */
 export interface Correction {
   readonly typed: string;
@@ -96,7 +92,7 @@ export interface Correction {
   readonly search: string;
 }
 
-/** What a correction offers. A label is found only with its field. */
+/** The text of a correction. A label keeps its `key:`, because a bare word does not find it. */
 export function shownCorrection({ known: { field, value, handles } }: Correction): string {
   return printable(handles === undefined ? value : termOf(field, value), 64);
 }

@@ -131,7 +131,7 @@ function wantedTest(wanted: TermCondition, log: SearchedLog, vocabulary: Vocabul
   }
 }
 
-/** HSMs reuse handles, so an event must also be of the time of its key. */
+/** Matches the events of labelled keys. HSMs reuse handles, so the time must fit too. */
 function labelTest(table: EventTable, keys: readonly LabelledKey[]): TermTest {
   if (keys.length === 0) return () => false;
   const handles = keys.map(({ handle }) => handle);

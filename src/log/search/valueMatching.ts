@@ -2,6 +2,7 @@ import { categoryOf } from '../event/category';
 import type { FormerNames } from './formerNames';
 import type { Outcome } from '../event/outcome';
 import { userKey } from '../event/who';
+import { groupedBy } from '../maps';
 import { opcodeByCode } from '../reference/opcodes';
 import type { ShapeFacts } from '../scan/shape';
 import { opcodeName, opcodeNames } from '../cloudwatchSearch/opcodeInput';
@@ -67,10 +68,9 @@ export function userTest(values: readonly Value[]): TextTest {
 export function labelledTest(
   keys: readonly LabelledKey[],
 ): (handle: ExactNumber, time: number) => boolean {
-  const lives = new Map<ExactNumber, readonly LabelledKey[]>();
-  for (const key of keys) lives.set(key.handle, [...(lives.get(key.handle) ?? []), key]);
+  const byHandle = groupedBy(keys, ({ handle }) => handle);
   return (handle, time) =>
-    lives.get(handle)?.some(({ from, to }) => from <= time && time < to) === true;
+    byHandle.get(handle)?.some(({ from, to }) => from <= time && time < to) === true;
 }
 
 /** Matches any part of a text, ignoring case. */

@@ -53,7 +53,7 @@ export class EventLookups {
     return this.once('spellings', () => groupedBy(this.byUser().values(), userKey));
   }
 
-  /** The events by sequence number, for each start of an HSM. */
+  /** The events by sequence number, for each boot of an HSM. */
   starts(): StartOrder {
     return this.once('starts', () => new StartOrder(this.table));
   }

@@ -239,7 +239,7 @@ export class EventTable {
     return piece?.vocabulary.start(piece.reboots[row - this.first] ?? 0)?.stream;
   }
 
-  /** Identifies the HSM start that an event belongs to: stream and reboot counter. */
+  /** Identifies the boot that an event belongs to: stream and reboot counter. */
   startKey(row: number): string {
     const piece = this.pieceOf(row);
     return piece?.vocabulary.startKey(piece.reboots[row - this.first] ?? 0) ?? '';

@@ -13,7 +13,7 @@ export interface LogPart {
   /** What the table's offsets refer to. */
   readonly bytes: Pick<LogBytes, 'fill'>;
   readonly placeOf: (row: number) => EventPlace;
-  /** Whether the log's text is the input itself, so that one event's place implies the next. */
+  /** Whether the log's text is the input itself, so that one event's location implies the next. */
   readonly isInPlace: boolean;
   /** For a part that was indexed in its file: the text of the whole file, and where the part begins. */
   readonly inFile?: { readonly text: LogText; readonly offset: number; readonly line: number };
@@ -102,7 +102,7 @@ export function rawPart(
     isInPlace,
     ...(isInPlace && fileText && { inFile: { text: fileText, ...start } }),
     size,
-    // On demand, because detecting a form needs none.
+    // Lazy, because detecting a file's form does not need it.
     get rest() {
       return (rest ??= nonEventsOf(log, size, isInPlace ? start.line : undefined));
     },

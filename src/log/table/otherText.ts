@@ -57,7 +57,7 @@ export function* otherPlaces({
   if (last !== undefined) yield last;
 }
 
-/** How far above other text a line is looked for that announces a password. */
+/** How many characters before stray text are searched for a line that announces a password. */
 const maxAboveLength = 2048;
 
 /**

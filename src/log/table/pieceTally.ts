@@ -80,12 +80,12 @@ class PieceTally {
     return kinds;
   }
 
-  /** Counts by `Vocabulary.start` number. */
+  /** Counts by boot number. */
   get starts(): readonly Tally[] {
     return this.counted(this.piece.reboots);
   }
 
-  /** The stream of each start; undefined where the events name none. */
+  /** The stream of each boot; undefined where the events name none. */
   get streams(): readonly (string | undefined)[] {
     const { vocabulary } = this.piece;
     if (!vocabulary.hasStreams) return [undefined];

@@ -4,7 +4,7 @@ import type { EventTable } from './eventTable';
 import { exactOf, type ExactNumber } from '../text/exactNumber';
 import { Postings } from './postings';
 
-/** The events of each HSM start (stream and reboot counter), stably sorted by sequence number. */
+/** The events of each boot (stream and reboot counter), stably sorted by sequence number. */
 export class StartOrder {
   private readonly starts: Postings<string>;
   private readonly sorted = new Map<string, Uint32Array>();
@@ -15,7 +15,7 @@ export class StartOrder {
     });
   }
 
-  /** The rows of the start that a row belongs to, by sequence number. */
+  /** The rows of the boot that a row belongs to, by sequence number. */
   rowsOf(row: number): Uint32Array {
     const start = this.table.startKey(row);
     return getOrAdd(this.sorted, start, () => this.inOrder(this.starts.of(start)));

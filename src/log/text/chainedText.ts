@@ -15,14 +15,14 @@ export class ChainedText implements LogText {
     this.length += text.length;
   }
 
-  /** A longer text. This one stays as it is. */
+  /** Returns a copy with `last` appended. */
   followedBy(last: LogText): ChainedText {
     const longer = new ChainedText();
     for (const text of [...this.texts, last]) longer.add(text);
     return longer;
   }
 
-  /** @param replace gives the same text, kept in another place */
+  /** @param replace returns the same text in other storage, such as a file */
   replaceEach(replace: (text: LogText) => LogText): void {
     this.whole = undefined;
     this.texts = this.texts.map(replace);

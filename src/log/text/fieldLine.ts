@@ -217,19 +217,14 @@ export function joinedEventIn(text: string, start: number, end: number): number 
   return secondLabels.has(knownLabel(text, end + 1)) ? prefixStart(text, first, time) : undefined;
 }
 
+/** `field` is undefined for a line without a label, and is valid only during the call. */
+type LineVisitor = (field: FieldLine | undefined, lineStart: number, lineEnd: number) => void;
+
 /**
  * Calls `visit` for every line of the event [start, end) and for every field of a line that a copy
  * from a web page has collapsed (`Time: …, usecs:… Sequence No : 0x1 Reboot counter : …`).
- *
- * @param visit gets the field, or undefined for a line without a label, and the line's bounds; the
- * field is valid during the call only
  */
-export function visitLines(
-  text: string,
-  start: number,
-  end: number,
-  visit: (field: FieldLine | undefined, lineStart: number, lineEnd: number) => void,
-): void {
+export function visitLines(text: string, start: number, end: number, visit: LineVisitor): void {
   const line = newFieldLine();
   // Bound the newline search, because one line may hold very many events.
   const own = text.slice(0, end);
@@ -247,7 +242,7 @@ function visitTimeLine(
   start: number,
   end: number,
   line: FieldLine,
-  visit: (field: FieldLine | undefined, lineStart: number, lineEnd: number) => void,
+  visit: LineVisitor,
 ): void {
   timeWithMore.lastIndex = line.valueStart;
   const { valueEnd } = line;

@@ -8,3 +8,8 @@ export function formatList(items: readonly string[]): string {
     ? l10n.t('{0}, and {1}', others, last)
     : l10n.t('{0} and {1}', others, last);
 }
+
+/** `a to b`, or `a` if both are the same. */
+export function formatFromTo(from = '', to = ''): string {
+  return from === to ? from : l10n.t('{0} to {1}', from, to);
+}

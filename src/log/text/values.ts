@@ -61,7 +61,7 @@ export function parseResponse(value: string): ResponseValue {
   const codeStop = number?.[0].length ?? 0;
   const verdict = responseVerdict.exec(head.slice(codeStop));
   const bare = number === null && verdict === null ? parseNumber(head.toLowerCase()) : undefined;
-  // Of the names that a response has in place of its number and verdict, only RET_OK is no failure.
+  // A response may be only a name. All such names but RET_OK are failures.
   const named = number === null && /^(?:RET|ERR)_[A-Z]{3}/.test(head) ? 'error' : undefined;
   return {
     code: bare ?? (number === null ? undefined : parseNumber(number[1]?.toLowerCase() ?? '')),

@@ -6,11 +6,11 @@ export const markedLine = /^\s*(?:(?:#+|[*+•;o-]|--|dnl|\d{1,2}[.)])\s+\S|#[!a
 export const sourceCodeLine =
   /(?:;|\) ?\{|',)\s*$|^\s*(?:[\w.$-]+ +:?= |[\w.]+\(["'A-Z]|(?:if|for|case|def|class|import|raise|throw|except|return|echo|const|let|va[lr]) )/;
 
-/** Words that few sentences and changelogs do without. */
+/** Words that occur in nearly every sentence or changelog entry. */
 export const proseWord =
   /(?<!\S)(?:an?|the|i|we|your?|it|this|that|if|when|then|now|and|or|is|are|means|fix(?:e[ds])?|add(?:ed)?) /i;
 
-/** The form of a line shows within so many characters. */
+/** Only this many characters of a line are examined. */
 export const lineFormLength = 400;
 
 /** Whether most of the first lines of a text are prose, comments or code, so that it only quotes a log. */

@@ -154,7 +154,7 @@ function withDate(typed: string, { now, clock }: Zoned): string {
   });
 }
 
-/** A time of day after the end of the log may mean the previous day. */
+/** Resolves a date or time. A time of day after the end of the log may mean the previous day. */
 function lastTime(date: TypedDate, context: Zoned): NamedTime {
   const time = timeOf(date, context);
   if (date.month !== undefined || time.from <= context.last) return time;

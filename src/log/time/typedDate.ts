@@ -142,6 +142,8 @@ function takesWord(word: string, parts: Map<string, string>): boolean {
   return (month !== undefined && isFree) || isDay || fillers.has(word.toLowerCase());
 }
 
+const dateParts = ['year', 'month', 'day', 'weekday'];
+
 function dateOf(parts: ReadonlyMap<string, string>): TypedDate | undefined {
   const number = (name: string): number | undefined =>
     parts.has(name) ? Number(parts.get(name)) : undefined;
@@ -151,20 +153,23 @@ function dateOf(parts: ReadonlyMap<string, string>): TypedDate | undefined {
   const hour = hourOf(number('hour'), parts.get('half'));
   const offset =
     parts.has('offset') || parts.has('zone') ? minutesOf(parts.get('offset')) : undefined;
-  const isDated = month !== undefined && (day ?? year) !== undefined;
-  const isTimeAlone = hour !== undefined && (month ?? day ?? year) === undefined;
-  if (!isDated && (!isTimeAlone || parts.has('weekday'))) return undefined;
-  const h = hour ?? 0;
-  const m = minute ?? 0;
-  const s = second ?? 0;
-  // 24:00 is the end of a day.
-  const isOnClock = m <= 59 && s <= 59 && (h <= 23 || (h === 24 && m + s === 0));
-  if (!isOnClock || Math.abs(offset ?? 0) > maxAhead) return undefined;
-  // 2024 has a 29 February.
-  if (isDated && !isRealDay(year ?? 2024, month, day ?? 1)) return undefined;
+  const isTimeAlone = hour !== undefined && !dateParts.some((name) => parts.has(name));
+  if (!isTimeAlone && !isDate(year, month, day)) return undefined;
+  if (!isTimeOfDay(hour, minute, second) || Math.abs(offset ?? 0) > maxAhead) return undefined;
   const micros = Number((parts.get('fraction') ?? '').slice(0, 6).padEnd(6, '0'));
   const fullYear = year !== undefined && year < 100 ? 2000 + year : year;
   return { year: fullYear, month, day, hour, minute, second, micros, offset };
+}
+
+/** A date needs a month, and a day or a year. Without a year, 29 February is allowed, as in 2024. */
+function isDate(year?: number, month?: number, day?: number): boolean {
+  if (month === undefined || (day ?? year) === undefined) return false;
+  return isRealDay(year ?? 2024, month, day ?? 1);
+}
+
+/** 24:00 is the end of a day. */
+function isTimeOfDay(hour = 0, minute = 0, second = 0): boolean {
+  return minute <= 59 && second <= 59 && (hour <= 23 || (hour === 24 && minute + second === 0));
 }
 
 /** Converts a 12-hour time to 24 hours; Infinity if it is invalid. */

@@ -35,7 +35,7 @@ export function affecting(
   return calls.filter((call) => {
     const policy = retentionPolicyOf(call);
     if (policy === undefined || policy === applied) return true;
-    // A deletion has no criteria, and a new version may release the log groups of the last one.
+    // Earlier versions count too: a deletion has no criteria, and a new version may drop the log group.
     const versions = calls.filter(
       (one) =>
         one.name === 'PutAccountPolicy' &&

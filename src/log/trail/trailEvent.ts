@@ -68,7 +68,7 @@ export function mayConcern({ targets }: TrailEvent, cluster: string): boolean {
 }
 
 const logsEventSource = 'logs.amazonaws.com';
-/** The calls that rules rest on, by source. */
+/** The calls that audit rules use, by source. */
 const auditedCalls = new Map<string | undefined, readonly string[]>([
   [
     logsEventSource,
@@ -79,7 +79,7 @@ const auditedCalls = new Map<string | undefined, readonly string[]>([
   [trailEventSource, clusterCallNames],
 ]);
 
-/** The name of a call that a rule rests on, in AWS's spelling: a query may have changed its case. */
+/** The name of a call that an audit rule uses, in AWS's spelling: a query may have changed its case. */
 export function auditedName(record: Members): string | undefined {
   const name = plainName(textsAt(record, 'eventName')[0] ?? '');
   return auditedCalls
@@ -117,15 +117,9 @@ export function trailEvent(record: Members): TrailEvent {
   const errorMessage = text('errorMessage');
   const rejection = text('errorCode') ?? errorMessage ?? outcomes.find((one) => one === 'Failure');
   const parameters = leavesOf(valuesAt(record, 'requestParameters')[0]).slice(0, maxParameters);
-  const isCall = !isServiceEvent && audited !== undefined;
-  const isDone = isCall && rejection === undefined;
-  const lacksParameters = isDone && record.requestParameters !== null && !parameters[0]?.[0];
-  // Without its parameters, such a call cannot be told from a harmless one.
-  const isUnclear = lacksParameters && /^(?:CreateCluster|Modify)/.test(name);
-  const change = isCall && !isUnclear ? clusterChange(name, record) : undefined;
   const keyStore = source === kmsEventSource ? keyStoreCall(name, record, time) : undefined;
   const user = (...path: readonly string[]): string | undefined => text('userIdentity', ...path);
-  return {
+  const event: TrailEvent = {
     time,
     name,
     source,
@@ -144,11 +138,25 @@ export function trailEvent(record: Members): TrailEvent {
     parameters,
     rejection,
     errorMessage,
-    stream: isDone && change !== undefined ? streamOf(change) : undefined,
+    stream: undefined,
     id: text('eventID'),
-    isPartial: (lacksParameters && !keyStore) || (isCall && Number.isNaN(time)),
+    isPartial: false,
     ...(keyStore && { keyStore }),
-    ...(change && { change }),
+  };
+  return isServiceEvent || audited === undefined ? event : withAuditDetails(event, record);
+}
+
+/** Adds what an audited call changed, and whether its record is complete. */
+function withAuditDetails(call: TrailEvent, record: Members): TrailEvent {
+  const isDone = call.rejection === undefined;
+  const lacksParameters = isDone && record.requestParameters !== null && !call.parameters[0]?.[0];
+  // Without its parameters, such a call cannot be told from a harmless one.
+  const isUnclear = lacksParameters && /^(?:CreateCluster|Modify)/.test(call.name);
+  const change = isUnclear ? undefined : clusterChange(call.name, record);
+  return {
+    ...call,
+    isPartial: (lacksParameters && !call.keyStore) || Number.isNaN(call.time),
+    ...(change && { change, stream: isDone ? streamOf(change) : undefined }),
   };
 }
 

@@ -158,10 +158,10 @@ describe('the sources of the reference tables', () => {
     }
   });
 
-  it('should each be cited by a row, except those for limits and monitoring guidance', () => {
+  it('should each be cited by a row', () => {
     const named = new Set(Object.values(tables).flatMap((rows) => rows.map((row) => row.source)));
     const unnamed = Object.keys(sources).filter((key) => !named.has(key as keyof typeof sources));
-    assert.deepEqual(unnamed, ['aws-limits', 'aws-monitoring-guidance']);
+    assert.deepEqual(unnamed, []);
   });
 
   it('should have a name for each page of AWS that a hover links to', () => {

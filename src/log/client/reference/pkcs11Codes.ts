@@ -177,14 +177,6 @@ export const pkcs11Codes: readonly Pkcs11Code[] = table<Pkcs11Code>([
   },
 ]);
 
-const byCode = indexBy(pkcs11Codes, ({ code }) => code);
-const byName = indexBy(pkcs11Codes, ({ name }) => name);
-
-export function pkcs11ByCode(code: bigint): Pkcs11Code | undefined {
-  return byCode.get(code);
-}
-
-/** @param name including the `CKR_` prefix */
-export function pkcs11ByName(name: string): Pkcs11Code | undefined {
-  return byName.get(name);
-}
+export const pkcs11ByCode = indexBy(pkcs11Codes, ({ code }) => code);
+/** The name includes the `CKR_` prefix. */
+export const pkcs11ByName = indexBy(pkcs11Codes, ({ name }) => name);
