@@ -91,7 +91,10 @@ export async function readConfigFile(file: string): Promise<ConfigFile> {
       if (identity.test(name) && block.doubtful.length > 0) {
         read.orphanFault = mistakeAt(block.place, headerAdvice);
         for (const owner of block.doubtful) owner.fault ??= read.orphanFault;
-      } else if (identity.test(name) && (section.values[name] ?? value).trim() !== value.trim()) {
+      } else if (
+        Object.hasOwn(section.values, name) &&
+        section.values[name]?.trim() !== value.trim()
+      ) {
         noteRepetition(section, name, place, block.names.has(name));
       }
       section.values[name] = value;
@@ -120,7 +123,11 @@ function continuesCommand(command: string, text: string): boolean {
 
 /** Under one header, the second value may be that of a profile whose header is commented out. */
 function noteRepetition(section: Section, name: string, place: string, isUnderOneHeader: boolean) {
-  if (isUnderOneHeader || name === 'aws_access_key_id') {
+  if (!identity.test(name)) {
+    // Earlier releases signed in with the later value, so this must not become an error.
+    const sentence = '{0}: Using the later {1}, which is set twice. Remove one.';
+    section.warnings.push(l10n.t(sentence, place, name));
+  } else if (isUnderOneHeader || name === 'aws_access_key_id') {
     const sentence = '{0} is set twice. Remove one, or give each profile its own header.';
     section.fault ??= mistakeAt(place, l10n.t(sentence, name));
   } else {

@@ -44,11 +44,14 @@ export function parsePosixCommand(line: string, environment = process.env): Proc
     return [...expanding.matchAll(/\\.|\$\{?(\w+)/g)].some(([, name]) => isSet(name));
   });
   // Even in a shell, the & of a URL and the $ of `CORP$svc` are text.
+  const escapeUnset = (part: string, name?: string): string =>
+    name && !isSet(name) && !line.includes(`${name}=`) ? `\\${part}` : part;
   const shellLine = written
     .join(' ')
-    .replace(/'[^']*'|"(?:\\.|[^"\\])*"|\\.|\b&\b|\b\$(\w+)/g, (part, name?: string) =>
-      part === '&' || (name && !isSet(name) && !line.includes(`${name}=`)) ? `\\${part}` : part,
-    );
+    .replace(/'[^']*'|"(?:\\.|[^"\\])*"|\\.|\b&\b|\b\$(\w+)/g, (part, name?: string) => {
+      if (part.startsWith('"')) return part.replace(/\b\$(\w+)/g, escapeUnset);
+      return part === '&' ? '\\&' : escapeUnset(part, name);
+    });
   return { words, needsShell, shellLine };
 }
 

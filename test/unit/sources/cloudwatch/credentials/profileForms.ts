@@ -160,6 +160,12 @@ export const forgivenForms: readonly ProfileForm[] = [
     warns: /line 4: Using the later credential_process/,
   },
   {
+    with: 'two secrets for one access key',
+    credentials: `[p]\naws_secret_access_key = old\n${own}`,
+    gives: 'OWN',
+    warns: /line 4: Using the later aws_secret_access_key/,
+  },
+  {
     with: 'a second spelling',
     config: `[profile p]\n${own}[profile "p"]\noutput = json`,
     gives: 'OWN',

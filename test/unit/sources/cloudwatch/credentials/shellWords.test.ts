@@ -25,6 +25,11 @@ describe('a credential process on Linux and macOS', () => {
     });
   }
 
+  it('keeps a quoted user name whole in a shell', () => {
+    const { shellLine } = parsePosixCommand('~/tool "CORP$svc" "x$HOME"', environment);
+    assert.equal(shellLine, '~/tool "CORP\\$svc" "x$HOME"');
+  });
+
   it('keeps a user name and a URL whole in a shell', () => {
     const { shellLine } = parsePosixCommand('~/tool CORP$svc\na&b x$HOME 2>&1', environment);
     assert.equal(shellLine, '~/tool CORP\\$svc a\\&b x$HOME 2>&1');
