@@ -3,7 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { editDistance } from '../log/text/editDistance';
 import { quoted } from '../log/text/printable';
 import { commonOptions, optionsOf } from './commonOptions';
-import type { Command, CommandArgs, Option } from './command';
+import { stringValue, stringValues, type Command, type CommandArgs, type Option } from './command';
 import { commandHelp, usage } from './help';
 import { suggestionStart } from './suggestion';
 
@@ -70,12 +70,41 @@ function suggestion(typed: string, known: readonly string[]): string {
 
 function parseCommandArgs(command: Command, args: readonly string[], width?: number): CommandLine {
   const known = { ...optionsOf(command), ...commonOptions };
-  const spellings = Object.entries(known).flatMap(([name, { choices }]) => [
-    `--${name}`,
-    ...Object.keys(choices?.() ?? {}).map((choice) => `--${name} ${choice}`),
-  ]);
-  const hint = (word: string): string => suggestion(word, [...spellings, ...builtIn]);
-  const { tokens } = parseArgs({
+  const parsed: ParsedArgs = { values: {}, words: [] };
+  const { values, words } = parsed;
+  let wrong: string | undefined;
+  for (const token of tokenize(args, known)) {
+    if (token.kind === 'positional') words.push(token.value);
+    if (token.kind !== 'option') continue;
+    const word = args[token.index] ?? '';
+    // Pasted text may begin with dashes, as that of “go test” does.
+    if (/^-{2,}\s/.test(word)) {
+      words.push(word);
+      continue;
+    }
+    if (/^-[^-]./.test(word) && token.value === undefined) {
+      wrong ??=
+        l10n.t(
+          'there is no option {0}; a file whose name begins with - goes after --',
+          quoted(word),
+        ) + suggestOption(word, known);
+      continue;
+    }
+    if (token.name === 'help') return { kind: 'help', text: commandHelp(command, width) };
+    if (token.name === 'version') return { kind: 'version' };
+    wrong ??= addOption(parsed, token, known);
+  }
+  if (wrong !== undefined) return mistakeIn(command, wrong);
+  const asked = validated(command, { values, words });
+  // The standard input of a server is its connection.
+  const readsPipe = /FILE…|TEXT…/.test(command.operands ?? '') && command.name !== 'mcp';
+  return asked.kind === 'mistake' && words.length === 0 && readsPipe
+    ? { ...asked, piped: validated(command, { values, words: ['-'] }) }
+    : asked;
+}
+
+function tokenize(args: readonly string[], known: Command['options']) {
+  return parseArgs({
     args: [...args],
     options: {
       ...Object.fromEntries(
@@ -90,65 +119,45 @@ function parseCommandArgs(command: Command, args: readonly string[], width?: num
     allowPositionals: true,
     strict: false,
     tokens: true,
-  });
-  const values: Record<string, string | boolean | readonly string[]> = {};
-  const words: string[] = [];
-  let wrong: string | undefined;
-  for (const token of tokens) {
-    if (token.kind === 'positional') words.push(token.value);
-    if (token.kind !== 'option') continue;
-    const word = args[token.index] ?? '';
-    // Pasted text may begin with dashes, as that of “go test” does.
-    if (/^-{2,}\s/.test(word)) {
-      words.push(word);
-      continue;
-    }
-    if (/^-[^-]./.test(word) && token.value === undefined) {
-      wrong ??=
-        l10n.t(
-          'there is no option {0}; a file whose name begins with - goes after --',
-          quoted(word),
-        ) + hint(word);
-      continue;
-    }
-    if (token.name === 'help') return { kind: 'help', text: commandHelp(command, width) };
-    if (token.name === 'version') return { kind: 'version' };
-    const option = Object.hasOwn(known, token.name) ? known[token.name] : undefined;
-    if (option === undefined) {
-      wrong ??= l10n.t('there is no option {0}', quoted(token.rawName)) + hint(token.rawName);
-    } else if (isSwitch(option)) {
-      if (token.value !== undefined) wrong ??= l10n.t('{0} takes no value', token.rawName);
-      if (option.operand !== undefined && !(token.name in values)) words.push(option.operand);
-      values[token.name] = true;
-    } else {
-      const { value = '' } = token;
-      const mistaken = validateValue(option, token.rawName, value);
-      if (mistaken !== undefined) {
-        wrong ??= mistaken;
-      } else if (option.multiple === true) {
-        const before = values[token.name];
-        values[token.name] = [...(Array.isArray(before) ? (before as string[]) : []), value];
-      } else {
-        const { [token.name]: before = value } = values;
-        if (option.selects === true && before !== value) {
-          wrong ??= l10n.t(
-            '{0} takes one value, and has two: {1} and {2}',
-            token.rawName,
-            quoted(String(before)),
-            quoted(value),
-          );
-        }
-        values[token.name] = value;
-      }
-    }
+  }).tokens;
+}
+
+interface ParsedArgs {
+  readonly values: Record<string, string | boolean | readonly string[]>;
+  readonly words: string[];
+}
+
+/** Returns an error message if the option or its value is invalid. */
+function addOption(
+  parsed: ParsedArgs,
+  token: { name: string; rawName: string; value: string | undefined },
+  known: Command['options'],
+): string | undefined {
+  const { values, words } = parsed;
+  const { name, rawName, value = '' } = token;
+  const option = Object.hasOwn(known, name) ? known[name] : undefined;
+  if (option === undefined)
+    return l10n.t('there is no option {0}', quoted(rawName)) + suggestOption(rawName, known);
+  if (isSwitch(option)) {
+    if (option.operand !== undefined && !(name in values)) words.push(option.operand);
+    values[name] = true;
+    return token.value === undefined ? undefined : l10n.t('{0} takes no value', rawName);
   }
-  if (wrong !== undefined) return mistakeIn(command, wrong);
-  const asked = validated(command, { values, words });
-  // The standard input of a server is its connection.
-  const readsPipe = /FILE…|TEXT…/.test(command.operands ?? '') && command.name !== 'mcp';
-  return asked.kind === 'mistake' && words.length === 0 && readsPipe
-    ? { ...asked, piped: validated(command, { values, words: ['-'] }) }
-    : asked;
+  const mistake = validateValue(option, rawName, value);
+  if (mistake !== undefined) return mistake;
+  const before = stringValue(parsed, name) ?? value;
+  values[name] = option.multiple === true ? [...stringValues(parsed, name), value] : value;
+  if (option.selects !== true || before === value) return undefined;
+  const sentence = '{0} takes one value, and has two: {1} and {2}';
+  return l10n.t(sentence, rawName, quoted(before), quoted(value));
+}
+
+function suggestOption(typed: string, known: Command['options']): string {
+  const spellings = Object.entries(known).flatMap(([name, { choices }]) => [
+    `--${name}`,
+    ...Object.keys(choices?.() ?? {}).map((choice) => `--${name} ${choice}`),
+  ]);
+  return suggestion(typed, [...spellings, ...builtIn]);
 }
 
 function validated(command: Command, words: CommandArgs): CommandLine {

@@ -1,7 +1,7 @@
 import { removeTemporaryPaths, watchTemporaryPaths } from '../sources/files/temporaryPath';
 
 /** SIGHUP is sent when the terminal closes. */
-const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+export const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 /**
  * Catches signals while commands are loading, a command has a handler, or there are temporary files to remove.

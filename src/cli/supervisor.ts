@@ -6,6 +6,7 @@ import * as l10n from '@vscode/l10n';
 import { heapLimitMessage } from '../answers/input/memory';
 import { exitCodes } from './command';
 import { supervisedVariable, type TightLimits } from './tightLimits';
+import { signals } from './interrupts';
 
 /** Without it, V8 reserves 10 GB of address space for each WebAssembly memory. */
 const plainBoundsChecks = '--disable-wasm-trap-handler';
@@ -46,7 +47,6 @@ export async function supervise({ addressSpace, dataSize }: TightLimits): Promis
     process.stderr.write(start < 0 ? text : text.slice(0, start));
     if (start >= 0) report = (report ?? '') + text.slice(start);
   });
-  const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
   const isInTerminal = isTTY || process.stdout.isTTY;
   const forward = (signal: NodeJS.Signals): void => {
     // A terminal sends Ctrl-C to both processes, and a second one would end the command at once.

@@ -52,6 +52,14 @@ export function inOrder<Event extends StoredEvent>(events: readonly Event[]): re
   return sorted ? events : [...events].sort(compareEvents);
 }
 
+/** Selects the events in [from, to), in Unix ms. */
+export function inside(events: readonly StoredEvent[], from: number, to: number): StoredEvent[] {
+  return events.filter(({ timestamp }) => timestamp >= from && timestamp < to);
+}
+
+/** VS Code does not expose documents over 50 MB to extensions. */
+export const maxDocumentCharacters = 48_000_000;
+
 /** The total length of the messages. */
 export function charactersOf(events: readonly StoredEvent[]): number {
   return events.reduce((sum, { message }) => sum + message.length, 0);

@@ -1,3 +1,4 @@
+import * as l10n from '@vscode/l10n';
 import type { SearchedTime } from '../log/search/searchTimes';
 
 /** In Unix ms, `to` exclusive. */
@@ -87,4 +88,12 @@ export function evenParts({ from, to }: TimeRange, count: number): TimeRange[] {
     parts.push({ from: start, to: Math.min(start + step, to) });
   }
   return parts;
+}
+
+/** Formats a range in UTC. */
+export function formatIsoRange({ from, to }: TimeRange): string {
+  const clock = (ms: number): string => new Date(ms).toISOString();
+  const start = from === 0 ? l10n.t('the start') : clock(from);
+  const end = to === endOfTime ? l10n.t('the end') : clock(to);
+  return l10n.t('{0} to {1}', start, end);
 }

@@ -79,29 +79,10 @@ export function alertsOf(
   const open = findings.filter(isOpen);
   const fingerprintOf = fingerprinter();
   const fingerprints = open.map(({ identity }) => fingerprintOf(identity));
-  const claimed = new Set(fingerprints);
-  // A finding whose start has moved is recognised by its incident and its last event. A silence gets another id
-  // with its start, so the event that ended it is enough. Those that last until the end of the log have none.
-  const endsOf = ({ incident, rule, last }: Reported): readonly string[] =>
-    (rule === 'routine-stopped' && last < (baseline?.endUsecs ?? 0)
-      ? [incident, rule]
-      : [incident]
-    ).map((one) => `${one} ${last}`);
-  const unclaimed = new Map(
-    [...(results ?? [])].flatMap(([print, one]) =>
-      claimed.has(print) || one.incident === undefined ? [] : endsOf(one).map((end) => [end, one]),
-    ),
-  );
-  const ofFirstVersion = [...(results?.values() ?? [])].filter((one) => one.isOfFirstVersion);
-  const byIncident = groupedBy(ofFirstVersion, ({ incident }) => incident);
-  const known = new Map(
-    (byIncident.size === 0 ? [] : incidents).map((incident) => [
-      incident.id,
-      distinct([incident.id, ...incident.record.possibleIds()]).flatMap(
-        (id) => byIncident.get(id) ?? [],
-      ),
-    ]),
-  );
+  const findSame = createResultFinder(results, fingerprints, baseline?.endUsecs ?? 0);
+
+  const known = groupFirstVersionResults(results, verdict);
+
   const byRule = groupedBy([...(results?.values() ?? [])], ({ rule }) => rule);
   const wasJudged = judgedTest(verdict, results && baseline?.judged, baseline?.endUsecs ?? NaN);
   const wasReported = (former: Finding): boolean => {
@@ -109,8 +90,21 @@ export function alertsOf(
     return (covers?.missing ?? 0) >= (coversOf([former], context).missing ?? 1);
   };
   const knownGaps = findExcerptGaps(open, byRule.get('events-missing') ?? [], verdict);
+  const findEarlierReport = (alert: Omit<Alert, 'novelty'>): Reported | undefined => {
+    const { plain, incident, level, rule } = alert.finding;
+    const { reported } = alert;
+    const { covers } = reported;
+    const same = findSame(alert);
+    // A baseline has no results for an incident that a review closed at the time.
+    const isJudged =
+      wasJudged(plain) && (same !== undefined || !byId.get(incident ?? '')?.lapsedReview);
+    const { refusals } = (same?.level === level ? same.covers : undefined) ?? {};
+    return isJudged
+      ? { ...reported, covers: refusals === undefined ? undefined : { ...covers, refusals } }
+      : (expiredReportOf(plain, same, byRule.get(rule.id) ?? [], context) ?? same);
+  };
   return open.map((finding, at): Alert => {
-    const { otherIdentities, rule, level, last, isState, incident, plain } = finding;
+    const { rule, level, last, isState, incident, plain } = finding;
     const fingerprint = fingerprints[at] ?? '';
     const through = isState ? undefined : byId.get(incident ?? '')?.extent.latest;
     const covers = coversOf([plain], context);
@@ -119,20 +113,8 @@ export function alertsOf(
     if (baseline === undefined) return { ...alert, novelty: undefined };
     if (knownGaps.has(finding) || plain.formerFindings?.some((all) => all.every(wasReported)))
       return { ...alert, novelty: 'unchanged' };
-    // Another rule may have reported the same commands.
-    const prints = [fingerprint, ...otherIdentities.map((one) => fingerprinter()(one))];
-    const ends = isState || rule.method === undefined ? [] : endsOf(reported);
-    const [same] = distinct([
-      ...prints.map((one) => results?.get(one)),
-      ...ends.map((one) => unclaimed.get(one)),
-    ]);
-    // A baseline has no results for an incident that a review closed at the time.
-    const isJudged =
-      wasJudged(plain) && (same !== undefined || !byId.get(incident ?? '')?.lapsedReview);
-    const { refusals } = (same?.level === level ? same.covers : undefined) ?? {};
-    const before = isJudged
-      ? { ...reported, covers: refusals === undefined ? undefined : { ...covers, refusals } }
-      : (expiredReportOf(plain, same, byRule.get(rule.id) ?? [], context) ?? same);
+    const before = findEarlierReport(alert);
+
     if (before === undefined) {
       const isKnown = isCovered(plain, known.get(incident ?? '') ?? []);
       return { ...alert, novelty: isKnown ? 'unchanged' : 'new' };
@@ -145,6 +127,52 @@ export function alertsOf(
       reported.covers = { ...covers, refusals: before.covers.refusals };
     return { ...alert, novelty, news };
   });
+}
+
+/** Returns a function that finds the baseline's result for the same finding, even if its fingerprint has changed. */
+function createResultFinder(
+  results: Baseline['results'] | undefined,
+  fingerprints: readonly string[],
+  endUsecs: number,
+): (alert: Omit<Alert, 'novelty'>) => Reported | undefined {
+  const claimed = new Set(fingerprints);
+  // A finding whose start has moved is recognised by its incident and its last event. A silence gets another id
+  // with its start, so the event that ended it is enough. Those that last until the end of the log have none.
+  const endsOf = ({ incident, rule, last }: Reported): readonly string[] =>
+    (rule === 'routine-stopped' && last < endUsecs ? [incident, rule] : [incident]).map(
+      (one) => `${one} ${last}`,
+    );
+  const unclaimed = new Map(
+    [...(results ?? [])].flatMap(([print, one]) =>
+      claimed.has(print) || one.incident === undefined ? [] : endsOf(one).map((end) => [end, one]),
+    ),
+  );
+  return ({ finding: { otherIdentities, isState, rule }, fingerprint, reported }) => {
+    // Another rule may have reported the same commands.
+    const prints = [fingerprint, ...otherIdentities.map((one) => fingerprinter()(one))];
+    const ends = isState || rule.method === undefined ? [] : endsOf(reported);
+    return distinct([
+      ...prints.map((one) => results?.get(one)),
+      ...ends.map((one) => unclaimed.get(one)),
+    ])[0];
+  };
+}
+
+/** Groups the results in the first baseline format by the id that their incident has now. */
+function groupFirstVersionResults(
+  results: Baseline['results'] | undefined,
+  { incidents }: Verdict,
+) {
+  const ofFirstVersion = [...(results?.values() ?? [])].filter((one) => one.isOfFirstVersion);
+  const byIncident = groupedBy(ofFirstVersion, ({ incident }) => incident);
+  return new Map(
+    (byIncident.size === 0 ? [] : incidents).map((incident) => [
+      incident.id,
+      distinct([incident.id, ...incident.record.possibleIds()]).flatMap(
+        (id) => byIncident.get(id) ?? [],
+      ),
+    ]),
+  );
 }
 
 /** The gaps that a baseline has as one low finding, because their HSMs were only guessed at the time. */

@@ -3,7 +3,6 @@ import { alignedTable } from '../../cluster/report/alignedTable';
 import { quoted } from '../../log/text/printable';
 import { textWidth } from '../../log/text/textWidth';
 import { systemClock } from '../../sources/clock';
-import { formatIsoRange } from '../../sources/fetch/fetchMessages';
 import { HumanError } from '../../sources/humanError';
 import { runInsights } from '../../sources/insights/insightsRun';
 import {
@@ -41,6 +40,7 @@ import { text } from 'node:stream/consumers';
 import { type LibraryQuery, queryLibrary } from '../../sources/insights/queryLibrary';
 import { ByteQueue } from '../../sources/files/byteQueue';
 import { Utf8 } from '../../sources/files/textEncoding';
+import { formatIsoRange } from '../../sources/timeRange';
 
 const queryOption: Option = {
   choices: () => Object.fromEntries(queryLibrary().map(({ id, title }) => [id, title])),

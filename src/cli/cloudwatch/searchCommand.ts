@@ -1,7 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { systemClock } from '../../sources/clock';
 import type { StreamEvent } from '../../sources/fetch/eventMerge';
-import { formatIsoRange } from '../../sources/fetch/fetchMessages';
 import {
   maxFound,
   searchableRange,
@@ -24,6 +23,7 @@ import { localAdvice, validateOperand } from './operandAdvice';
 import { fetchedOptions } from './eventPrinter';
 import { searchWarnings, validateSearch, searchOptions, searchQuery } from './searchOptions';
 import { clockNotes, printRange, sinceOption, validateTimeRange, untilOption } from './timeOption';
+import { formatIsoRange } from '../../sources/timeRange';
 
 /** The default lookback, in ms. */
 const defaultBack = 86_400_000;

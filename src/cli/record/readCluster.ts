@@ -158,6 +158,11 @@ export async function readLogSet(
   return set;
 }
 
+export interface ReplayedCluster {
+  readonly set: LogSet;
+  readonly record: ClusterRecord;
+}
+
 /**
  * Like `readLogSet`, for the logs of one cluster, which it replays.
  * @returns undefined, after printing an error, if nothing could be read, or if the logs come from
@@ -165,7 +170,7 @@ export async function readLogSet(
  */
 export async function readCluster(
   ...request: Parameters<typeof readLogSet>
-): Promise<{ readonly set: LogSet; readonly record: ClusterRecord } | undefined> {
+): Promise<ReplayedCluster | undefined> {
   const [, io, complaints] = request;
   const set = await readLogSet(...request);
   if (complaints.events === 0 && complaints.exitCode === exitCodes.failed) {

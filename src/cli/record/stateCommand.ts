@@ -17,9 +17,17 @@ import { InputProblems } from '../inputProblems';
 import { FoundInRecord } from '../../answers/questions/foundInRecord';
 import { tellIfNothingMatches, whereOption, checkedSearch } from '../where/whereOption';
 import { momentOption, formatMoment, formatSecond, tableTexts } from './moments';
-import { readCluster, recordOptions, clusterOperands, validateReading } from './readCluster';
+import {
+  type ReplayedCluster,
+  readCluster,
+  recordOptions,
+  clusterOperands,
+  validateReading,
+} from './readCluster';
 import { changesBetween } from '../../cluster/record/stateChanges';
-import { tell } from '../io';
+import { type Io, tell } from '../io';
+import type { Period } from '../where/period';
+import type { ClientReport } from '../client/clientReport';
 import { wrappedText } from '../terminalText';
 import { periodIn } from '../where/periodOptions';
 import { printPeriod } from '../cloudwatch/timeOption';
@@ -77,99 +85,132 @@ export const state: Command = {
     const log = Number.isFinite(record.last) ? record : undefined;
     const times = log ? set.times : clients.times;
     const asked = periodIn(words, io, times, true);
-    const { given: period, compare: other } = asked;
-    if (period !== undefined) printPeriod(words, io, period);
-    const until = words.values.until === undefined ? undefined : period && period.to - 1;
-    const at = asked.at ?? until ?? log?.last ?? Date.now() * 1000;
-    const format = stringValue(words, 'format') ?? 'text';
-    const isLocal = words.values.local === true;
-    const hasSince = words.values.since !== undefined && log !== undefined;
-    if (hasSince && format !== 'text')
-      tell(io, l10n.t('this is the whole state. For the changes since a time, use --compare.'));
-    const since = hasSince && format === 'text' ? period?.from : undefined;
-    if (log !== undefined && Math.min(at, other ?? since ?? at) < log.first) {
-      const sentence = l10n.t(
-        'the log begins at {0}: nothing is known of the time before.',
-        formatSecond(log.first, isLocal),
-      );
-      tell(io, sentence);
-      complaints.raise(exitCodes.found);
-    }
+    const moments = resolveMoments(words, asked, log, io, complaints);
     const search = checkedSearch(asked.search, record.names, io);
-    const time = (usecs: number): string => formatSecond(usecs, isLocal);
-    const texts = (tables: readonly RecordTable[]) => tableTexts(tables, io, isLocal);
-    const changesOf = (from: number, to: number, after = from) => {
-      const plain = changeTables(changesBetween(record, after, to));
-      const { listings, labelAt } = record.names;
-      const all = listings.length === 0 ? plain : withKeyLabels(plain, labelAt);
-      const tables = search === undefined ? all : new FoundInRecord(set, record, search).in(all);
-      const head = `${l10n.t('From {0} to {1}', time(from), time(to))}: ${changesOverview(tables)}\n`;
-      return {
-        plain,
-        tables,
-        v: all === plain ? 1 : 2,
-        text: () => [wrappedText(io, head), ...texts(tables.map(withLabelledHandles))],
-      };
-    };
-    /** @param head the first members in JSON */
-    const print = (
-      head: object,
-      tables: readonly RecordTable[],
-      text: () => readonly string[],
-      firstInCsv?: readonly string[],
-    ): Promise<void> => {
-      if (format === 'csv') return io.write(tablesCsv(tables, firstInCsv));
-      if (format === 'json') return io.write(tablesJson(head, tables));
-      // Empty tables would describe a cluster of which nothing was read. A note says why.
-      const isEmpty = complaints.events === 0 && complaints.loneListings.length === 0;
-      return io.write(isEmpty ? '' : text().join('\n'));
-    };
-    if (other === undefined) {
+    const request = { ...cluster, ...moments, search, io, isLocal: words.values.local === true };
+    let output: StateOutput;
+    if (asked.compare === undefined) {
       const client = await clients.end(times, complaints, search);
       if (log !== undefined) await client.link(record, complaints);
-      const { state: found, version, tables } = atOnce(stateOf(set, { at, where: search }));
-      if (log !== undefined && client.isEmpty) tellIfNothingMatches(set, search, io);
-      const ofClients = client.isEmpty ? [] : client.tables;
-      const { loneListings } = complaints;
-      const isClientOnly = log === undefined && !client.isEmpty;
-      const head = () => stateHead(found, log, time, isClientOnly ? undefined : tables);
-      const isLate = since !== undefined && since > record.last;
-      const unknown = 'the log ends at {0}: nothing is known of the time after.';
-      if (isLate) tell(io, l10n.t(unknown, time(record.last)));
-      await print(
-        { v: version, at: formatMoment(at) },
-        [...tables.map((table) => inSchema(table, version)), ...ofClients],
-        () =>
-          loneListings.length > 0
-            ? [loneListingsText(loneListings, client, io, isLocal)]
-            : [
-                // Without audit events or --at, the time of the state is only that of this command.
-                ...(isClientOnly && (words.values.at ?? until) === undefined
-                  ? []
-                  : [wrappedText(io, head())]),
-                ...(isClientOnly ? [] : texts(tables.map(withInferences))),
-                ...(since === undefined || isLate ? [] : changesOf(since, at, since - 1).text()),
-                ...(client.isEmpty ? [] : [client.text(io, isLocal)]),
-              ],
-        csvKeys([...stateTables(found), ...ofClients]),
-      );
+      output = buildState(request, client, complaints);
     } else {
-      const [from, to] = [Math.min(at, other), Math.max(at, other)];
+      const [from, to] = [Math.min(moments.at, asked.compare), Math.max(moments.at, asked.compare)];
       tellIfNothingMatches(set, search, io);
-      const { plain, tables, v, text } = changesOf(from, to);
-      await print(
-        { v, from: formatMoment(from), to: formatMoment(to) },
-        tables,
-        text,
-        csvKeys(plain),
-      );
+      output = buildChanges(request, from, to);
     }
+    const format = stringValue(words, 'format') ?? 'text';
+    await io.write(formatOutput(output, format, complaints));
     complaints.reportIrregularities();
     complaints.end(false);
     if (format !== 'text') noteLoneListings(complaints, io);
     return complaints.exitCode;
   },
 };
+
+/** In Unix µs. */
+interface Moments {
+  readonly at: number;
+  readonly isAtGiven: boolean;
+  /** The start of the changes that follow the state, in the text format. */
+  readonly since: number | undefined;
+}
+
+interface StateRequest extends Moments, ReplayedCluster {
+  readonly search: Period['search'];
+  readonly io: Io;
+  readonly isLocal: boolean;
+}
+
+interface StateOutput {
+  readonly firstInJson: object;
+  readonly firstInCsv: readonly string[];
+  readonly tables: readonly RecordTable[];
+  readonly text: () => readonly string[];
+}
+
+/** Chooses the times to show, and prints notes on them. */
+function resolveMoments(
+  words: CommandArgs,
+  { given, at: typed, compare }: Period,
+  log: ReplayedCluster['record'] | undefined,
+  io: Io,
+  complaints: InputProblems,
+): Moments {
+  const { values } = words;
+  if (given !== undefined) printPeriod(words, io, given);
+  const chosen = typed ?? (values.until === undefined ? undefined : given && given.to - 1);
+  const at = chosen ?? log?.last ?? Date.now() * 1000;
+  const isText = (values.format ?? 'text') === 'text';
+  const hasSince = values.since !== undefined && log !== undefined;
+  if (hasSince && !isText)
+    tell(io, l10n.t('this is the whole state. For the changes since a time, use --compare.'));
+  const since = hasSince && isText ? given?.from : undefined;
+  if (log !== undefined && Math.min(at, compare ?? since ?? at) < log.first) {
+    const sentence = 'the log begins at {0}: nothing is known of the time before.';
+    tell(io, l10n.t(sentence, formatSecond(log.first, values.local === true)));
+    complaints.raise(exitCodes.found);
+  }
+  return { at, isAtGiven: chosen !== undefined, since };
+}
+
+function buildState(
+  request: StateRequest,
+  client: ClientReport,
+  { loneListings }: InputProblems,
+): StateOutput {
+  const { set, record, at, isAtGiven, since, search, io, isLocal } = request;
+  const log = Number.isFinite(record.last) ? record : undefined;
+  const time = (usecs: number): string => formatSecond(usecs, isLocal);
+  const { state: found, version, tables } = atOnce(stateOf(set, { at, where: search }));
+  if (log !== undefined && client.isEmpty) tellIfNothingMatches(set, search, io);
+  const ofClients = client.isEmpty ? [] : client.tables;
+  const isClientOnly = log === undefined && !client.isEmpty;
+  const head = () => stateHead(found, log, time, isClientOnly ? undefined : tables);
+  const isLate = since !== undefined && since > record.last;
+  const unknown = 'the log ends at {0}: nothing is known of the time after.';
+  if (isLate) tell(io, l10n.t(unknown, time(record.last)));
+  return {
+    firstInJson: { v: version, at: formatMoment(at) },
+    firstInCsv: csvKeys([...stateTables(found), ...ofClients]),
+    tables: [...tables.map((table) => inSchema(table, version)), ...ofClients],
+    text() {
+      if (loneListings.length > 0) return [loneListingsText(loneListings, client, io, isLocal)];
+      return [
+        // Without audit events or --at, the heading would only show the current time.
+        ...(isClientOnly && !isAtGiven ? [] : [wrappedText(io, head())]),
+        ...(isClientOnly ? [] : tableTexts(tables.map(withInferences), io, isLocal)),
+        ...(since === undefined || isLate
+          ? []
+          : buildChanges(request, since, at, since - 1).text()),
+        ...(client.isEmpty ? [] : [client.text(io, isLocal)]),
+      ];
+    },
+  };
+}
+
+function buildChanges(request: StateRequest, from: number, to: number, after = from): StateOutput {
+  const { set, record, search, io, isLocal } = request;
+  const plain = changeTables(changesBetween(record, after, to));
+  const { listings, labelAt } = record.names;
+  const all = listings.length === 0 ? plain : withKeyLabels(plain, labelAt);
+  const tables = search === undefined ? all : new FoundInRecord(set, record, search).in(all);
+  const period = l10n.t('From {0} to {1}', formatSecond(from, isLocal), formatSecond(to, isLocal));
+  const head = wrappedText(io, `${period}: ${changesOverview(tables)}\n`);
+  return {
+    firstInJson: { v: all === plain ? 1 : 2, from: formatMoment(from), to: formatMoment(to) },
+    firstInCsv: csvKeys(plain),
+    tables,
+    text: () => [head, ...tableTexts(tables.map(withLabelledHandles), io, isLocal)],
+  };
+}
+
+function formatOutput(output: StateOutput, format: string, complaints: InputProblems): string {
+  if (format === 'csv') return tablesCsv(output.tables, output.firstInCsv);
+  if (format === 'json') return tablesJson(output.firstInJson, output.tables);
+  // Empty tables would describe a cluster of which nothing was read. A note says why.
+  const isEmpty = complaints.events === 0 && complaints.loneListings.length === 0;
+  return isEmpty ? '' : output.text().join('\n');
+}
 
 /** Adds `--key` and `--user` to the search. */
 function withSubjects(words: CommandArgs): CommandArgs {

@@ -11,11 +11,12 @@ import { type FetchOptions, RangeFetch, type Unread } from '../fetch/rangeFetch'
 import { type DeletedStream, identityOf, StreamFolders } from '../fetch/streamFolders';
 import type { Cluster, KnownStream, LogStream, StoredEvent } from '../logGroup';
 import { type DirectoryOptions, diskDirectory } from '../spool/spoolDirectory';
-import { cacheFolder, durableSpoolFiles, type SpoolFiles } from '../spool/spoolFiles';
+import { durableSpoolFiles, type SpoolFiles } from '../spool/spoolFiles';
 import { allTime, endOfTime } from '../timeRange';
 import { EventArchive, explainArchiveError } from './eventArchive';
 import { findLapses, findLastSeen, type Lapse, markExpired } from './lapses';
 import { checkLeftovers, findLoss } from './losses';
+import { cacheFolder } from '../files/pathNames';
 
 export interface CacheOptions extends Pick<
   FetchOptions,

@@ -39,9 +39,8 @@ function checkConnection(
   if (typeof entry !== 'object' || entry === null || Array.isArray(entry)) {
     return l10n.t('Connection {0} is not an object. Give it a name and a region.', place);
   }
-  const { name, region, profile, endpoint, logGroupPrefix, linkedAccounts } = entry as Readonly<
-    Record<string, unknown>
-  >;
+  const settings = entry as Readonly<Record<string, unknown>>;
+  const { name } = settings;
   if (!isText(name)) return l10n.t('Connection {0} has no name. Give it one.', place);
   // The name is used in URIs.
   if (/[\p{Cc}/\\]/u.test(name)) {
@@ -57,6 +56,13 @@ function checkConnection(
   if (names.has(caseless(name))) {
     return l10n.t('There is more than one connection "{0}". Give each its own name.', name);
   }
+  return checkSettings(name, settings);
+}
+
+function checkSettings(
+  name: string,
+  { region, profile, endpoint, logGroupPrefix, linkedAccounts }: Readonly<Record<string, unknown>>,
+): AwsConnection | string {
   if (!isText(region)) {
     return l10n.t('Connection "{0}" has no region. Give it one, such as eu-central-1.', name);
   }

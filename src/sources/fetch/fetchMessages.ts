@@ -3,8 +3,8 @@ import { eventCount } from '../../log/text/quantities';
 import { groupedBy } from '../../log/maps';
 import { printable } from '../../log/text/printable';
 import type { ReadingPace } from '../logSource';
-import { endOfTime, type TimeRange } from '../timeRange';
 import type { Unread } from './rangeFetch';
+import { formatIsoRange } from '../timeRange';
 
 /** Missing ranges listed per stream. */
 const maxNamed = 5;
@@ -22,14 +22,6 @@ export function unreadMessages(unread: readonly Unread[]): readonly string[] {
       2048,
     );
   });
-}
-
-/** Formats a range in UTC. */
-export function formatIsoRange({ from, to }: TimeRange): string {
-  const clock = (ms: number): string => new Date(ms).toISOString();
-  const start = from === 0 ? l10n.t('the start') : clock(from);
-  const end = to === endOfTime ? l10n.t('the end') : clock(to);
-  return l10n.t('{0} to {1}', start, end);
 }
 
 export interface ReadSoFar {

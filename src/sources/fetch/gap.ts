@@ -1,6 +1,7 @@
 import type { EventPage } from '../logSource';
 import type { StoredEvent } from '../logGroup';
 import type { TimeRange } from '../timeRange';
+import { inside } from '../eventOrder';
 
 /**
  * One end of a gap. The gap shrinks as soon as a page is read, so two lanes that meet never return
@@ -91,10 +92,6 @@ function takeBackward(gap: Gap, { events, next }: EventPage): CoveredRange {
   high.pending = closes ? [] : known.filter(({ timestamp }) => timestamp < start);
   gap.to = start;
   return { events: inside(known, start, to), range: { from: start, to } };
-}
-
-export function inside(events: readonly StoredEvent[], from: number, to: number): StoredEvent[] {
-  return events.filter(({ timestamp }) => timestamp >= from && timestamp < to);
 }
 
 /** Estimates the remaining pages from the density at both ends, if known. */

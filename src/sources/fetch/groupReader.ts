@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { getOrAdd } from '../../log/maps';
-import { inOrder } from '../eventOrder';
+import { maxDocumentCharacters, inOrder } from '../eventOrder';
 import { HumanError } from '../humanError';
 import type { KnownStream, StoredEvent } from '../logGroup';
 import type { Spool } from '../spool/spool';
@@ -13,8 +13,6 @@ import { type LateOptions, lateParts, pageEvents } from './lateParts';
 import { type FetchOptions, RangeFetch, type Unread } from './rangeFetch';
 import type { StreamFolders } from './streamFolders';
 
-/** VS Code does not expose documents over 50 MB to extensions. */
-const maxCharacters = 48_000_000;
 /** `prefetch` shares so many events among its streams, and skips those with more cached bytes. */
 const prefetchedEvents = 100_000;
 const prefetchedBytes = 1 << 20;
@@ -128,7 +126,7 @@ export class GroupReader {
     for await (const { events, pages, characters } of fetching.run()) {
       this.sum = { events: before.events + events, pages: before.pages + pages };
       if (pages > 0) onProgress?.(this.sum);
-      if (characters > maxCharacters) return true;
+      if (characters > maxDocumentCharacters) return true;
     }
     return false;
   }
@@ -182,7 +180,7 @@ async function fitting(
     for await (const batch of spool.events(range)) {
       for (const event of batch) {
         characters += event.message.length;
-        if (characters > maxCharacters)
+        if (characters > maxDocumentCharacters)
           return { stream, range: { ...range, from: event.timestamp }, reason: undefined };
         own.push(event);
       }

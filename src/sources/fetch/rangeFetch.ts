@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import * as l10n from '@vscode/l10n';
 import type { Clock } from '../clock';
-import { charactersOf, inOrder } from '../eventOrder';
+import { inside, charactersOf, inOrder } from '../eventOrder';
 import { asHumanError, HumanError } from '../humanError';
 import { eventsMissingFrom } from '../knownEvents';
 import type { EventPage, LogSource } from '../logSource';
@@ -11,7 +11,7 @@ import { ifMissing, isDiskFull, mapFiles } from '../spool/spoolFiles';
 import type { StreamSpool } from '../spool/streamSpool';
 import { endOfTime, overlap, spanOf, type TimeRange, uncovered } from '../timeRange';
 import { fewStreams } from './fetchPlan';
-import { type CoveredRange, gapOf, isClosed, inside } from './gap';
+import { type CoveredRange, gapOf, isClosed } from './gap';
 import { type FetchTarget, type Lane, LanePlan, laneRange, type StreamFetch } from './lanePlan';
 import { type OnTrouble, Retries } from './retries';
 import { smallStreams } from './smallStreams';

@@ -33,11 +33,13 @@ export class Retries {
   /** Repeats a request until it succeeds, or a retry cannot help. */
   async run<Answer>(request: () => Promise<Answer>, signal?: AbortSignal): Promise<Answer> {
     for (;;) {
+      signal?.throwIfAborted();
       try {
         const answer = await request();
         this.succeeded();
         return answer;
       } catch (error) {
+        if (signal?.aborted) throw error;
         await this.failed(error, signal);
       }
     }

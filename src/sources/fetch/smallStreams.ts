@@ -1,13 +1,12 @@
 /** Reads many small or idle streams with a few requests to their log group. */
 import { addTo } from '../../log/maps';
 import type { Clock } from '../clock';
-import { charactersOf, inOrder } from '../eventOrder';
+import { inside, charactersOf, inOrder } from '../eventOrder';
 import { HumanError } from '../humanError';
 import type { StoredEvent } from '../logGroup';
 import type { LogSource } from '../logSource';
 import { spanOf } from '../timeRange';
 import { planBatches, type WantedRange } from './fetchPlan';
-import { inside } from './gap';
 
 /** A stream with more characters is read faster by itself. This also bounds a batch's memory. */
 const maxCharacters = 200_000;

@@ -3,9 +3,9 @@ import { readdir, realpath } from 'node:fs/promises';
 import * as path from 'node:path';
 import { text as wholeText } from 'node:stream/consumers';
 import { parseTree, type ParseError } from 'jsonc-parser';
-import { cacheFolder } from '../spool/spoolFiles';
 import { Archives } from './archives/archives';
 import { storedChunks } from './fileBytes';
+import { cacheFolder } from './pathNames';
 
 /** Files that every evidence export has besides the logs. Reading them would duplicate events. */
 const alwaysBeside = ['events.ndjson', 'manifest.json', 'README.txt', 'SHA256SUMS'];

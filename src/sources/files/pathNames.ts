@@ -2,6 +2,9 @@ import * as path from 'node:path';
 import { clusterIn, clusterInPath } from '../../log/containers/streamNames';
 import { hasHsmId, hsmIdIn, isUsualHsmId } from '../../log/event/hsmId';
 
+/** The subfolder that `--cache` creates, so that removing leftover files never touches the user's own. */
+export const cacheFolder = 'cloudhsm-logs-cache';
+
 export interface PathNames {
   readonly stream: string | undefined;
   readonly cluster: string | undefined;

@@ -119,7 +119,7 @@ class RunningQuery {
   /** Starts the query, polls until it ends and reads its rows. */
   private async *once(): AsyncGenerator<InsightsProgress, void> {
     const { clock, signal } = this.context;
-    const id = await this.withRetries(() => this.source.start(this.query, signal));
+    const id = await this.retries.run(() => this.source.start(this.query, signal), signal);
     const guard = new PageGuard('GetQueryResults');
     let hasEnded = false;
     try {
@@ -150,7 +150,7 @@ class RunningQuery {
     const deadline = clock.now() + loginTimeout;
     for (;;) {
       try {
-        return await this.withRetries(() => this.source.results(id, from, signal));
+        return await this.retries.run(() => this.source.results(id, from, signal), signal);
       } catch (error) {
         const isLogin = error instanceof HumanError && error.nature === 'signIn';
         if (signal.aborted || !isLogin || clock.now() >= deadline) throw error;
@@ -163,21 +163,6 @@ class RunningQuery {
   private progress(trouble?: HumanError): InsightsProgress {
     const { rows, statistics } = this.found;
     return { statistics, rows: rows.length, trouble };
-  }
-
-  private async withRetries<Answer>(call: () => Promise<Answer>): Promise<Answer> {
-    const { signal } = this.context;
-    for (;;) {
-      signal.throwIfAborted();
-      try {
-        const answer = await call();
-        this.retries.succeeded();
-        return answer;
-      } catch (error) {
-        if (signal.aborted) throw error;
-        await this.retries.failed(error, signal);
-      }
-    }
   }
 
   /**

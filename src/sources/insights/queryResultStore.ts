@@ -2,6 +2,7 @@ import type { StoredEvent } from '../logGroup';
 import type { Spool } from '../spool/spool';
 import type { RunnableQuery } from './queryDocument';
 import type { InsightsTable } from './insightsTable';
+import { allTime } from '../timeRange';
 
 /** A query and its result. */
 export interface QueryResult {
@@ -39,22 +40,18 @@ export class QueryResultStore {
   /** Returns undefined if the result was never stored or has been evicted. */
   async result(id: string): Promise<QueryResult | undefined> {
     return this.spool.use(keyOf(id), async (spool) => {
-      let head: Head | undefined;
+      const [first, ...lines] = await spool.collect(allTime);
+      if (first === undefined) return undefined;
+      const head = JSON.parse(first.message) as Head;
       const rows: (readonly (string | undefined)[])[] = [];
       const pointers: (string | undefined)[] = [];
-      for await (const batch of spool.events({ from: 0, to: Number.MAX_SAFE_INTEGER })) {
-        for (const { message } of batch) {
-          if (head === undefined) {
-            head = JSON.parse(message) as Head;
-            continue;
-          }
-          // JSON turns undefined into null.
-          const [pointer, ...cells] = JSON.parse(message) as (string | null)[];
-          pointers.push(pointer ?? undefined);
-          rows.push(cells.map((cell) => cell ?? undefined));
-        }
+      for (const { message } of lines) {
+        // JSON turns undefined into null.
+        const [pointer, ...cells] = JSON.parse(message) as (string | null)[];
+        pointers.push(pointer ?? undefined);
+        rows.push(cells.map((cell) => cell ?? undefined));
       }
-      return head && { ...head, table: { ...head.table, rows, pointers } };
+      return { ...head, table: { ...head.table, rows, pointers } };
     });
   }
 }

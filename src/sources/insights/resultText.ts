@@ -1,13 +1,11 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
-import { formatIsoRange } from '../fetch/fetchMessages';
-import type { TimeRange } from '../timeRange';
+import { formatIsoRange, type TimeRange } from '../timeRange';
 import type { QueryResult } from './queryResultStore';
 import { scannedMessage } from './queryCost';
 import { tableLines } from './tableText';
+import { maxDocumentCharacters } from '../eventOrder';
 
-/** VS Code does not expose documents over 50 MB to extensions. */
-const maxCharacters = 48_000_000;
 /** Missing ranges to list. */
 const maxNamed = 5;
 
@@ -27,7 +25,7 @@ export function resultText(result: QueryResult, locale: string): ResultText {
   let characters = 0;
   for (const line of tableLines(result.table)) {
     characters += line.length + 1;
-    if (characters > maxCharacters) break;
+    if (characters > maxDocumentCharacters) break;
     lines.push(line);
   }
   const [header, ...shown] = lines;

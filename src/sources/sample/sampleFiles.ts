@@ -77,6 +77,10 @@ export function readTrail(): readonly TrailRecord[] {
   return (JSON.parse(unpacked(trailFile)) as { Records: TrailRecord[] }).Records;
 }
 
+export function notInSample(name: string): HumanError {
+  return new HumanError(l10n.t('The sample has no log "{0}". Refresh the list.', name), 'retry');
+}
+
 function unpacked(file: string): string {
   return read(file, () => gunzipSync(readFileSync(file)).toString());
 }

@@ -1,4 +1,4 @@
-import * as l10n from '@vscode/l10n';
+// oxlint-disable typescript/require-await -- the interface is asynchronous, but the sample is in memory
 import { metricNames, type MetricName, type PublishedMetric } from '../../log/reference/metrics';
 import { computedAlarmTimes } from '../clusterHealth/alarms';
 import {
@@ -14,11 +14,11 @@ import {
   type AlarmTime,
 } from '../clusterHealth/healthSource';
 import { defaultLogGroupPrefix } from '../connections/connection';
-import { HumanError } from '../humanError';
 import type { ListPage } from '../listPage';
 import type { Cluster } from '../logGroup';
 import type { TimeRange } from '../timeRange';
 import {
+  notInSample,
   clusterName,
   readSeries,
   readTrail,
@@ -86,14 +86,12 @@ export class SampleHealth implements HealthSource {
     return sampleNow;
   }
 
-  // oxlint-disable-next-line typescript/require-await -- the contract is asynchronous, the sample is at hand
   async metrics(cluster: Cluster, range: TimeRange, signal?: AbortSignal): Promise<ClusterMetrics> {
     signal?.throwIfAborted();
     check(cluster);
     return this.read(range, samplePeriod(range));
   }
 
-  // oxlint-disable-next-line typescript/require-await -- as above
   async published(cluster: Cluster, signal?: AbortSignal): Promise<readonly PublishedMetric[]> {
     signal?.throwIfAborted();
     check(cluster);
@@ -106,14 +104,12 @@ export class SampleHealth implements HealthSource {
     );
   }
 
-  // oxlint-disable-next-line typescript/require-await -- as above
   async alarms(cluster: Cluster, signal?: AbortSignal): Promise<readonly ClusterAlarm[]> {
     signal?.throwIfAborted();
     check(cluster);
     return alarms;
   }
 
-  // oxlint-disable-next-line typescript/require-await -- as above
   async alarmTimes(
     requested: readonly ClusterAlarm[],
     range: TimeRange,
@@ -128,13 +124,11 @@ export class SampleHealth implements HealthSource {
     });
   }
 
-  // oxlint-disable-next-line typescript/require-await -- as above
   async facts(cluster: Cluster, signal?: AbortSignal): Promise<ClusterFacts | undefined> {
     signal?.throwIfAborted();
     return clusterId(cluster) === clusterName ? facts : undefined;
   }
 
-  // oxlint-disable-next-line typescript/require-await -- as above
   async *allFacts(signal?: AbortSignal): AsyncIterable<ListPage<ClusterFacts>> {
     signal?.throwIfAborted();
     yield { items: [facts], hasMore: false };
@@ -147,7 +141,6 @@ export class SampleHealth implements HealthSource {
     );
   }
 
-  // oxlint-disable-next-line typescript/require-await -- as above
   async *trail({ range, name, signal }: TrailOptions = {}): AsyncIterable<TrailPage> {
     signal?.throwIfAborted();
     const { from, to } = range ?? { from: -Infinity, to: sampleNow };
@@ -190,8 +183,7 @@ function samplePeriod({ from, to }: TimeRange): number {
 }
 
 function check({ logGroup }: Cluster): void {
-  if (logGroup === defaultLogGroupPrefix + clusterName) return;
-  throw new HumanError(l10n.t('The sample has no log "{0}". Refresh the list.', logGroup), 'retry');
+  if (logGroup !== defaultLogGroupPrefix + clusterName) throw notInSample(logGroup);
 }
 
 /** @param periodMs a whole number of minutes; each point is the worst value in its period */

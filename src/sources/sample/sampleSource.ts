@@ -1,3 +1,4 @@
+// oxlint-disable typescript/require-await -- the interface is asynchronous, but the sample is in memory
 import * as l10n from '@vscode/l10n';
 import type { NamedListing } from '../../log/listings/listing';
 import { defaultLogGroupPrefix } from '../connections/connection';
@@ -6,8 +7,15 @@ import type { EventPage, LogSource, ReadOptions } from '../logSource';
 import type { ListPage } from '../listPage';
 import type { Cluster, LogStream, StreamName } from '../logGroup';
 import { allTime } from '../timeRange';
-import { clusterName, readListings, readStreams, type SampleStream } from './sampleFiles';
+import {
+  notInSample,
+  clusterName,
+  readListings,
+  readStreams,
+  type SampleStream,
+} from './sampleFiles';
 import { SampleHealth } from './sampleHealth';
+import { inside } from '../eventOrder';
 
 export interface SampleOptions {
   /** Events per page. */
@@ -40,13 +48,11 @@ export class SampleSource implements LogSource {
     return Promise.resolve((this.listed ??= readListings()));
   }
 
-  // oxlint-disable-next-line typescript/require-await -- the contract is asynchronous, the sample is at hand
   async *clusters(signal?: AbortSignal): AsyncIterable<ListPage<Cluster>> {
     signal?.throwIfAborted();
     yield { items: [cluster], hasMore: false };
   }
 
-  // oxlint-disable-next-line typescript/require-await -- as above
   async *streams(of: Cluster, signal?: AbortSignal): AsyncIterable<ListPage<LogStream>> {
     signal?.throwIfAborted();
     if (of.logGroup !== cluster.logGroup) throw notInSample(of.logGroup);
@@ -62,7 +68,6 @@ export class SampleSource implements LogSource {
     yield { items, hasMore: false };
   }
 
-  // oxlint-disable-next-line typescript/require-await -- as above
   async *read(
     stream: StreamName,
     { direction, range = allTime, from, signal }: ReadOptions,
@@ -73,9 +78,7 @@ export class SampleSource implements LogSource {
         : undefined;
     if (!found) throw notInSample(`${stream.cluster.logGroup}/${stream.name}`);
 
-    const events = found.events.filter(
-      ({ timestamp }) => timestamp >= range.from && timestamp < range.to,
-    );
+    const events = inside(found.events, range.from, range.to);
     const older = direction === 'older';
     const step = older ? -this.pageSize : this.pageSize;
     let place = older ? events.length : 0;
@@ -110,8 +113,4 @@ function placeOf(from: string, direction: string, count: number): number {
     l10n.t('This place in the log is no longer known. Open the log again.'),
     'retry',
   );
-}
-
-function notInSample(name: string): HumanError {
-  return new HumanError(l10n.t('The sample has no log "{0}". Refresh the list.', name), 'retry');
 }

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
-import { formatIsoRange } from '../fetch/fetchMessages';
 import { maxFound, type SearchResult } from './logSearch';
+import { formatIsoRange } from '../timeRange';
 
 /** Missing ranges to list. */
 const maxNamed = 3;

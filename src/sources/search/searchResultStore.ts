@@ -29,9 +29,7 @@ export class SearchResultStore {
     { from, to }: TimeRange,
   ): Promise<StoredSearch | undefined> {
     return this.spool.use(['search', ...key, stream], async (spool) => {
-      const batches: (readonly StoredEvent[])[] = [];
-      for await (const batch of spool.events({ from: from - 1, to })) batches.push(batch);
-      const [first, ...events] = batches.flat();
+      const [first, ...events] = await spool.collect({ from: from - 1, to });
       if (first?.timestamp !== from - 1) return undefined;
       const { count, missing } = JSON.parse(first.message) as Head;
       return count === events.length ? { events, missing } : undefined;

@@ -15,9 +15,6 @@ import {
 import * as path from 'node:path';
 import { renameFile } from '../files/renameFile';
 
-/** What `--cache` creates. Leftover files are removed from it, so it holds nothing of the user's. */
-export const cacheFolder = 'cloudhsm-logs-cache';
-
 /**
  * The spool's file system, replaceable so that tests can simulate a full disk. Paths are absolute.
  */

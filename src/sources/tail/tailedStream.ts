@@ -1,8 +1,7 @@
 import type { Clock } from '../clock';
-import { inOrder } from '../eventOrder';
+import { inside, inOrder } from '../eventOrder';
 import { CatchingUp } from '../fetch/catchingUp';
 import type { StreamEvent } from '../fetch/eventMerge';
-import { inside } from '../fetch/gap';
 import type { EventPage, LogSource, ReadOptions } from '../logSource';
 import type { StoredEvent, StreamName } from '../logGroup';
 import { endOfTime, type TimeRange } from '../timeRange';

@@ -7,13 +7,14 @@ import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSour
 import { HumanError } from '../../../src/sources/humanError';
 import { allStreams } from '../../../src/sources/logSource';
 import { diskDirectory, SpoolDirectory } from '../../../src/sources/spool/spoolDirectory';
-import { cacheFolder, nodeSpoolFiles } from '../../../src/sources/spool/spoolFiles';
+import { nodeSpoolFiles } from '../../../src/sources/spool/spoolFiles';
 import { allTime } from '../../../src/sources/timeRange';
 import type { Endpoint } from '../../endpoint/server';
 import type { ChangingGroup } from '../../fixtures/changingGroup';
 import type { TabOptions } from '../../fixtures/clusterTab';
 import { eagerRates } from '../../fixtures/eagerRates';
 import { faultyDisk } from '../sources/archive/faultyDisk';
+import { cacheFolder } from '../../../src/sources/files/pathNames';
 
 export const cacheStep = fc.record({
   user: fc.constant('--cache'),

@@ -50,60 +50,82 @@ export async function readConfigFile(file: string): Promise<ConfigFile> {
   const bytes = await readFile(file).catch(() => Buffer.alloc(0));
   const encoding = isUtf8(bytes) ? 'utf8' : bytes.includes(0) ? 'utf16le' : 'latin1';
   const lines = bytes.toString(encoding).split(/\r\n?|\n/);
-  const read: ConfigFile = { sections: new Map(), warnings: [] };
-  const headerAdvice = l10n.t('A header is missing or damaged. Write it as in [default].');
-  let section: Section = { place: file, values: {}, warnings: [] };
-  let block: Block = { place: '', names: new Set(), doubtful: [section] };
-  let last = { name: '', indent: Infinity };
-  for (const [index, line] of lines.entries()) {
+  const parser = new ConfigParser();
+  for (const [index, line] of lines.entries())
+    parser.addLine(line, l10n.t('{0}, line {1}', file, index + 1));
+  inheritDefaults(parser.file.sections);
+  return parser.file;
+}
+
+class ConfigParser {
+  readonly file: ConfigFile = { sections: new Map(), warnings: [] };
+  private readonly headerAdvice = l10n.t(
+    'A header is missing or damaged. Write it as in [default].',
+  );
+  private section: Section = { place: '', values: {}, warnings: [] };
+  private block: Block = { place: '', names: new Set(), doubtful: [this.section] };
+  /** The last setting, to which lines with a deeper indentation belong. */
+  private last = { name: '', indent: Infinity };
+
+  addLine(line: string, place: string): void {
     const [text, indent] = [line.trim(), line.search(/\S/)];
-    if (/^([#;]|$)/.test(text)) continue;
-    const place = l10n.t('{0}, line {1}', file, index + 1);
-    const header = /^\[(.+?)\](?:\s*[#;].*|[^\]]*)$/.exec(text)?.[1];
-    const [, key, value = ''] = /^([\w.-]+)\s*[=:](.*)/.exec(text) ?? [];
-    const name = key?.toLowerCase() ?? '';
-    const parent = indent > last.indent ? section.values[last.name] : undefined;
-    if (
-      parent !== undefined &&
-      last.name === 'credential_process' &&
-      continuesCommand(parent, text)
-    ) {
-      section.values[last.name] = `${parent}\n${text}`;
-    } else if (parent !== undefined && name === '' && !resemblesHeader(text)) {
-      continue; // the rest of a value that we do not use, such as a policy
-    } else if (name === '' && anyHeader.test(withoutComment(text))) {
-      const title = header ?? guessHeader(text);
-      // A damaged header may be only a note in the middle of a section.
-      const mayInterrupt = !headerWord.test(title) && !hasIdentity(section);
-      const interrupted = mayInterrupt ? [section] : [];
-      section = getOrAdd(read.sections, title, () => ({ place, values: {}, warnings: [] }));
-      block = { place, names: new Set(), doubtful: header ? [] : [...interrupted, section] };
-      last = { name: '', indent: Infinity };
-      if (header === undefined) read.warnings.push(`${place}: ${headerAdvice}`);
-    } else if (name === '') {
+    if (/^([#;]|$)/.test(text)) return;
+    const [, key = '', value = ''] = /^([\w.-]+)\s*[=:](.*)/.exec(text) ?? [];
+    const name = key.toLowerCase();
+    if (indent > this.last.indent && this.continueSetting(text, name, value)) return;
+    if (name !== '') {
+      this.addSetting(name, value, place);
+      this.last = { name, indent };
+    } else if (anyHeader.test(withoutComment(text))) {
+      this.startSection(text, place);
+    } else if (!/[=:]/.test(text)) {
       const sentence = '{0}: This is not a setting, so it was ignored. Begin a comment with #.';
-      if (!/[=:]/.test(text)) read.warnings.push(l10n.t(sentence, place));
-    } else if (parent !== undefined && withoutComment(parent) === '') {
-      section.values[`${last.name}.${name}`] = value;
-    } else {
-      if (block.place === '') read.warnings.push(`${place}: ${headerAdvice}`);
-      block.place ||= place;
-      if (identity.test(name) && block.doubtful.length > 0) {
-        read.orphanFault = mistakeAt(block.place, headerAdvice);
-        for (const owner of block.doubtful) owner.fault ??= read.orphanFault;
-      } else if (
-        Object.hasOwn(section.values, name) &&
-        section.values[name]?.trim() !== value.trim()
-      ) {
-        noteRepetition(section, name, place, block.names.has(name));
-      }
-      section.values[name] = value;
-      block.names.add(name);
-      last = { name, indent };
+      this.file.warnings.push(l10n.t(sentence, place));
     }
   }
-  inheritDefaults(read.sections);
-  return read;
+
+  /** Returns false if an indented line is a setting or header of its own. */
+  private continueSetting(text: string, name: string, value: string): boolean {
+    const { values } = this.section;
+    const parent = values[this.last.name] ?? '';
+    if (this.last.name === 'credential_process' && continuesCommand(parent, text)) {
+      values.credential_process = `${parent}\n${text}`;
+      return true;
+    }
+    // Skip the rest of a value that we do not use, such as a policy.
+    if (name === '') return !resemblesHeader(text);
+    const isNested = withoutComment(parent) === '';
+    if (isNested) values[`${this.last.name}.${name}`] = value;
+    return isNested;
+  }
+
+  private startSection(text: string, place: string): void {
+    const header = /^\[(.+?)\](?:\s*[#;].*|[^\]]*)$/.exec(text)?.[1];
+    const title = header ?? guessHeader(text);
+    // A damaged header may be only a note in the middle of a section.
+    const mayInterrupt = !headerWord.test(title) && !hasIdentity(this.section);
+    const interrupted = mayInterrupt ? [this.section] : [];
+    this.section = getOrAdd(this.file.sections, title, () => ({ place, values: {}, warnings: [] }));
+    const doubtful = header ? [] : [...interrupted, this.section];
+    this.block = { place, names: new Set(), doubtful };
+    this.last = { name: '', indent: Infinity };
+    if (header === undefined) this.file.warnings.push(`${place}: ${this.headerAdvice}`);
+  }
+
+  private addSetting(name: string, value: string, place: string): void {
+    const { file, section, block, headerAdvice } = this;
+    const { values } = section;
+    if (block.place === '') file.warnings.push(`${place}: ${headerAdvice}`);
+    block.place ||= place;
+    if (identity.test(name) && block.doubtful.length > 0) {
+      file.orphanFault = mistakeAt(block.place, headerAdvice);
+      for (const owner of block.doubtful) owner.fault ??= file.orphanFault;
+    } else if (Object.hasOwn(values, name) && values[name]?.trim() !== value.trim()) {
+      noteRepetition(section, name, place, block.names.has(name));
+    }
+    values[name] = value;
+    block.names.add(name);
+  }
 }
 
 function guessHeader(damaged: string): string {

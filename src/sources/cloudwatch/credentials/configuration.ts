@@ -57,7 +57,8 @@ export async function readConfiguration() {
       hasKeysInCredentials,
     });
   }
-  const warnings = [...configFile.warnings, ...keyFile.warnings];
+  // Only the first, because a file of another kind would have a warning for every line.
+  const warnings = [...configFile.warnings, ...keyFile.warnings].slice(0, 1);
   const orphanFault = configFile.orphanFault ?? keyFile.orphanFault;
   return { profiles, sessions, services, warnings, orphanFault };
 }

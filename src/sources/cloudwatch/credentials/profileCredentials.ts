@@ -13,7 +13,14 @@ import {
   type SignInService,
 } from '../calls/serviceConnection';
 import { asksForSignIn } from '../errors/awsErrors';
-import { profileInUse, roleChain, type SignIn, signInOf, usesEnvironmentKeys } from '../profiles';
+import {
+  type ProfileInUse,
+  profileInUse,
+  roleChain,
+  type SignIn,
+  signInOf,
+  usesEnvironmentKeys,
+} from '../profiles';
 import { mistakeAt } from './configFile';
 import { type Configuration, type Profile, readConfiguration } from './configuration';
 import { fromProcess, type ProcessInput } from './credentialProcess';
@@ -49,27 +56,13 @@ export async function profileCredentials(
 ): Promise<Provider> {
   const { input, mfaCodeProvider, warn } = interaction;
   const files = await readConfiguration();
-  // A file of another kind would have a warning for every line.
-  const fileWarnings = files.warnings.slice(0, 1);
   if (await usesEnvironmentKeys(profile)) {
-    fileWarnings.forEach(warn);
+    files.warnings.forEach(warn);
     return environmentKeys;
   }
   const inUse = await profileInUse(profile);
-  // The credentials without a header may be the ones that this profile lacks.
-  if (inUse.found?.signIn === undefined && files.orphanFault) throw files.orphanFault;
-  if (inUse.found === undefined && inUse.name !== 'default') {
-    throw Object.assign(new Error('No such profile.'), { name: 'CredentialsProviderError' });
-  }
-  const { roles, source } = roleChain(inUse.name, files);
-  const chain = source ? [...roles, source] : roles;
-  for (const { fault } of chain) if (fault) throw fault;
-  [...fileWarnings, ...chain.flatMap(({ warnings }) => warnings)].forEach(warn);
-  if (source?.values.role_arn && inUse.signIn === 'process') {
-    const sentence =
-      '{0}: Using the credential process of profile "{1}", because its role has no source with credentials. The process must assume the role itself.';
-    warn(l10n.t(sentence, source.place, source.name));
-  }
+  const { roles, source } = resolveRoleChain(inUse, files, warn);
+
   const named = profile === undefined ? {} : { profile };
   const usesSts = roles.length > 0 || inUse.signIn === 'webIdentity';
   const { endpoint } = usesSts ? await serviceConnection({ name, region, ...named }, 'sts') : {};
@@ -105,6 +98,25 @@ export async function profileCredentials(
     first ?? sdk.fromNodeProviderChain({ ...named, ...noFiles, clientConfig }),
   );
   return roles[0] ? withOwnCredentials(provider, roles[0], 'role', interaction) : provider;
+}
+
+/** Warns of the mistakes that can be forgiven in a profile and its source profiles, and throws on the others. */
+function resolveRoleChain(inUse: ProfileInUse, files: Configuration, warn: Interaction['warn']) {
+  // The credentials without a header may be the ones that this profile lacks.
+  if (inUse.found?.signIn === undefined && files.orphanFault) throw files.orphanFault;
+  if (inUse.found === undefined && inUse.name !== 'default') {
+    throw Object.assign(new Error('No such profile.'), { name: 'CredentialsProviderError' });
+  }
+  const { roles, source } = roleChain(inUse.name, files);
+  const chain = source ? [...roles, source] : roles;
+  for (const { fault } of chain) if (fault) throw fault;
+  [...files.warnings, ...chain.flatMap(({ warnings }) => warnings)].forEach(warn);
+  if (source?.values.role_arn && inUse.signIn === 'process') {
+    const sentence =
+      '{0}: Using the credential process of profile "{1}", because its role has no source with credentials. The process must assume the role itself.';
+    warn(l10n.t(sentence, source.place, source.name));
+  }
+  return { roles, source };
 }
 
 /**

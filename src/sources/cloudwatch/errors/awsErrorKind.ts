@@ -125,12 +125,20 @@ const kindByCode: ReadonlyMap<string, AwsErrorKind> = new Map<string, AwsErrorKi
 /** Node's TLS codes for a rejected certificate. */
 const certificateCode = /CERT|SELF_SIGNED|UNABLE_TO_(GET_ISSUER|VERIFY)/;
 
+type Destination = Pick<ServiceConnection, 'region' | 'endpoint'>;
+
 /** Classifies an error. The connection's region and endpoint decide what an unknown host means. */
-export function awsErrorKind(
-  error: AwsError,
-  { region, endpoint }: { readonly region: string; readonly endpoint?: string },
-): AwsErrorKind {
-  const { name, code, message, status } = error;
+export function awsErrorKind(error: AwsError, destination: Destination): AwsErrorKind {
+  // Network errors go before the HTTP status, because a response can be cut off.
+  return (
+    classifyByName(error) ??
+    classifyNetworkError(error, destination) ??
+    classifyByStatus(error, destination)
+  );
+}
+
+function classifyByName(error: AwsError): AwsErrorKind | undefined {
+  const { name, message, status } = error;
   if (name === 'CredentialsProviderError' || name === 'TokenProviderError') {
     return credentialsErrorKind(error);
   }
@@ -147,19 +155,22 @@ export function awsErrorKind(
     return 'mfaRefused';
   }
 
-  if (status === 501) return 'unknownCall';
-  const named = kindByName.get(name);
-  if (named) return named;
+  return status === 501 ? 'unknownCall' : kindByName.get(name);
+}
+
+function classifyNetworkError(
+  { name, code = '' }: AwsError,
+  { region, endpoint }: Destination,
+): AwsErrorKind | undefined {
   if (code === 'ENOTFOUND') {
     if (endpoint !== undefined) return 'noSuchHost';
     return isKnownRegion(region) ? 'noNetwork' : 'noSuchRegion';
   }
-  if (code !== undefined && certificateCode.test(code)) return 'untrustedCertificate';
-  // Check even if there is an HTTP status: a response can be cut off.
-  const broken = code === undefined ? undefined : kindByCode.get(code);
-  if (broken) return broken;
-  if (name === 'TimeoutError') return 'noAnswer';
+  if (certificateCode.test(code)) return 'untrustedCertificate';
+  return kindByCode.get(code) ?? (name === 'TimeoutError' ? 'noAnswer' : undefined);
+}
 
+function classifyByStatus({ name, status }: AwsError, { endpoint }: Destination): AwsErrorKind {
   if (status === undefined) return 'other';
   // A response that is not JSON, or has no error name, comes from an intermediary.
   const isOfAws = name !== 'SyntaxError' && !name.startsWith('Unknown');

@@ -5,7 +5,7 @@ import { CachedStreams } from '../../../../src/sources/archive/cachedStreams';
 import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchSource';
 import { clusterAt } from '../../../../src/sources/logGroup';
 import { allStreams } from '../../../../src/sources/logSource';
-import { cacheFolder, nodeSpoolFiles } from '../../../../src/sources/spool/spoolFiles';
+import { nodeSpoolFiles } from '../../../../src/sources/spool/spoolFiles';
 import type { Endpoint } from '../../../endpoint/server';
 import { numberedEvent, numberedEvents } from '../../../fixtures/clusterTab';
 import { EagerClock } from '../../../fixtures/eagerClock';
@@ -14,6 +14,7 @@ import { projectRoot } from '../../../host/projectPaths';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
 import { useGroupEndpoint } from '../../cli/cloudwatch/groupEndpoint';
 import { faultyDisk } from './faultyDisk';
+import { cacheFolder } from '../../../../src/sources/files/pathNames';
 
 const group = '/aws/cloudhsm/cluster-a';
 const dayMs = 86_400_000;
