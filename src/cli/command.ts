@@ -1,9 +1,7 @@
 import { HumanError } from '../sources/humanError';
 import type { Io } from './io';
 
-/**
- * Defines an option for parsing, help and completion. Without `value` or `choices` it is a switch.
- */
+/** An option, for parsing, help and completion. Without `value` or `choices` it is a switch. */
 export interface Option {
   /** A short description. Without it, the help says that the first choice is the default. */
   readonly about?: () => string;
@@ -52,10 +50,7 @@ export interface Command {
   about(): string;
   /** The meanings of exit codes 0, 1 and 2. */
   exits(): readonly [done: string, found: string, failed: string];
-  /**
-   * Whether its exit code is an answer. It then runs to its end even if nobody reads its output, as
-   * in `audit --fail-on high | head`.
-   */
+  /** Whether scripts rely on its exit code, so that it must outlast a closed pipe: `audit --fail-on high | head`. */
   isGate?(words: CommandArgs): boolean;
   /** Returns an error message, or undefined if the arguments are valid. */
   validate(words: CommandArgs): string | undefined;
@@ -85,5 +80,5 @@ export const exitCodes = {
   failed: 2,
 } as const;
 
-/** An option does not fit the logs, like a label that no key has, so an answer would mislead. */
+/** Thrown if an option does not fit the logs, such as a label that no key has. An empty result would mislead. */
 export class UnusableOption extends HumanError {}

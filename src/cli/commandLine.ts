@@ -15,7 +15,7 @@ export type CommandLine =
       readonly kind: 'mistake';
       readonly message: string;
       readonly usage: string;
-      /** What the words ask for if a pipe brings the input that they do not name. */
+      /** The command line to use instead if there is no operand, but standard input has data. */
       readonly piped?: CommandLine;
     };
 
@@ -55,7 +55,7 @@ function noCommand(name: string, commands: readonly Command[]): string {
 
 const builtIn = ['--help', '--version'];
 
-/** Ends a sentence with the closest known word; empty if none is close. `--json` finds `--format json`. */
+/** Returns ". Did you mean …?" with the closest known word, or nothing. `--json` finds `--format json`. */
 function suggestion(typed: string, known: readonly string[]): string {
   const bare = (word: string): string => word.toLowerCase().replace(/^\S+ |^-+/, '');
   const own = bare(typed);

@@ -5,7 +5,7 @@ import { HumanError } from '../sources/humanError';
 import { type Command, type CommandArgs, stringValues } from './command';
 import type { Io } from './io';
 
-/** How our outputs begin. One that quotes an error is otherwise taken for a client log. */
+/** Recognises this program's own output, which would be taken for a client log if it quotes an error. */
 const outputStarts = [
   /^From \d{4}-.* to \d{4}-/, // audit, state --compare
   /^At \d{4}-.*: .*\busers?\b/, // state

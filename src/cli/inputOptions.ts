@@ -29,7 +29,6 @@ export function formatOption(...names: readonly (keyof typeof formats)[]): Optio
   return { choices: () => Object.fromEntries(names.map((name) => [name, formats[name]()])) };
 }
 
-/** Validates the file operands. */
 export function validateFiles({ words }: CommandArgs): string | undefined {
   if (words.length === 0) return l10n.t('specify a file');
   if (words.indexOf('-') !== words.lastIndexOf('-')) {

@@ -44,7 +44,7 @@ export class InputProblems extends InputNotes {
 }
 
 function print(note: Omit<Note, 'code'>, io: Pick<Io, 'complain'>): void {
-  // Nobody typed the path behind --sample.
+  // The user did not type the sample's path, so show only the file name.
   const isSample = note.file !== undefined && dirname(note.file) === sampleLogFolder;
   const file = isSample ? basename(note.file) : note.file;
   io.complain(`cloudhsm-logs: ${noteText({ ...note, file })}\n`);

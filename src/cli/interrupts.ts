@@ -69,7 +69,7 @@ export class Interrupts {
 
   private updateListeners(): void {
     if (this.mustListen) this.listen(true);
-    // A signal that was caught is delivered within a whole turn of the event loop, or lost without a listener.
+    // Keep listening for a full turn of the event loop, or a signal that was already caught would be lost.
     else setImmediate(() => setImmediate(() => this.listen(this.mustListen)));
   }
 

@@ -11,7 +11,7 @@ export interface Io extends Disk {
   readonly hasColours?: boolean;
   /** On Windows, patterns in file arguments are expanded. */
   readonly platform?: NodeJS.Platform;
-  /** The time at which a log group counts as read, Unix ms; by default the system's. */
+  /** Returns the current time in Unix ms. Defaults to the system clock. */
   readonly now?: (() => number) | undefined;
   /** Paces requests to AWS; by default on the system's clock. */
   readonly rates?: RequestRates;
@@ -22,9 +22,9 @@ export interface Io extends Disk {
   readonly status?: ((line: string) => void) | undefined;
   /** Writes text or UTF-8. The caller may reuse the buffer once this resolves. */
   write(text: string | Uint8Array): Promise<void>;
-  /** Notes that the output lacks something that could not be read, so that no file is made of it. */
+  /** Records that some input could not be read, so that `--output` writes no file. */
   readonly markIncomplete?: () => void;
-  /** Notes that the input gave no events, so that the output replaces no file. */
+  /** Records that the input had no events, so that `--output` replaces no file. */
   readonly markNothingRead?: () => void;
   /** Lets the command run to its end, and its exit code, even if the pipe closes. */
   readonly requireExitCode?: () => void;

@@ -26,7 +26,7 @@ export const listedAtOption: Option = {
       : undefined,
 };
 
-/** Logs with the listings that were among the operands. */
+/** Builds a log set with the key and user listings that were among the operands. */
 export function listedSet(
   logs: readonly NamedLog[],
   words: CommandArgs,
@@ -51,14 +51,14 @@ export function joinedNames(
 }
 
 export interface NamedFiles {
-  /** To be read in place of those that were given. */
+  /** Read these instead of the original files, because a pipe may already be partly consumed. */
   readonly files: readonly LogFile[];
   readonly names?: ClusterNames | undefined;
 }
 
 /**
- * For a command that streams. A label needs the life of its handle, so the logs are read twice if
- * there is a key list, and `--where` or the output has labels.
+ * Resolves key labels before a command streams its output. Handles are reused, so this takes an extra pass over the
+ * logs. It is skipped unless there is a key list, and `--where` or the output uses labels.
  */
 export async function namesAhead(
   given: readonly LogFile[],
@@ -71,7 +71,7 @@ export async function namesAhead(
   if (!showsLabels && !(search && needsLabels(search))) return { files: given };
   const hasKeys = (): boolean => complaints.listings.some(namesKeys);
   if (given.length < 2 && !hasKeys()) return { files: given };
-  // One of several may be a pipe with a listing.
+  // Any of the files may be a pipe that carries a listing.
   const files = given.map(heldFile);
   for (const file of files) await file.readAhead?.(1);
   if (!hasKeys()) return { files };

@@ -15,7 +15,7 @@ export const groupName =
   /^(?:cluster-[\w-]+|\/(?:aws|ecs)\/.+|arn:.+|[\w/][\w/-]*\/aws\/cloudhsm\/cluster-\w+)$/;
 const clusterId = /^cluster-[a-z\d]{11,16}$/;
 
-/** A file or folder goes before the log group of its name, unless `--cache` leads into it. */
+/** Whether an operand is a log group. A local path of that name wins, unless it contains the `--cache` folder. */
 export function isGroup(
   word: string,
   words: CommandArgs,
@@ -33,7 +33,7 @@ function holdsCache(word: string, words: CommandArgs): boolean {
   );
 }
 
-/** Sorts the operands. If one could mean either, it says which is read. */
+/** Splits the operands into log groups and files, and prints a note on each ambiguous one. */
 export async function groupsAndFiles(
   words: CommandArgs,
   io: Io,

@@ -11,8 +11,8 @@ import { findEarlierOutput } from './earlierOutput';
 import { type Io, tell } from './io';
 
 /**
- * Runs a command whose output goes to a file. The output is collected without a name, and replaces the
- * file only once it is complete, so that not even a killed command leaves a part of it.
+ * Runs a command with `--output`. The output goes to an unlinked temporary file, and replaces the target only once it
+ * is complete, so that even a killed command leaves no partial file.
  * @returns the exit code
  */
 export async function writingTo(
@@ -41,7 +41,7 @@ export async function writingTo(
         try {
           if (!state.failure) output.append(typeof text === 'string' ? Buffer.from(text) : text);
         } catch (error) {
-          // A command would blame the log that it is reading.
+          // Throw later: the command would report this as an error in the log that it is reading.
           state.failure = error as Error;
         }
         return Promise.resolve();

@@ -19,13 +19,13 @@ export function processIo(
   let hasStatus = false;
   let isAsking = false;
   const status = (line: string): void => {
-    // A prompt has the terminal, or a pager that has stopped reading.
+    // Do not draw over a prompt, or over a pager that has stopped reading.
     const isTaken = isAsking || stdout.writableNeedDrain;
     if (line === '' ? !hasStatus : isTaken || Date.now() < begun + quietMs) return;
     hasStatus = line !== '';
     stderr.write(`\r\u001b[K${line.slice(0, columnsOf(stderr) - 1)}`);
   };
-  /** Says what is being waited for, unless the returned function is called soon. */
+  /** Prints that a pipe has sent no data yet, unless the returned function is called soon. */
   const watchPipe = (file: string): (() => void) => {
     if (!stderr.isTTY || (file === '-' ? streams.stdin.isTTY : !disk.identify?.(file)?.isPipe))
       return () => undefined;

@@ -21,7 +21,7 @@ export async function runProgram(
   const piped = typed.kind === 'mistake' ? typed.piped : undefined;
   const meant = await withPatternsExpanded(piped ?? typed, io.platform);
   onLoaded?.(meant.kind === 'run' && meant.command.isGate?.(meant.words) === true);
-  // A script that has lost its operand has an empty input, and must still fail.
+  // An empty standard input does not replace a missing operand, so that a broken script still fails.
   const asked = piped === undefined || (await io.hasPipedInput?.()) === true ? meant : typed;
   switch (asked.kind) {
     case 'help':

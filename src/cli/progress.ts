@@ -17,7 +17,7 @@ export class Progress {
   private next: number;
   private last = { amount: 0, part: NaN };
 
-  /** @param words formats an amount, such as bytes or events */
+  /** @param formatAmount formats a number of bytes or events, for example */
   constructor(
     private readonly io: Pick<Io, 'status'>,
     private readonly clock: Pick<Clock, 'now'>,
@@ -104,7 +104,7 @@ export function watched<Result>(
   return step.value;
 }
 
-/** How questions run their steps here. */
+/** Returns the runner with which `answers/` shows progress on the command line. */
 export function watching(io: Pick<Io, 'status'>): RunAtOnce {
   return (steps, task) => watched(steps, task, io);
 }

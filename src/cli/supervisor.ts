@@ -23,8 +23,8 @@ const aborts: readonly (string | number | null)[] = [
 ];
 
 /**
- * Runs the command in a second process, so that an abort for lack of memory becomes a sentence and
- * exit code 2.
+ * Runs the command in a second process, because an abort for lack of memory cannot be caught, and WebAssembly needs a
+ * start-up flag under `ulimit -v`. An abort becomes a message and exit code 2.
  * @returns the exit code
  */
 export async function supervise({ addressSpace, dataSize }: TightLimits): Promise<number> {

@@ -3,10 +3,10 @@ import { textWidth } from '../log/text/textWidth';
 import { wrappedLines } from '../log/text/wrappedLines';
 import type { Io } from './io';
 
-/** A space at which `wrapped` does not break. It prints a plain one. */
+/** A space at which `wrapParagraph` does not break. It prints a plain one. */
 export const noBreak = '\u00a0';
 
-/** The columns that a line takes, which may have colours. */
+/** The width of a line in columns, ignoring colour codes. */
 function shownWidth(line: string): number {
   return textWidth(stripVTControlCharacters(line));
 }

@@ -70,7 +70,7 @@ export class HumanError extends Error {
 /** Wraps an unexpected error in a message that points to the log. */
 export function asHumanError(error: unknown): HumanError {
   if (error instanceof HumanError) return error;
-  // It is not a `HumanError` itself, because readers note those and go on.
+  // `OutOfMemory` is not a `HumanError`, because code that reads logs would note it and carry on.
   if (error instanceof Error && error.name === 'OutOfMemory')
     return new HumanError(error.message.replace(/^./, (first) => first.toUpperCase()));
   return new HumanError(

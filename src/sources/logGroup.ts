@@ -20,7 +20,7 @@ export interface Cluster {
   readonly storedBytes?: number;
 }
 
-/** The cluster of an address, without listing the log groups. */
+/** Builds a cluster from a log group's name or ARN, without a request. */
 export function clusterAt(logGroup: string): Cluster {
   const name = groupName(logGroup).split('/').pop() ?? '';
   return { logGroup, name, arn: parseLogGroupArn(logGroup)?.arn };
@@ -62,7 +62,7 @@ export interface LogStream {
 /** Identifies a stream. */
 export type StreamName = Pick<LogStream, 'cluster' | 'name'>;
 
-/** A stream with what the list says about it, if it was listed. */
+/** A stream, with its metadata if it was listed. */
 export type KnownStream = StreamName & Partial<LogStream>;
 
 /** An event with its unmodified text. */

@@ -109,9 +109,7 @@ export interface LogSource {
   listings?(): Promise<readonly NamedListing[]>;
   /** Returns the same instance each time. Omitted if the source has only logs. */
   health?(): Promise<HealthSource>;
-  /**
-   * Lists endpoints set by the environment or a profile. Omitted if the source does not call AWS.
-   */
+  /** Lists the endpoints that the environment or a profile sets. Omitted if the source does not call AWS. */
   endpoints?(): Promise<readonly EndpointOverride[]>;
   /** Where CloudWatch Logs is reached. Omitted if the source does not call AWS. */
   service?(): Promise<Pick<AwsConnection, 'region' | 'endpoint'>>;
@@ -166,7 +164,7 @@ export async function allStreams(
   return streams.sort((one, other) => (one.name < other.name ? -1 : 1));
 }
 
-/** Adds what the list says about a stream. Reading must work without it, and offline. */
+/** Looks up a stream's metadata. Ignores failures, because reading must work offline and without that permission. */
 export async function withListing(
   source: LogSource,
   stream: KnownStream,
@@ -187,8 +185,8 @@ export async function withListing(
 const lateness = 86_400_000;
 
 /**
- * Whether the list suggests that a stream has events since a time (Unix ms). One that was idle may
- * have some all the same, so only a request for events can rule them out.
+ * Whether a stream's metadata suggests events since a time (Unix ms). It can lag without a limit, so only a request
+ * for events can rule them out.
  */
 export function seemsActiveSince(
   { lastEventTime }: Pick<LogStream, 'lastEventTime'>,

@@ -20,14 +20,14 @@ import { fingerprinter } from '../sarif/sarifLog';
 import { judgedBy, judgedTest } from './judgedEvents';
 import type { Audited, Baseline, WrittenResult } from './sarifBaseline';
 
-/** An open finding, with what recognises it in a later run. */
+/** An open finding, with the data that identifies it in a later run. */
 export interface Alert {
   readonly finding: DescribedFinding;
   readonly fingerprint: string;
   readonly reported: Reported;
   /** Undefined without a baseline. */
   readonly novelty: Novelty | undefined;
-  /** What it has gained since the baseline, in phrases. */
+  /** Phrases that describe how the finding has grown since the baseline. */
   readonly news: readonly string[];
 }
 
@@ -122,7 +122,7 @@ export function alertsOf(
     const seen = { through: baseline.endUsecs + 1, covers: before.covers, isBaseline: true };
     const news = newsSince(seen, [plain], context);
     const novelty = news.length > 0 ? 'updated' : noveltyOf(plain, reported, before);
-    // Refusals are compared with their number when they were last news, or they could creep up for ever.
+    // Keep the count of refusals from the last alert, or slow growth would never raise another.
     if (novelty === 'unchanged' && before.covers?.refusals !== undefined)
       reported.covers = { ...covers, refusals: before.covers.refusals };
     return { ...alert, novelty, news };
@@ -136,8 +136,8 @@ function createResultFinder(
   endUsecs: number,
 ): (alert: Omit<Alert, 'novelty'>) => Reported | undefined {
   const claimed = new Set(fingerprints);
-  // A finding whose start has moved is recognised by its incident and its last event. A silence gets another id
-  // with its start, so the event that ended it is enough. Those that last until the end of the log have none.
+  // Match a finding whose start has moved by its incident and its last event. A stopped routine's incident id changes
+  // with its start, so match that by rule instead, provided that an event ended it before the log did.
   const endsOf = ({ incident, rule, last }: Reported): readonly string[] =>
     (rule === 'routine-stopped' && last < endUsecs ? [incident, rule] : [incident]).map(
       (one) => `${one} ${last}`,
@@ -220,10 +220,10 @@ export function untestedResults(
   );
 }
 
-/** The most findings whose news are spelled out. */
+/** The most findings whose growth is described in a note. */
 const maxNews = 5;
 
-/** What a comparison with a baseline has to say, beside the findings. */
+/** Returns notes on the comparison with a baseline, such as which findings have grown. */
 export function baselineNotes(
   verdict: Verdict,
   baseline: Baseline | undefined,
@@ -243,7 +243,7 @@ export function baselineNotes(
   ];
 }
 
-/** What a verdict has that a baseline has not. */
+/** Removes the findings that are unchanged since the baseline. */
 export function newsOf(
   verdict: Verdict,
   baseline: Baseline | undefined,
@@ -256,7 +256,7 @@ export function newsOf(
   return withoutReported({ ...verdict, notes }, new Set(known.map(({ finding }) => finding)));
 }
 
-/** The properties of a SARIF result from which `baselineOf` restores `reported`. */
+/** The properties of a SARIF result from which `parseBaseline` restores `reported`. */
 export function reportedProperties({ finding, reported }: Alert): object {
   const { level, incident, last, through, covers } = reported;
   const { isOngoing: ongoing, plain } = finding;

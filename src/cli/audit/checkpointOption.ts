@@ -46,7 +46,7 @@ export async function readCheckpointOption(
 }
 
 /**
- * Whoever asks for a comparison wants to know if it fails, also without `--fail-on`.
+ * Returns the exit code for `--checkpoint`. A failed comparison counts even without `--fail-on`.
  * @param hasGate whether `--fail-on` decides about findings
  */
 export function checkpointExitCode(

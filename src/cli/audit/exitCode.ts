@@ -14,7 +14,7 @@ import { type Io, tell } from '../io';
 import type { Outcome } from '../sarif/sarifLog';
 
 interface Audit {
-  /** Without what the baseline has reported. */
+  /** The verdict without the findings that the baseline has. */
   readonly news: Verdict;
   readonly hasBaseline: boolean;
   /** The value of `--fail-on`. */
@@ -54,7 +54,7 @@ export function outcomeOf(audit: Audit, problems: InputProblems, io: Io): () => 
   };
 }
 
-/** What `--fail-on` makes of the findings, and of the rules that could not be tested. */
+/** Returns the exit code for `--fail-on`, and prints which rules could not be tested. */
 function gateExitCode({ news, safety }: Audit, least: Level, io: Io): number {
   const result = gate(news, least);
   const outage = trailOutage(news, safety);

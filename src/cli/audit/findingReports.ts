@@ -25,7 +25,7 @@ type Lines = readonly string[];
 /**
  * Renders a verdict as text: incidents first, then changes, routine and what was not tested.
  * @param whole the verdict without a baseline, in which a short id must be unique too
- * @param isBrief tells only the first incident, lists the others and counts the rest
+ * @param isBrief prints the steps of the first incident only, and only counts the minor sections
  */
 export function findingsText(
   verdict: Verdict,
@@ -99,7 +99,7 @@ export function headOf({ from, to, facts, notes }: Verdict, { io, clock, isLocal
   return [...lines, ...notes].map((line) => wrapped(io, line));
 }
 
-/** Gives each incident a line with its level, short id and time, and the first its story. */
+/** Returns a formatter for the brief list: one line for each incident, followed by the steps for the first. */
 function lister(verdict: Verdict, idOf: (one: Incident) => string, style: Style) {
   const { io, clock } = style;
   const open = openIncidents(verdict);

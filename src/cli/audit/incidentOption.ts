@@ -21,7 +21,7 @@ export const givenIds = (words: CommandArgs): readonly string[] =>
 /** Fewer characters could match an incident by accident. */
 export const minIdLength = 4;
 
-/** The shortest end of an id, from four characters on, that no other incident shares. */
+/** The shortest unique suffix of an id, of at least four characters. */
 export function shortId(id: string, { incidents }: Pick<Verdict, 'incidents'>): string {
   // An end that begins with a hyphen would look like an option.
   const isUnclear = (end: string): boolean =>

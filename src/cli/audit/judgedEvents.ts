@@ -10,7 +10,7 @@ import { releasedHashes, unwordedHash } from './judgedRules';
 
 /** Which events an audit judged, and by which rules. */
 export interface Judged {
-  /** The times of the log's first event, and of the first of the stream that had lost most. Unix µs. */
+  /** The times of the log's first event, and of the first event of the stream that had lost most to expiry. */
   readonly firstUsecs: number;
   readonly expiredUsecs: number;
   /** The number of events on each day of the audited period, by days since 1970. */
@@ -29,7 +29,7 @@ export function judgedBy(verdict: Verdict, end = verdict.facts.end): Judged {
         if (time >= from && time <= end) events[dayOf(time)] = (events[dayOf(time)] ?? 0) + 1;
   for (const time of record.redated.values())
     if (time >= from && time <= end) events[dayOf(time)] = (events[dayOf(time)] ?? 0) + 1;
-  // If they can be read the next time, their day has changed.
+  // Subtract unreadable events, so that their day counts as changed if a later run can read them.
   for (const { event, time = NaN, count = 1 } of verdict.facts.faults)
     if (event !== undefined && time >= from && time <= end)
       events[dayOf(time)] = (events[dayOf(time)] ?? 0) - count;

@@ -13,7 +13,7 @@ const wording = [
   'status',
 ];
 
-/** Of all that decides a finding, and nothing that only describes it. */
+/** Hashes the rules without their descriptive texts, so that rewording keeps a baseline valid. */
 export function unwordedHash(verdict: Verdict): string {
   const { rules, defaults, exceptions, thresholds } = rulesInEffect(verdict);
   const removal = Object.fromEntries(wording.map((name) => [name, null]));

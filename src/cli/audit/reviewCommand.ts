@@ -50,7 +50,7 @@ export const review: Command = {
     if (given === undefined) return exitCodes.failed;
     const complaints = new InputProblems(io);
     const audited = await auditCluster(words, io, complaints, given.rules);
-    // A fault in the data is an incident like any other. A failure to read hides part of one.
+    // A fault in the data can be reviewed. A read failure prevents a review, as it may hide part of an incident.
     const hasFailed = complaints.exitCodeOf((effect) => effect === 'failure') === exitCodes.failed;
     const named =
       typeof audited === 'number' || hasFailed
@@ -99,7 +99,7 @@ async function isConfirmed(
 /** `00d8`, `20260416-234109-00d8`, `log-changed-5d41402a`, or several with commas. */
 const idList = /^(?:(?:[\w.-]+-)?[\da-f]{1,8}(?:,|$))+$/i;
 
-/** Answers `review ID`. Capitals stand for what only the user knows. */
+/** Suggests the right command if an id was given as an operand, with placeholders in capitals. */
 function misplacedId({ words, values }: CommandArgs): string | undefined {
   const incident = words.filter((word) => idList.test(word) && !existsSync(word));
   if (values.incident !== undefined || incident.length === 0) return undefined;

@@ -21,7 +21,7 @@ export interface Audited {
   readonly judged?: Judged | undefined;
 }
 
-/** What an earlier audit reported. For the first version, its results stand in for `Audited`. */
+/** What an earlier audit reported. The first format stored no `AuditScope`, so that is inferred from its results. */
 export interface Baseline extends Audited {
   readonly isOfFirstVersion: boolean;
   /** By fingerprint. */
@@ -122,7 +122,7 @@ function stringsIn(value: unknown): readonly string[] {
   return Array.isArray(value) ? value.filter((one) => typeof one === 'string') : [];
 }
 
-/** What the results show of the logs that were read. */
+/** Infers from a baseline's results which logs it covered. */
 function auditedBy(results: readonly WrittenResult[], reported: Baseline['results']): Audited {
   const locations = results.flatMap((result) => result.locations ?? []);
   const uris = stringsIn(locations.map((one) => one.physicalLocation?.artifactLocation?.uri));

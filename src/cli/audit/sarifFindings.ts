@@ -39,8 +39,8 @@ const securitySeverities: Readonly<Record<Level, string>> = {
 const maxRoutine = 50;
 
 /**
- * What SARIF says of a verdict. Results are in rank order, and each names its incident. Code scanning
- * ignores `suppressions`, so what is excepted or reviewed is a notice and no result.
+ * Converts a verdict to SARIF results in rank order, each with its incident. Code scanning ignores `suppressions`, so
+ * excepted and reviewed findings become notices instead.
  */
 export function sarifFindings(verdict: Verdict, alerts: readonly Alert[]): SarifFindings {
   const { rules, notTested, notes, incidents } = verdict;
@@ -83,7 +83,7 @@ export function sarifFindings(verdict: Verdict, alerts: readonly Alert[]): Sarif
   };
 }
 
-/** @param highest of its results. Code scanning ranks by rule, and no result should rank too low. */
+/** @param highest the highest level of the rule's results. Code scanning ranks by rule, so none ranks too low. */
 function sarifRule(rule: Rule, highest = rule.level): SarifRule {
   const { id, title, description, references, level } = rule;
   const { advice, innocent } = guidanceOf(rule);

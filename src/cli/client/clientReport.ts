@@ -48,7 +48,7 @@ export class ClientReport {
     return this.files.size === 0;
   }
 
-  /** Whether it has no failures, and no logs but these files. */
+  /** Whether all client logs are among these files, and none has a failure. */
   isSilentBut(files: readonly string[]): boolean {
     return [...this.files].every(
       ([file, { failures }]) => files.includes(file) && failures.all.length === 0,
@@ -182,7 +182,7 @@ export class ClientReport {
   }
 }
 
-/** For people, in place of the column `remedy`. */
+/** The explanation and advice that the text format prints instead of the `remedy` column. */
 function adviceLines(failure: ClientFailure): readonly string[] {
   const fact = failureFact(failure);
   const { sentences, facts } = fact

@@ -9,7 +9,7 @@ import { NearbyRemedies } from '../../log/client/nearbyRemedies';
 import type { Format } from '../decode/format';
 import type { ClientBatch } from '../../answers/input/clientBatch';
 
-/** In place of a template's address. */
+/** Special template addresses: no template is possible, or none has been learned yet. */
 const none = -1;
 const unknown = -2;
 /** Learning a template costs about as much as formatting this many lines. */
@@ -22,7 +22,7 @@ const encoder = new TextEncoder();
 
 /** What the writer's memory holds of a batch. */
 interface Loaded {
-  /** By twice the kind, plus one for a row with a time. */
+  /** Template addresses, at index `2 * kind`, plus one for a row with a time. */
   readonly templates: Int32Array;
   /** The lines that start in [from, to) of the piece are in `source`, moved by `shift`. */
   readonly from: number;

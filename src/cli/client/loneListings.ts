@@ -14,7 +14,7 @@ import { type Io, tell } from '../io';
 import { tableTexts } from '../record/moments';
 import type { ClientReport } from './clientReport';
 
-/** The formats for programs have no place for listings without an audit log. */
+/** Warns that JSON and CSV omit listings that come without an audit log. */
 export function noteLoneListings({ loneListings }: InputProblems, io: Io): void {
   if (loneListings.length > 0)
     tell(io, l10n.t('without an audit log, only --format text shows the listed users and keys.'));

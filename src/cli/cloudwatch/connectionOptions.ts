@@ -127,7 +127,7 @@ async function impliedRegion(
   );
 }
 
-/** What each run has said about its connection. A run connects once for each group. */
+/** The connection notes printed in each run. A run connects once for each log group, and would repeat them. */
 const said = new WeakMap<object, Set<string>>();
 
 function tellOnce(io: Pick<Io, 'complain'>, message: string): void {

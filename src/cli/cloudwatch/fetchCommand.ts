@@ -107,7 +107,7 @@ async function run(words: CommandArgs, io: Io, signal: AbortSignal): Promise<Com
             )
           : l10n.t('There are no events.');
     tell(io, sentence);
-    // An empty period or search is an answer, which an earlier one must not stand in for.
+    // An empty result for a period or search is valid, so it must replace an earlier output file.
     if (!isPart && where === undefined) io.markNothingRead?.();
   }
   tell(io, ...clockNotes(words, source), ...unreadMessages(unread));

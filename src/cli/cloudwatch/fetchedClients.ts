@@ -94,7 +94,7 @@ export class FetchedClients {
   }
 }
 
-/** A log that has shown neither an audit event nor a client line in so many entries is printed as it is. */
+/** Recognition gives up after this many entries without an audit event or a client line. */
 const maxUnrecognised = 2000;
 
 /**

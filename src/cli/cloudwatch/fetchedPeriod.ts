@@ -22,7 +22,7 @@ export class FetchedPeriod {
 
   constructor(private readonly asked: RangeRequest) {}
 
-  /** What is missing before the last event that was yielded, or at the end, at all. */
+  /** The ranges missing before the last event yielded so far. Complete once `events` has ended. */
   get unread(): readonly Unread[] {
     return this.fetches.flatMap(({ unread }) => unread);
   }
@@ -58,7 +58,7 @@ export class FetchedPeriod {
     const costly = active.length > manyStreams ? active.filter(isLongLived) : active;
     const options = { direction: 'newer', range, pageEvents: 1 } as const;
     const entries = costly.map(async (stream) => {
-      // The fetch reports a failure that lasts.
+      // If the problem persists, the fetch itself reports it.
       const [event] = await firstPage(source, stream, signal, options).catch(() => []);
       return event === undefined ? [] : [{ stream, event }];
     });
@@ -73,7 +73,7 @@ export class FetchedPeriod {
   /** How far the printed time of a stream's newest event is ahead of its timestamp, in ms. */
   private async leadOf(stream: KnownStream): Promise<number> {
     const { source, signal } = this.asked;
-    // The fetch reports a failure that lasts.
+    // If the problem persists, the fetch itself reports it.
     const page = await firstPage(source, stream, signal, { pageEvents: 1 }).catch(() => undefined);
     const event = page?.at(-1);
     if (event === undefined) return page === undefined ? marginMs : 0;

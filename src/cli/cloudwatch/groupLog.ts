@@ -142,7 +142,7 @@ async function wholeGroup(
       ? new FetchedRange({ ...request, range: { ...allTime, from: since } })
       : new FetchedPeriod({ ...request, range: period });
   }
-  // Only the list says whose a stream is and when it last changed.
+  // Always list the streams: the cache needs their ARNs and their creation and ingestion times.
   const listed = await allStreams(source, cluster, signal);
   const streams = namedStreams(words)?.map(
     (name) => listed.find((stream) => stream.name === name) ?? { cluster, name },

@@ -18,7 +18,6 @@ export function arnsAmong(groups: readonly string[]): readonly LogGroupArn[] {
   return groups.flatMap((name) => parseLogGroupArn(name) ?? []);
 }
 
-/** Validates the log group operands. */
 export function validateGroups(args: CommandArgs, most = 1): string | undefined {
   const { words } = args;
   if (words.length === 0) return l10n.t('specify a log group');

@@ -53,7 +53,7 @@ export function validateOperand(command: string, args: CommandArgs): string | un
   return (isPath ? localAdvice(args) : undefined) ?? optionAdvice(command, args, rest) ?? mistake;
 }
 
-/** What follows the log group is a stream, or for `search` what to look for. */
+/** Suggests `--stream` for extra operands, or `--where` in the case of `search`. */
 function optionAdvice(
   command: string,
   args: CommandArgs,

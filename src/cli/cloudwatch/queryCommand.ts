@@ -80,7 +80,6 @@ function isText(query: string): boolean {
   return /\s/.test(query.trim());
 }
 
-/** The default lookback, in ms. */
 const defaultLookbackMs = 86_400_000;
 
 export const query: Command = {

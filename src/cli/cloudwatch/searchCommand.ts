@@ -25,7 +25,6 @@ import { searchWarnings, validateSearch, searchOptions, searchQuery } from './se
 import { clockNotes, printRange, sinceOption, validateTimeRange, untilOption } from './timeOption';
 import { formatIsoRange } from '../../sources/timeRange';
 
-/** The default lookback, in ms. */
 const defaultBack = 86_400_000;
 
 export const search: Command = {

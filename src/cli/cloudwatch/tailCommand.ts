@@ -12,7 +12,6 @@ import { fetchedOptions } from './eventPrinter';
 import { searchWarnings, searchQuery, validateFilters, filterOptions } from './searchOptions';
 import { printRange, sinceOption, validateTimeRange, timeRangeOf, untilOption } from './timeOption';
 
-/** The default lookback, in ms. */
 const defaultBack = 600_000;
 const defaultSince = `${defaultBack / 60_000}m`;
 

@@ -34,7 +34,7 @@ export function validateTimeRange(words: CommandArgs): string | undefined {
 /**
  * The period as a range to ask CloudWatch for.
  * @param since the default start, in Unix ms. It moves back with an end in the past.
- * @param waits whether, with that start, an end such as `17:00` is the next one
+ * @param waits whether an end such as `17:00` means the next one after the default start, as for `tail`
  */
 export function timeRangeOf(
   words: CommandArgs,

@@ -96,7 +96,7 @@ export function* countTable(
     cells.reduce((most, row) => Math.max(most, textWidth(row[column] ?? '')), textWidth(title)),
   );
   const free = (): number => (io.width ?? 80) - widths.reduce((sum, width) => sum + width + 2, 0);
-  // The widest texts give way to the numbers and one character of the bar.
+  // Narrow the widest text columns until the numbers and one character of the bar fit.
   for (let excess = io.width === undefined ? 0 : 1 - free(); excess > 0; excess--) {
     const widest = Math.max(...widths.slice(0, texts.length));
     widths[widths.indexOf(widest)] = Math.max(1, widest - 1);

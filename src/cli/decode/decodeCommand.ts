@@ -68,7 +68,7 @@ export const decode: Command = {
     for (const { name } of files) complaints.begin(name);
     try {
       await print(files, format, eventLimit(words), complaints, io, where !== undefined);
-      // A table may outlive a rotation. What --who prints is evidence.
+      // Only --who fails if a file has changed, as its output is evidence. A table tolerates log rotation.
       if (words.values.who === true) for (const file of files) await file.assertUnchanged?.();
     } catch (error) {
       complaints.changed(error);
@@ -84,7 +84,7 @@ export const decode: Command = {
   },
 };
 
-/** A sender follows from an earlier login, and a label from the life of its key. */
+/** Whether events before the period are needed: senders come from logins, and labels from a key's history. */
 function needsHistory(words: CommandArgs, io: Io): boolean {
   const { needsWho, showsLabels = false } = eventFormat(stringValue(words, 'format'), words, io);
   const search = parseWhere(words, Date.now()) ?? noSearch;

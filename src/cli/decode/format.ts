@@ -15,7 +15,7 @@ export interface Format extends EventFormat {
   head(batch: Batch, from: number, to: number): string;
   /** Marks the line of an event that arrived late. */
   late?(line: string): string;
-  /** Formats a client line, including the newline. For `ahead`, see `localClock`. */
+  /** Formats a client line, including the newline. For `ahead`, see `formatLocalIso`. */
   client(line: PlacedClientLine, ahead?: number): string;
   /** Whether the header was for client lines alone: time, level and message. */
   readonly isClientOnly?: boolean;

@@ -37,7 +37,7 @@ const usual: Partial<Record<EventColumn, number>> = {
   sequence: 8,
 };
 
-/** With these, 80 columns hold the key or user, and 100 the sender too. */
+/** Widths for a narrow terminal: 80 columns then show the key or user, and 100 the sender too. */
 const narrow: Partial<Record<EventColumn, number>> = { meaning: 22, subject: 23 };
 
 /** If not all columns fit, the last ones are left out. */

@@ -16,7 +16,7 @@ import type { Io } from '../io';
 const maxLineLength = 1 << 20;
 /** The only revision with batches. */
 const batchRevision = '2025-03-26';
-/** Those that a request may name itself. The SDK checks that only for the first request. */
+/** The protocol revisions that a request may name in its metadata. The SDK checks only the first request. */
 const statelessRevisions = ['2026-07-28'];
 
 /** The answers to a batch go out together. */

@@ -40,7 +40,7 @@ export interface LogSnapshot {
   readonly notes: readonly Note[];
   /** When the reading began, Unix ms. */
   readonly time: number;
-  /** Of the files, at that time. */
+  /** Identifies the state of the files at that time. */
   readonly version: string;
 }
 
@@ -102,7 +102,7 @@ export class ServedLogs {
     const hasGroup = words.words.some((word) => isGroup(word, words, io));
     const isRecent = time <= this.ended + groupAgeMs;
     if (last?.version === version && (isRecent || !hasGroup)) return last;
-    // Whoever was told to ask again would otherwise never get an answer from a growing log.
+    // Reuse a snapshot that took too long to read, or every retry on a growing log would time out too.
     if (last !== undefined && isRecent && this.ended > last.time + patienceMs) return last;
     [this.last, this.said] = [undefined, []];
     const rules = (await readRulesFile(stringValue(words, 'rules'), io))?.rules;

@@ -89,7 +89,7 @@ export async function clusterLogs(
 /** About 10 MB. */
 const manyEvents = 25_000;
 
-/** Suggests `--cache` once, when at least so many events have been fetched. */
+/** Returns a callback that suggests `--cache` once `least` events have been fetched. */
 function cacheHint(io: Io, least: number): (events: number) => void {
   let left = least;
   return (events) => {
@@ -105,7 +105,7 @@ function cacheHint(io: Io, least: number): (events: number) => void {
 /** Validates what all commands that read events share: the times, `--local` and the inputs. */
 export function validateReading(words: CommandArgs, areMoments = false): string | undefined {
   const [recent, old] = possiblePeriods(words, areMoments);
-  // A period that suits some logs is judged once they are read.
+  // Reject only a period that is invalid for both recent and old logs. Others are checked after reading.
   return (
     validateLocal(words) ??
     (old.mistake && recent.mistake) ??

@@ -18,7 +18,7 @@ const narrowestText = 30;
 
 export function storyClock(isLocal: boolean): Clock {
   const zone = isLocal ? Intl.DateTimeFormat().resolvedOptions().timeZone : undefined;
-  // Without a present day, every date has its year.
+  // Pretend that it is 1970, so that every date is printed with its year.
   return new Clock({ now: () => 0, locale: 'en-GB', zone });
 }
 

@@ -33,7 +33,7 @@ export async function eventRegions(
   const inBytes = sources.filter(({ offset }) => offset !== undefined);
   for (const [file, own] of groupedBy(inBytes, (source) => source.file)) {
     if (file === '-' || disk.identify?.(file)?.isPipe === true) continue;
-    // A file that has gone since does not undo what was found in it.
+    // A file that was deleted meanwhile keeps its results, without exact positions.
     positions.set(file, await positionsIn(disk.read(file), own).catch(() => new Map()));
   }
   return (source) => {

@@ -18,7 +18,7 @@ import {
 } from '../../answers/questions/summary';
 import type { ClientReport } from '../client/clientReport';
 
-/** The counts before the name of a file of some gigabytes. */
+/** The columns to reserve for the counts before a file name, enough for several gigabytes. */
 const numbersWidth = 28;
 
 export function* summaryText(

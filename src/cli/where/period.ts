@@ -1,4 +1,4 @@
-/** The one reading of the times in a command's arguments. */
+/** The parsed times of a command's arguments. */
 import * as l10n from '@vscode/l10n';
 import { parseSearch } from '../../log/search/parseSearch';
 import { noSearch, type Search, within } from '../../log/search/search';
@@ -16,7 +16,7 @@ import { type LogTimes, parseMoment } from '../../log/time/timeInput';
 import { type CommandArgs, stringValue } from '../command';
 
 export interface Period {
-  /** What the options and the search allow together. */
+  /** The intersection of the time options and the times in `--where`. */
   readonly time: SearchedTime;
   /** That of `--since`, `--until` and `--period` alone; undefined without them. */
   readonly given: SearchedTime | undefined;
@@ -25,7 +25,7 @@ export interface Period {
   /** `--at` and `--compare`. Unix µs, inclusive. */
   readonly at: number | undefined;
   readonly compare: number | undefined;
-  /** Why the rest must not be used. */
+  /** An error message. If it is set, the other members are invalid. */
   readonly mistake: string | undefined;
   /** Why `--where` or `--at` leaves the period empty, which another log or time of day may change. */
   readonly conflict: string | undefined;
@@ -96,7 +96,7 @@ export function periodOf(
   return { time, given, search, at, compare, mistake, conflict };
 }
 
-/** The parser leaves out an end that is before the start, so later events would match. */
+/** Makes a search with a reversed period match nothing. The parser drops its end, so later events would match. */
 function withEmptyPeriod(search: Search): Search {
   const faults = search.faults.filter(({ isReversed }) => !isReversed);
   return { ...search, faults, time: { from: search.time.from, to: search.time.from } };

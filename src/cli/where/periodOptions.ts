@@ -6,14 +6,14 @@ import { isGroup } from '../operands';
 import type { LogTimes } from '../../log/time/timeInput';
 import { withLogEnd } from '../../log/search/nothingFound';
 
-/** They choose what is shown. Earlier events are still read if they can explain later ones. */
+/** These options limit the output. Earlier events are still read if they can explain later ones. */
 export const periodOptions: Readonly<Record<string, Option>> = {
   since: sinceOption(),
   until: untilOption,
 };
 
 /**
- * The period for the operands, whose events have these times.
+ * Resolves the period against the operands and the times of their events.
  * @throws UnusableOption if it is reversed as typed
  */
 export function periodIn(
@@ -33,7 +33,7 @@ export function periodIn(
   throw new UnusableOption(withLogEnd(mistake.replace(/\.?$/, '.'), time, log?.last ?? NaN));
 }
 
-/** Like `periodIn`, and prints how options and relative terms were understood. */
+/** Like `resolvePeriod`, and prints how options and relative terms were understood. */
 export function toldPeriod(words: CommandArgs, io: Io, times?: LogTimes): Period {
   const period = periodIn(words, io, times);
   if (period.given !== undefined || dependsOnLog(words)) printPeriod(words, io, period.time);

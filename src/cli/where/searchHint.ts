@@ -5,7 +5,7 @@ import { type Command, type CommandArgs, stringValue } from '../command';
 import type { Io } from '../io';
 import { withSuggestion } from '../suggestion';
 
-/** Answers `opcode=X`, in `--where` or in place of a file, with the command that searches that field. */
+/** Suggests `--where opcode:X` if the user typed `opcode=X`, in `--where` or as an operand. */
 export function suggestSearch({ name, options }: Command, typed: CommandArgs, io: Io): void {
   if (options.where === undefined) return;
   const terms = typed.words.filter((word) => meantSearch(word) && !io.identify?.(word));

@@ -55,7 +55,7 @@ export class SearchedFiles {
   }
 
   /**
-   * Parses those options and prints notes about them. Undefined without any.
+   * Parses `--where`, `--since` and `--until`, and prints notes on them. Undefined if none is given.
    * @param showsWho whether the output includes who sent each command
    */
   static async of(
@@ -111,7 +111,7 @@ export class SearchedFiles {
   }
 }
 
-/** Only a replay knows the events of a guessed HSM. */
+/** Whether the search may name a guessed HSM, whose events are known only after a replay. */
 function asksForGuess({ terms }: Search): boolean {
   return terms.some(({ wanted }) => wanted.kind === 'hsm' && wanted.values.some(mayBeGuessedName));
 }

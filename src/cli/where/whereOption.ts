@@ -37,7 +37,7 @@ export function checkedSearch(
   return search;
 }
 
-/** For a command that reads only a part of a log group, which no listing can be held against. */
+/** Rejects a search by key label: labels need the whole log, and this command reads part of it. */
 export function validateNoLabels(words: CommandArgs): string | undefined {
   const search = parseWhere(words, Date.now());
   return search === undefined || !needsLabels(search)
@@ -47,7 +47,7 @@ export function validateNoLabels(words: CommandArgs): string | undefined {
       );
 }
 
-/** An empty answer must not pass for a clean one. */
+/** Explains why a search matches no event, so that an empty result is not taken for an all-clear. */
 export function tellIfNothingMatches(
   set: LogSet,
   search: Search | undefined,

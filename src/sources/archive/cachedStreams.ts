@@ -33,7 +33,7 @@ export interface CacheOptions extends Pick<
   readonly listed: readonly LogStream[];
   /** How far back cached events are fetched again; by default as far as events can be late. */
   readonly refetchMs?: number | undefined;
-  /** Receives what is wrong, but does not end the reading. */
+  /** Receives warnings about problems that do not stop the read. */
   readonly tell: (sentence: string) => void;
 }
 
@@ -46,8 +46,8 @@ export interface ArchiveDamage {
 }
 
 /**
- * Reads whole streams through an archive, and fetches only what it lacks. Its lists of what is missing
- * are complete before the first event is yielded, so they hold for a reader that stops early.
+ * Reads whole streams through an archive, and fetches only what it lacks. `unread`, `deleted`, `lapses` and `damage`
+ * are set before the first event is yielded, because the caller may stop early.
  */
 export class CachedStreams {
   unread: readonly Unread[] = [];
@@ -118,7 +118,7 @@ export class CachedStreams {
   private async open(stream: KnownStream, folders: StreamFolders): Promise<FetchTarget> {
     const { refetchMs } = this.options;
     const folder = await folders.folderOf(stream);
-    // Before any event: without a label, nobody would miss the stream if it were deleted.
+    // Write the label before any event. Without it, a later run could not report that the stream was deleted.
     await folders.label(folder, stream);
     const spool = await this.archive.openVerified(folder);
     const late = await lateParts(stream, spool, allTime, { refetchMs, isThorough: true });
@@ -130,10 +130,13 @@ export class CachedStreams {
     return { stream, spool, ...late, onExpired };
   }
 
-  /** Fetches the likely places of new events, and then any stream whose delivery was in none of them. */
+  /**
+   * Fetches the ranges in which new events are likely. Refetches a whole stream if its metadata shows a delivery that
+   * was in none of them.
+   */
   private async fetchNew(targets: readonly FetchTarget[]): Promise<void> {
     const { refetchMs = maxLateMs } = this.options;
-    // A shorter time leaves the unlikely places to a later, full reading.
+    // With a shorter `refetchMs`, whole streams are left to a later run.
     const delivered = refetchMs >= maxLateMs ? targets.filter(hasNewDelivery) : [];
     const countsBefore = new Map<FetchTarget, number>();
     for (const target of delivered) countsBefore.set(target, await countTopUps(target));

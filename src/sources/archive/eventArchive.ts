@@ -15,8 +15,9 @@ import { DamagedLabel, labelFileName, readLabel, type StreamLabel } from '../spo
 import type { StreamSpool } from '../spool/streamSpool';
 
 /**
- * The folder of `--cache`, which has the only copy of the events that CloudWatch has expired. It
- * deletes a segment only after finding all its events in others. A file that cannot be opened is an error.
+ * The folder of `--cache`. It never evicts, because it has the only copy of expired events: a segment is deleted only
+ * after all its events are found in others, and a file that cannot be opened is an error. Losses and lapses are
+ * derived from the files in every run, so a killed run forgets none.
  */
 export class EventArchive extends SpoolDirectory {
   /** The paths of the folders whose label is damaged, and has not been written again. */
@@ -47,7 +48,7 @@ export class EventArchive extends SpoolDirectory {
       await spool.compact();
       await spool.sweep(this.options.clock.now() - inUseMs);
     } catch {
-      // That can fail on a full disk or beside another run, and only saves space.
+      // Compacting only saves space, so ignore a full disk or a concurrent run.
     }
   }
 

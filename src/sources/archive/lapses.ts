@@ -60,7 +60,7 @@ async function firstEventAfter(spool: StreamSpool, time: number): Promise<Stored
   return undefined;
 }
 
-/** Whether the numbers leave no room between two events. After a restart, they begin again at 0. */
+/** Whether two events have consecutive sequence numbers. Each boot starts at 0. */
 function isSuccessor(event: StoredEvent, next: StoredEvent): boolean {
   const sequence = sequenceOf(event);
   if (sequence === undefined) return true;

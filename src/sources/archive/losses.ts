@@ -22,7 +22,7 @@ import { allTime, type TimeRange } from '../timeRange';
 /** Events that only the damaged segments of a stream had. */
 export interface ArchiveLoss {
   readonly events: number;
-  /** Of the segments' IDs, so that a review of this loss does not cover the next. */
+  /** A hash of the segments' IDs, so that a review of this loss does not cover the next. */
   readonly sha256: string;
 }
 
@@ -51,7 +51,7 @@ export async function findLoss(
   };
 }
 
-/** Usually only one of a segment's two files is damaged, and the other says which events it had. */
+/** Counts a damaged segment's events that the cache lacks. Usually its index or its text still identifies them. */
 async function countLost(
   files: SpoolFiles,
   spool: StreamSpool,
@@ -79,7 +79,7 @@ async function countLost(
 }
 
 /**
- * Removes what killed runs have left, if the stream has all its events.
+ * Removes the uncommitted files of killed runs, if the cache has all their events.
  * @returns the paths of the texts with other events: they expired after that run, or lost their index
  */
 export async function checkLeftovers(

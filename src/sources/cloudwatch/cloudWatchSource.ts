@@ -38,9 +38,7 @@ import {
   type ServiceClientOptions,
 } from './calls/serviceClient';
 
-/**
- * Smaller clock skew (ms) is ignored: the Date header has whole seconds and arrives with a delay.
- */
+/** Smaller clock skew is ignored: the Date header has whole seconds and arrives with a delay. */
 const minSkewMs = 60_000;
 
 export interface CloudWatchOptions extends ServiceClientOptions, GroupChoice {
@@ -48,7 +46,7 @@ export interface CloudWatchOptions extends ServiceClientOptions, GroupChoice {
   readonly open?: typeof openLogsApi;
   /** Rate limiters, shared by all sources in the process. */
   readonly rates?: RequestRates;
-  /** If set, lists are retried as long as pages of events are, and this hears of repeated failures. */
+  /** Turns on retries of list requests, and is called when they fail repeatedly. */
   readonly onListTrouble?: OnTrouble | undefined;
 }
 
@@ -179,8 +177,7 @@ export class CloudWatchSource implements LogSource {
     const unavailable = unavailableLiveTail(await this.client.connection());
     if (unavailable !== undefined) throw unavailable;
     const request = {
-      // StartLiveTail needs an ARN. Without one, send the name and let the service report the
-      // error.
+      // StartLiveTail needs an ARN. If there is none, the service rejects the name.
       logGroupIdentifiers: [await this.lists.identifier(logGroup, signal, arn)],
       // With more streams than the limit, the caller filters.
       ...(streams !== undefined &&
@@ -254,9 +251,7 @@ export class CloudWatchSource implements LogSource {
     } while (nextToken !== undefined);
   }
 
-  /**
-   * Rewrites a "stream not found" error to name the missing streams, which the service does not.
-   */
+  /** Adds the names of the missing streams to a "stream not found" error, which has none. */
   private async missingStream(
     error: unknown,
     cluster: Cluster,
@@ -288,8 +283,8 @@ export class CloudWatchSource implements LogSource {
   }
 
   /**
-   * Lists the HSMs that have logged since a time. Reads only the first page, which has the most
-   * recently active streams. An HSM that the list is late for has current metrics, which name it.
+   * Lists the HSMs that have logged since a time, from the first page of the most recently active streams. An HSM
+   * whose stream metadata lags is still found through its current metrics.
    */
   private async hsms(
     cluster: Cluster,

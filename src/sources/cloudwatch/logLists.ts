@@ -36,7 +36,10 @@ export interface GroupChoice {
   readonly onSharedName?: (logGroup: string, account: string, otherArns: readonly string[]) => void;
 }
 
-/** Lists the log groups (clusters) and log streams of one account and region. */
+/**
+ * Lists the log groups (clusters) and log streams of one account and region. A log group is identified by its name, so
+ * that stored addresses stay valid, and by its ARN only if linked accounts share the name.
+ */
 export class LogLists {
   private readonly prefix: string;
   private readonly isLinked: boolean;
@@ -156,7 +159,7 @@ export class LogLists {
       break; // an exact match sorts first
     }
     const pin = this.pinOf(logGroup);
-    // A name keeps its account for as long as that has the log group.
+    // Resolve a name to the same account as before, as long as that account has the log group.
     const earlier = named.map(arnOfGroup).find((arn) => arn === this.arns.get(name));
     const wanted = (pin ?? parseLogGroupArn(logGroup))?.arn ?? earlier;
     const group = named.find((one) => !wanted || [wanted, undefined].includes(arnOfGroup(one)));
@@ -193,7 +196,7 @@ export class LogLists {
     return this.isLinked || (this.pinOf(logGroup) ?? parseLogGroupArn(logGroup)) !== undefined;
   }
 
-  /** The groups of linked accounts come as one page: any later one could repeat a name. */
+  /** With linked accounts, yields all groups as one page, so that the caller can detect shared names. */
   private async *groups(
     logGroupNamePrefix: string,
     signal: AbortSignal | undefined,

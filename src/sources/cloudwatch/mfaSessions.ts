@@ -35,7 +35,7 @@ export async function loadSignIn() {
  * shortly before it expires. An edited profile gets a new session.
  */
 export class MfaSessions {
-  /** By profile, each with what it was made from. */
+  /** By profile name. The key changes when the profile's settings do. */
   private readonly sessions = new Map<string, { key: string; provider: Provider }>();
   /** Number of ended sessions, by profile. */
   private readonly ended = new Map<string | undefined, number>();

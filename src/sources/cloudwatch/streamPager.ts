@@ -17,7 +17,7 @@ const emptyPagesBeforeSearch = 3;
 const emptyPagesBetweenSearches = 50;
 /** A search needs only the next few events, and may return empty pages itself. */
 const searchLimits = { events: 50, pages: 20, rounds: 4 };
-/** Pages without progress, besides one for each day, before giving up. */
+/** Pages without progress before giving up. One more is allowed for each day of the remaining range. */
 const maxStalePages = { ifEventsRemain: 1000, otherwise: 100 };
 const dayMs = 86_400_000;
 /** For a stream whose age is unknown. */
@@ -26,12 +26,12 @@ const maxAgeDays = 3650;
 /** Sends one GetLogEvents request. The page's `next` is the service's token. */
 export type PageRequester = (range: TimeRange, token: string | undefined) => Promise<EventPage>;
 
-/** Where a reading is. As JSON, it is the `next` of the pages that callers get. */
+/** The pager's state. Callers get it as JSON, in each page's `next`. */
 interface PagePosition {
-  /** Of the requests: a token is sent with the range that it was given for. */
+  /** The range to request. A token is valid only with the range for which it was issued. */
   range: TimeRange;
   token?: string | undefined;
-  /** The furthest millisecond that has given events, and their number. It may have more. */
+  /** The furthest timestamp received, and how many events had it. The next page may have more of them. */
   edge?: { readonly time: number; readonly events: number } | undefined;
   /** Pages since the edge last moved. */
   stalePages: number;
@@ -101,7 +101,7 @@ export class StreamPager {
     return this.isForward ? { ...range, from: edge.time } : { ...range, to: edge.time + 1 };
   }
 
-  /** Where the list says that the stream ends, if a backward reading has yet to get there. */
+  /** The stream's end according to its metadata, if a backward read has not reached it yet. */
   private get listedEnd(): number | undefined {
     const end = (this.stream.lastEventTime ?? Infinity) + 1;
     return !this.isForward && end > this.rest.from && end < this.rest.to ? end : undefined;
@@ -124,7 +124,7 @@ export class StreamPager {
       else if (range.from > rest.from || range.to < rest.to)
         Object.assign(position, { range, token: undefined, edge: undefined, stalePages: 0 });
     } catch (error) {
-      // Paging goes on without the search, and reports a cause that lasts.
+      // Continue without the search. If the problem persists, the next page request reports it.
       if (!(error instanceof HumanError)) throw error;
     }
   }
@@ -133,7 +133,7 @@ export class StreamPager {
     return { ...range, from: Math.min(range.to, ...(await this.searchUnreadTimes(range))) };
   }
 
-  /** Not every search returns the newest events first, so only one that finds nothing is proof. */
+  /** Cuts off the empty end of a range. Searches until nothing later is found, because results may be unsorted. */
   private async trimEnd(range: TimeRange): Promise<TimeRange> {
     let end = this.listedEnd ?? range.from;
     for (let round = 0; round < searchLimits.rounds && end < range.to; round++) {

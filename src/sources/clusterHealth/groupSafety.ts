@@ -12,12 +12,12 @@ import type { Cluster, GroupSettings, LogStream } from '../logGroup';
 import { clusterId, type HealthSource, trailDays } from './healthSource';
 import { groupName } from '../cloudwatch/arn';
 
-/** An answer, or as much of it as there is. */
+/** The result of an AWS call, which may be incomplete. */
 interface Asked<Value> {
   readonly value: Value;
   /** Why it is incomplete, in printable sentences. */
   readonly unread?: string;
-  /** Whether AWS failed to answer, so that asking later may help. A denial is an answer. */
+  /** Whether the failure is temporary, unlike a denied permission. */
   readonly isOutage?: boolean;
   /** Whether the answer may be for another account or region than the cluster's. */
   readonly mayBeCopy?: true;
@@ -25,7 +25,7 @@ interface Asked<Value> {
   readonly isOwnerUnchecked?: true;
 }
 
-/** What shows whether a log group keeps its events. */
+/** The settings and CloudTrail calls that show whether a log group may have lost events. */
 export interface GroupSafety {
   readonly logGroup: string;
   readonly settings: Asked<GroupSettings | undefined>;
@@ -48,7 +48,7 @@ const maxPages = 10;
 const maxQuietMs = 2 * 86_400_000;
 
 /**
- * Asks about a log group. A call that fails leaves only its own part unread.
+ * Reads a log group's settings, streams and CloudTrail calls. A failed request affects only its own part.
  * @param hasKeyStore whether its log has a `kmsuser`
  * @returns undefined if the source does not call AWS
  */
@@ -168,14 +168,14 @@ async function callsOn(
     return { ...(cut !== undefined && { unread: cut }), ...failure, value };
   };
   const onClusters = async (): Promise<Asked<readonly TrailEvent[]>> => {
-    // Without a name, it gets all of CloudHSM's calls. A monitor that lists clusters fills those pages.
+    // Look up all CloudHSM calls at once. If a monitor's DescribeClusters calls fill the pages, go by name.
     const { value, unread } = await lookUp(undefined);
     const rest = await lookUp(...(unread === undefined ? [] : clusterCallNames), ...shareCallNames);
     return { ...rest, value: [...value, ...rest.value] };
   };
   const deletions = await lookUp('DeleteLogStream', 'DeleteLogGroup');
   const retentionChanges = await lookUp(...retentionCallNames);
-  // By their source, the cryptographic calls would fill every page.
+  // Look these up by name: a lookup by event source would return mostly cryptographic calls.
   const keyStore = hasKeyStore ? await lookUp(...keyStoreCallNames) : undefined;
   const clusterCalls = await onClusters();
   const calls = [...clusterCalls.value, ...(keyStore?.value ?? [])];

@@ -44,7 +44,6 @@ export interface HsmReading {
   readonly isUnread: boolean;
 }
 
-/** A reading that has a point. */
 export interface HsmPoint extends HsmReading {
   readonly value: number;
   readonly at: number;
@@ -224,7 +223,6 @@ function hasPoint(reading: HsmReading): reading is HsmPoint {
   return reading.value !== undefined && reading.at !== undefined;
 }
 
-/** The newest point of a series. */
 interface Point {
   readonly value: number;
   /** Unix ms. */
@@ -238,9 +236,7 @@ function newestPoint(metric: Metric, series: MetricSeries): Point | undefined {
   return at === undefined || value === undefined ? undefined : { value, at };
 }
 
-/**
- * Session keys and token keys share one limit. Returns the latest count of the other kind, or 0.
- */
+/** Returns the latest count of the other kind of key, or 0: session and token keys share one limit. */
 function countedWith({ metric, hsm }: MetricSeries, series: readonly MetricSeries[]): number {
   const other = otherKeys.get(metric);
   return series.find((one) => one.metric === other && one.hsm === hsm)?.values.at(-1) ?? 0;

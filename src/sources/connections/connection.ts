@@ -48,8 +48,8 @@ export function storageKey(
 }
 
 /**
- * The name to show. Releases up to 0.3.0 proposed `profile@region`, which another region outdates.
- * The name itself must stay, because favourites, tabs and links refer to it.
+ * The display name. Releases up to 0.3.0 proposed `profile@region`, which is wrong once the region changes. The stored
+ * name must stay, because favourites, tabs and links refer to it.
  */
 export function connectionLabel({ name, profile, region }: AwsConnection): string {
   const start = `${profileAsName(profile)}@`;

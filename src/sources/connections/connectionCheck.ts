@@ -30,7 +30,7 @@ export function checkConnections(setting: unknown): CheckedConnections {
   return { connections, problems };
 }
 
-/** @param place 1-based position, to identify an entry without a name */
+/** @param position 1-based, to identify an entry without a name */
 function checkConnection(
   entry: unknown,
   place: number,

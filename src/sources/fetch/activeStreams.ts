@@ -5,15 +5,15 @@ import type { TimeRange } from '../timeRange';
 import { fewStreams } from './fetchPlan';
 import { smallStreams, type SmallStreamsOptions } from './smallStreams';
 
-/** If the log group cannot be searched, so many idle streams are asked one by one. */
+/** The most idle streams to query one by one if the log group cannot be searched. */
 const maxUnknown = 20;
 
 export interface ActiveStreams {
-  /** They have events in the range, or are likely to get some. */
+  /** Streams that have events in the range, or are likely to get some. */
   readonly active: readonly LogStream[];
-  /** They seem idle, but only a request of their own can show it. */
+  /** Streams that seem idle, but need a request each to confirm it. */
   readonly unknown: readonly LogStream[];
-  /** Says so if there are more of those than should be asked. */
+  /** A warning, if further such streams were left out. */
   readonly unasked: string | undefined;
 }
 

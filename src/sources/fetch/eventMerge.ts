@@ -43,7 +43,7 @@ class Cursor {
   }
 }
 
-/** Merges the spooled events of several streams in time order. Ties go to the earlier stream. */
+/** Merges the cached events of several streams in time order. Ties go to the earlier stream. */
 export async function* mergedEvents(
   streams: readonly FetchTarget[],
   range: TimeRange,

@@ -9,10 +9,9 @@ import type { KnownStream } from '../logGroup';
 import { maxStreamNames } from '../logSource';
 import { spanOf, type TimeRange } from '../timeRange';
 
-/** So many streams are asked one by one, which takes about two requests each. */
+/** Up to this many streams are read one by one, at about two requests each. */
 export const fewStreams = 4;
 
-/** A range of a stream that has to be asked for. */
 export interface WantedRange {
   readonly stream: KnownStream;
   readonly range: TimeRange;
@@ -21,8 +20,8 @@ export interface WantedRange {
 }
 
 /**
- * Groups the streams that probably have little to give, to be asked with one request. The quietest
- * come first. A stream that is in no batch is asked by itself.
+ * Batches the streams that probably have few events, quietest first, so that one request reads many of them. The
+ * caller reads the other streams one by one.
  */
 export function planBatches<Wanted extends WantedRange>(
   wanted: readonly Wanted[],

@@ -20,12 +20,9 @@ export interface RangeRequest {
   readonly onProgress?: (progress: FetchProgress) => void;
 }
 
-/**
- * Fetches a time range of several streams, oldest first. Pages that arrive early are spooled to
- * disk.
- */
+/** Fetches a time range of several streams, oldest first. Pages that arrive early wait on disk. */
 export class FetchedRange {
-  /** What could not be read. It is set before any later event is yielded, so it holds for a reader that stops early. */
+  /** The missing ranges. Set before any later event is yielded, because `--limit` or a closed pipe stops early. */
   unread: readonly Unread[] = [];
 
   constructor(private readonly asked: RangeRequest) {}

@@ -13,8 +13,9 @@ import { type LateOptions, lateParts, pageEvents } from './lateParts';
 import { type FetchOptions, RangeFetch, type Unread } from './rangeFetch';
 import type { StreamFolders } from './streamFolders';
 
-/** `prefetch` shares so many events among its streams, and skips those with more cached bytes. */
+/** Events that `prefetch` requests in all, split evenly across streams. */
 const prefetchedEvents = 100_000;
+/** `prefetch` skips streams that already have this much in the cache. */
 const prefetchedBytes = 1 << 20;
 
 export interface GroupRequest extends Pick<LateOptions, 'again' | 'isThorough'> {
@@ -22,7 +23,7 @@ export interface GroupRequest extends Pick<LateOptions, 'again' | 'isThorough'> 
   readonly range: TimeRange;
   /** Aborts requests immediately. Fetched events are kept. */
   readonly signal?: AbortSignal;
-  /** Receives the sums of the whole reading. */
+  /** Receives the totals of all requests to this fetcher. */
   readonly onProgress?: (progress: ReadSoFar) => void;
 }
 
@@ -36,10 +37,7 @@ export interface GroupRead {
   readonly isTooLong: boolean;
 }
 
-/**
- * One reading of a log group through the window's cache, in which nothing is asked for twice.
- * Throws only spool errors.
- */
+/** Fetches a log group through the window's cache, never the same range twice. Throws only cache errors. */
 export class GroupReader {
   private readonly written = new Set<string>();
   private readonly failures = new Map<string, HumanError>();
@@ -168,7 +166,7 @@ async function despiteEviction<Result>(
   }
 }
 
-/** As many events as a document can show, and the parts that were cut off. */
+/** Reads as many cached events as a document can show, and lists the ranges that were cut off. */
 async function fitting(
   targets: readonly FetchTarget[],
   range: TimeRange,

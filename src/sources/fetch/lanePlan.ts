@@ -30,8 +30,8 @@ export interface FetchTarget {
   readonly stream: KnownStream;
   readonly spool: StreamSpool;
   /**
-   * What to read, instead of what the spool wants. Cached events that the service no longer has are
-   * kept there, and passed to `onExpired` before they are written.
+   * The ranges to fetch, in place of the uncached ones. Cached events that the service no longer has stay in the
+   * cache, and are passed to `onExpired` before they are rewritten.
    */
   readonly topUps?: readonly TopUp[] | undefined;
   readonly onExpired?: (events: readonly StoredEvent[]) => Promise<void>;
@@ -41,7 +41,6 @@ export interface FetchTarget {
   readonly failure?: HumanError | undefined;
 }
 
-/** A stream being fetched. */
 export interface StreamFetch extends FetchTarget {
   readonly gaps: Gap[];
   failure: HumanError | undefined;
@@ -66,7 +65,7 @@ export class LanePlan {
   /** The largest page so far, in characters. Used to estimate later pages. */
   private pageSize = 1;
 
-  /** @param newest ends a stream's fetch after its newest page, of at most so many events */
+  /** @param newest if set, fetches only each stream's newest page, with at most this many events */
   constructor(
     private readonly clock: Clock,
     private readonly newest?: number,

@@ -1,4 +1,4 @@
-/** The one rule for what a cache may lack, in the window and with `--cache`. */
+/** Decides which cached ranges to fetch again for late events, both in the window and with `--cache`. */
 import { sequenceOf } from '../eventOrder';
 import type { LogStream } from '../logGroup';
 import { settleMs, type StreamSpool } from '../spool/streamSpool';
@@ -14,9 +14,9 @@ export const pageEvents = 2000;
 export interface LateOptions {
   /** How far back cached events are fetched again; by default as far as events can be late. */
   readonly refetchMs?: number | undefined;
-  /** Also looks for events that fill no gap, which no HSM writes, however much that fetches. */
+  /** For Reload and `--cache`: also refetches where no sequence number is missing, to find events that no HSM wrote. */
   readonly isThorough?: boolean | undefined;
-  /** IDs of the segments that this reading has written, which need no second look. */
+  /** IDs of the segments that were just fetched, which are up to date. */
   readonly written?: ReadonlySet<string>;
   /** A part to fetch in any case. */
   readonly again?: TimeRange | undefined;
@@ -61,7 +61,7 @@ export async function lateParts(
   return { topUps, finalBefore: spool.wanted(range, () => maxLateMs)[0]?.from ?? range.to };
 }
 
-/** Where the sequence numbers in and around a range leave room for events: gaps, and the end. */
+/** Finds where late events could fit in and around a range: at gaps in the sequence numbers, and at the end. */
 async function openPlaces(
   spool: StreamSpool,
   range: TimeRange,

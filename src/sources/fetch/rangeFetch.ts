@@ -20,7 +20,7 @@ export interface FetchOptions {
   readonly source: LogSource;
   readonly streams: readonly FetchTarget[];
   readonly range: TimeRange;
-  /** Fetches only each stream's newest page, of at most so many events. */
+  /** Fetches only each stream's newest page, with at most this many events. */
   readonly newest?: number | undefined;
   /** IDs of the segments that are up to date. The fetch adds its own. */
   readonly written?: Set<string>;
@@ -62,7 +62,7 @@ const minLanes = 4;
 const segmentBytes = 4 << 20;
 
 /**
- * Fetches the uncached parts of a time range into the streams' spools.
+ * Fetches the uncached parts of a time range into the streams' caches.
  *
  * Many small streams are read together. Every other gap is read from both ends at once, newest end
  * first. While lanes are free, dense gaps are split and read outwards from the split. Where lanes
@@ -377,7 +377,7 @@ function diskFailed(cause: unknown): HumanError {
   );
 }
 
-/** Part of the range was evicted from the spool. */
+/** Part of the range was evicted from the cache. */
 function evictedError(): HumanError {
   return new HumanError(
     l10n.t(

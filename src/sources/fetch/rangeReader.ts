@@ -26,7 +26,7 @@ export interface RangeRead extends Omit<GroupRead, 'events'> {
   readonly events: readonly StoredEvent[];
 }
 
-/** The window's way to its cache of events. */
+/** Reads time ranges through the window's event cache. */
 export class RangeReader {
   /** @param random in [0, 1) */
   constructor(
@@ -35,14 +35,13 @@ export class RangeReader {
     private readonly random: () => number,
   ) {}
 
-  /** Begins a reading of a log group. */
   async group(options: FolderOptions): Promise<GroupReader> {
     const { spool, clock, random } = this;
     const folders = await StreamFolders.of(spool, options);
     return new GroupReader(folders, { source: options.source, spool, clock, random });
   }
 
-  /** Caches a page that was read elsewhere. Throws spool errors. */
+  /** Caches a page that was read elsewhere. Throws cache errors. */
   async keep(page: KeptPage): Promise<void> {
     const stream = await withListing(page.source, page.stream);
     // The stream was replaced after the page had been read.
@@ -50,7 +49,7 @@ export class RangeReader {
     await (await this.groupOf(page)).keep(stream, page, page.readAt);
   }
 
-  /** Throws only spool errors. Fetch errors are reported in `unread`. */
+  /** Throws only cache errors. Fetch errors are reported in `unread`. */
   async read(options: RangeReadOptions): Promise<RangeRead> {
     const stream = await withListing(options.source, options.stream, options.signal);
     const read = await (await this.groupOf(options)).read({ ...options, streams: [stream] });

@@ -3,11 +3,10 @@ import { HumanError } from '../humanError';
 
 /** Consecutive retries before giving up. Even their shortest pauses add up to a minute. */
 const maxRetries = 9;
-/** Expired tokens in one reading. Each makes it repeat pages, so successes between them prove nothing. */
+/** The most expired tokens in one read. A success does not reset the count, because each restart repeats pages. */
 const maxRestarts = 100;
 /** Consecutive failures before the user is notified. */
 const notifyAfter = 3;
-/** In ms. */
 const firstPause = 500;
 const maxPause = 30_000;
 

@@ -28,9 +28,9 @@ export interface SmallStream<Wanted> {
 }
 
 /**
- * Yields the streams that could be read together, a batch at a time. The caller asks the others one
- * by one: they are large, or the log group could not be searched.
- * @param spareRequests how many requests may turn out to have been in vain
+ * Yields the streams that could be read together, a batch at a time. The caller asks the others one by one: they are
+ * large, or the log group could not be searched.
+ * @param spareRequests how many requests may be wasted before giving up on batches
  */
 export async function* smallStreams<Wanted extends WantedRange>(
   all: readonly Wanted[],
@@ -46,7 +46,7 @@ export async function* smallStreams<Wanted extends WantedRange>(
   }
 }
 
-/** Only a search that has ended proves anything, because emulators do not sort their pages. */
+/** Returns streams only once their search has ended, because emulators do not sort their pages. */
 async function readBatch<Wanted extends WantedRange>(
   batch: readonly Wanted[],
   options: SmallStreamsOptions,
@@ -77,7 +77,7 @@ async function readBatch<Wanted extends WantedRange>(
         return await readBatch(small, options, budget);
     }
   } catch (error) {
-    // If the cause lasts, the streams' own requests report it.
+    // If the problem persists, the requests for the single streams report it.
     if (!(error instanceof HumanError)) throw error;
     budget.requests -= failedRequests;
     return [];

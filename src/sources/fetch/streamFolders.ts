@@ -13,8 +13,8 @@ export interface FolderOptions {
   readonly source: LogSource;
   readonly cluster: Cluster;
   /**
-   * The user's settings that lead to a stream. They name its folder in caches up to 0.4.0, and if
-   * the stream cannot be listed.
+   * Returns the connection settings by which a stream is reached. Their hash names its folder in caches up to 0.4.0,
+   * and whenever the stream cannot be listed.
    */
   readonly alias: (stream: KnownStream) => readonly string[];
 }
@@ -69,7 +69,7 @@ export class StreamFolders {
     }
     const own = named.filter((one) => holds(one, stream)).map(([folder]) => folder);
     if (own.includes(alias)) return alias;
-    // Without a label, only its age tells a folder from that of a predecessor.
+    // An unlabelled folder that is older than the stream belongs to a deleted stream of the same name.
     const isUnlabelled = this.labels.has(alias) && this.labels.get(alias) === undefined;
     if (isUnlabelled && (await this.disk.peek(alias)).readAt(allTime) >= creationTime) return alias;
     return own[0] ?? folderOfIdentity(this.group, stream);
@@ -98,7 +98,7 @@ export class StreamFolders {
   }
 
   /**
-   * A stream that was created again has a new folder, so its old one is found too.
+   * Finds the cached streams that the log group no longer has, even if a new stream has taken their name.
    * @param now Unix ms
    */
   async deleted(listed: readonly LogStream[], now: number): Promise<readonly DeletedStream[]> {
@@ -122,7 +122,7 @@ export class StreamFolders {
         printable(label.name, 64),
         printable(spool.folder, 1024),
       );
-      // A damaged folder cannot show it, and is not repaired, because it is evidence.
+      // A damaged folder cannot prove that its events had expired. It is evidence, so it is not repaired.
       const last = await spool.lastTime(endOfTime).catch(() => Infinity);
       keptSince ??= await this.keptSince(now);
       const hasExpired = !spool.hasDamage && (last === undefined || last < keptSince);

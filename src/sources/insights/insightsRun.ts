@@ -21,7 +21,6 @@ const maxPause = 4000;
 const pauseGrowth = 1.4;
 /** Polling interval while waiting for a sign-in, in ms. */
 const loginPause = 5000;
-/** In ms. */
 const defaultLoginTimeout = 15 * 60_000;
 /** Attempts for a query that fails at the service. */
 const maxTries = 2;

@@ -3,7 +3,7 @@ import type { Cluster, StoredEvent } from '../logGroup';
 import type { TimeRange } from '../timeRange';
 import type { InsightsRow, QueryStatistics } from './insightsTable';
 
-/** Rows per query. Source: CloudWatch Logs API Reference, StartQuery. */
+/** Source: CloudWatch Logs API Reference, StartQuery. */
 export const maxRows = 100_000;
 /** Source: CloudWatch Logs API Reference, GetQueryResults. */
 export const rowsPerPage = 10_000;
@@ -17,7 +17,7 @@ export interface InsightsQuery {
   readonly text: string;
   /** Applies to CloudWatch timestamps. */
   readonly range: TimeRange;
-  /** From 1 to `maxRows`, which is the default. */
+  /** From 1 to `maxQueryRows`, which is the default. */
   readonly limit?: number;
 }
 

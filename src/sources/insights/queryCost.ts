@@ -63,7 +63,6 @@ export function formatCost(bytes: number): string {
   return l10n.t('about ${0}', dollars.toFixed(2));
 }
 
-/** Formats the estimated scan size and cost. */
 export function formatEstimate(bytes: number | undefined): string {
   return bytes === undefined
     ? l10n.t('scan size unknown')

@@ -3,7 +3,6 @@ import type { OpcodeCategory } from '../../log/reference/opcode';
 import { opcodes } from '../../log/reference/opcodes';
 import { auditParse } from '../../log/cloudwatchSearch/auditParse';
 
-/** A built-in query. */
 export interface LibraryQuery {
   /** The name on the command line. */
   readonly id: string;

@@ -4,7 +4,6 @@ import type { RunnableQuery } from './queryDocument';
 import type { InsightsTable } from './insightsTable';
 import { allTime } from '../timeRange';
 
-/** A query and its result. */
 export interface QueryResult {
   readonly title: string;
   readonly query: RunnableQuery;
@@ -18,7 +17,7 @@ type Head = Omit<QueryResult, 'table'> & {
   readonly table: Omit<InsightsTable, 'rows' | 'pointers'>;
 };
 
-/** Stores query results in the spool, one folder each: a header, then the rows. */
+/** Stores query results in the cache, one folder each: a header, then the rows. */
 export class QueryResultStore {
   constructor(private readonly spool: Spool) {}
 

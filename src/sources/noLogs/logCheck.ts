@@ -123,7 +123,7 @@ async function streamsOf(
   return streams;
 }
 
-/** Asks the streams themselves, because the times in their list can lag. */
+/** Reads each stream's newest event, because the times in the stream metadata can lag. */
 async function newestEvents(
   source: LogSource,
   streams: readonly LogStream[],

@@ -21,7 +21,7 @@ const notYetInitialized = new Set([
   'INITIALIZE_IN_PROGRESS',
 ]);
 
-/** @param lives whether the cluster has logged in the last hour */
+/** @param isLogging whether the cluster has logged in the last hour */
 export function clusterStep(
   cluster: Cluster,
   facts: Attempt<ClusterFacts | undefined>,

@@ -13,7 +13,7 @@ import type { StoredEvent } from '../logGroup';
 export const clusterName = 'cluster-sampledemo2';
 export const sampleAccount = '123456789012';
 
-/** `sample/` at the root of the package. The build sets the path from `dist/`; the other is from `out/`. */
+/** `sample/` at the root of the package. The build sets the path relative to `dist/`; the default suits `out/`. */
 export const sampleFolder = path.join(
   __dirname,
   process.env.CLOUDHSM_SAMPLE_FOLDER ?? '../../../../sample',

@@ -48,7 +48,7 @@ export interface SearchResult {
   /** Ranges not fully searched, oldest first. */
   readonly unread: readonly TimeRange[];
   readonly failure: HumanError | undefined;
-  /** Whether there are more than `maxFound`. */
+  /** Whether there are more than `maxSearchResults`. */
   readonly isCapped: boolean;
 }
 

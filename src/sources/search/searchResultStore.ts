@@ -15,7 +15,7 @@ interface Head {
   readonly missing?: string;
 }
 
-/** Reads the search results that version 0.1.0 kept in the spool, a folder for each stream of each search. */
+/** Reads the search results that version 0.1.0 kept in the cache, a folder for each stream of each search. */
 export class SearchResultStore {
   constructor(private readonly spool: Spool) {}
 

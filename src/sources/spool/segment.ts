@@ -61,7 +61,7 @@ export function encodeIndex({ timestamps, offsets, lengths }: SegmentIndex): Uin
   );
 }
 
-/** Starts a segment's checksum. It is fed the text, and then passed to `checksumOf`. */
+/** Starts a segment's checksum. It is fed the text, and then passed to `finishChecksum`. */
 export function newChecksum(): Hash {
   return createHash('sha256');
 }
@@ -92,7 +92,7 @@ export async function checkSegment(
     return checksum.equals(index.subarray(length)) ? 'intact' : 'damaged';
   } catch (error) {
     if (!isFileGone(error) && !(error instanceof FileTooShort)) throw error;
-    // Whoever removes a segment begins with its index.
+    // Removal deletes the index first, so an index without its text means damage.
     const hasIndex = await files.size(indexFile).then(() => true, ifMissing(false));
     return hasIndex ? 'damaged' : 'removed';
   }

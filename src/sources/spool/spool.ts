@@ -111,7 +111,7 @@ export class Spool extends SpoolDirectory<SpoolOptions> {
   }
 
   /**
-   * Evicts unused data until the spool is within its limit.
+   * Evicts unused data until the cache is within its limit.
    * @param extra bytes about to be written
    * @throws HumanError if the data in use exceeds the limit
    */

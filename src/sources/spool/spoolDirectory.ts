@@ -21,13 +21,13 @@ export const abandonedAfterMs = 86_400_000;
 export const inUseMs = 600_000;
 
 /**
- * Fetched streams on disk, one folder each. It deletes nothing: `Spool` adds eviction for the window,
+ * Fetched streams on disk, one folder each. It deletes nothing: `EventCache` adds eviction for the window,
  * and `EventArchive` adds the safeguards of `--cache`.
  */
 export class SpoolDirectory<Options extends DirectoryOptions = DirectoryOptions> {
   constructor(protected readonly options: Options) {}
 
-  /** Looks into a folder without pinning or changing it. */
+  /** Opens a stream's folder without pinning or changing it. */
   async peek(name: string): Promise<StreamSpool> {
     const spool = this.spoolIn(name);
     await spool.refresh();
@@ -62,12 +62,11 @@ export function diskDirectory(folder: string): DirectoryOptions {
   return { folder, files: nodeSpoolFiles, clock: systemClock, newId: randomUUID };
 }
 
-/** The name of a stream's folder. */
 export function folderName(key: readonly string[]): string {
   return createHash('sha256').update(JSON.stringify(key)).digest('hex').slice(0, 32);
 }
 
-/** Picks the files of a stream's folder that a writer has not committed: yet, or ever. */
+/** Selects the files that are still being written, or whose writer was killed. */
 export function uncommittedFiles(names: readonly string[]): readonly string[] {
   const ids = new Set(names.flatMap((name) => parseIndexFileName(name)?.id ?? []));
   return names.filter(

@@ -15,9 +15,7 @@ import {
 import * as path from 'node:path';
 import { renameFile } from '../files/renameFile';
 
-/**
- * The spool's file system, replaceable so that tests can simulate a full disk. Paths are absolute.
- */
+/** The cache's file system, replaceable so that tests can simulate a full disk. Paths are absolute. */
 export interface SpoolFiles {
   /** Returns an empty list if the folder does not exist. */
   list(folder: string): Promise<readonly string[]>;
@@ -74,7 +72,7 @@ export const nodeSpoolFiles: SpoolFiles = {
   remove: (file) => rm(file, { recursive: true, force: true, maxRetries: 3 }),
 };
 
-/** Waits for each write to reach the disk, so that a power failure cannot take a segment and its replacement. */
+/** Flushes each write, so that a power failure cannot lose both a segment and its replacement. */
 export const durableSpoolFiles: SpoolFiles = {
   ...nodeSpoolFiles,
   append: (file, bytes) => appendFile(file, bytes, { flush: true }),
@@ -102,7 +100,7 @@ export async function readWholeText(files: SpoolFiles, file: string): Promise<st
 
 const maxOpenFiles = 32;
 
-/** Works on several files at once, but on too few to run out of file handles. */
+/** Maps items concurrently, in batches that are small enough not to run out of file handles. */
 export async function mapFiles<Item, Result>(
   items: readonly Item[],
   work: (item: Item) => Promise<Result>,

@@ -1,4 +1,4 @@
-/** A small file beside a cached stream that says whose it is. */
+/** The file in a cache folder that identifies its log stream. */
 import * as path from 'node:path';
 import type { TimeRange } from '../timeRange';
 import { ifMissing, readWholeText, type SpoolFiles } from './spoolFiles';
@@ -12,7 +12,7 @@ export interface StreamLabel {
   readonly arn: string;
   /** Unix ms. Up to 0.4.0, only the hash in the folder's name had it. */
   readonly creationTime?: number | undefined;
-  /** Hashes of the settings that have led to this stream, to find it when it cannot be listed. */
+  /** Hashes of the connection settings used for this stream, to find it when it cannot be listed. */
   readonly aliases: readonly string[];
   /** What releases up to 0.5.0 recorded: see `archive/lapses.ts`. Unix ms. */
   readonly lapses: readonly TimeRange[];

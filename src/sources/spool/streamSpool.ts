@@ -105,8 +105,7 @@ export class StreamSpool {
 
   /**
    * Returns the cached parts of a range, merged and oldest first.
-   * @param now IDs of the current fetch's segments; others count only up to their `readAt`.
-   * Defaults to all segments.
+   * @param currentIds the segments of the current fetch, by default all. Others count only up to their `readAt`.
    */
   covered(range: TimeRange, now?: ReadonlySet<string>): readonly TimeRange[] {
     const parts = this.until(({ id, readAt }) => (now?.has(id) === false ? readAt : Infinity));

@@ -18,7 +18,7 @@ export interface TailOptions extends TailScope {
   /** Returns a reason if no live session, billed by the minute, may run now. Called repeatedly. */
   readonly whyNotLive?: () => string | undefined;
   readonly onState?: (state: TailState) => void;
-  /** Called whenever all that the service has is known to have been yielded. */
+  /** Called each time the tail has caught up with CloudWatch. */
   readonly onCurrent?: () => void;
 }
 
@@ -33,7 +33,7 @@ export interface TailState {
   readonly failure?: HumanError;
   /** Whether the service recently sampled events (over 500 per second). Pages fill in the rest. */
   readonly isSampled: boolean;
-  /** Says which streams are not asked for events, if any. */
+  /** A warning about the streams that are not being read, if any. */
   readonly unasked?: string | undefined;
 }
 
@@ -49,7 +49,6 @@ interface TailReadOptions extends StreamReading {
 const defaultInterval = 2000;
 /** How often live events are confirmed against pages, in ms. */
 const confirmEvery = 20_000;
-/** In ms. */
 const maxPause = 30_000;
 /** How long temporary errors are retried after the end time. */
 const lastRetriesMs = 60_000;
@@ -121,7 +120,7 @@ class Tail {
     throw error;
   }
 
-  /** After the end time, nobody is expected to sign in, and an outage gets only a last chance. */
+  /** Whether to stop retrying. After the end time, a sign-in error is final, and others get `lastRetriesMs`. */
   private isOutOfTime({ nature }: HumanError): boolean {
     if (!this.streams.hasEnded()) return false;
     const now = this.options.clock.now();
@@ -133,9 +132,7 @@ class Tail {
     return this.refusal ?? this.options.whyNotLive?.();
   }
 
-  /**
-   * Reports the polling reason only after a successful read, as a failure points to another cause.
-   */
+  /** Polls once. Reports the reason only after a successful read, as a failure points to another cause. */
   private async *poll(reason: string): AsyncGenerator<readonly TailedEvent[]> {
     this.pollingReason = reason;
     try {

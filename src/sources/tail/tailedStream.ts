@@ -52,7 +52,7 @@ export class TailedStream {
    */
   isUnconfirmed = false;
   private isBehind = false;
-  /** All events from `maxDelay` before the start, if they are at hand. The next read takes them. */
+  /** Prefetched events, from `maxDelayMs` before the start on. The next read uses them instead of a request. */
   preloaded: readonly StoredEvent[] | undefined;
   /** The time of the newest event in any page, in Unix ms. */
   last = 0;

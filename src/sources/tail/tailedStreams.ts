@@ -56,7 +56,7 @@ export class TailedStreams {
     this.active = scope.streams ?? [];
   }
 
-  /** Says which streams are not asked, if any. */
+  /** A warning about the streams that are not being read, if any. */
   get unasked(): string | undefined {
     const notes = Array.from(this.suspended.values(), ({ note }) => note);
     return notes.length === 0 ? this.idleNote : notes.concat(this.idleNote ?? []).join(' ');
@@ -120,7 +120,7 @@ export class TailedStreams {
     this.suspended.delete(tailed);
   }
 
-  /** Forgets an idle stream if it was deleted, and returns whether it was. Labs clear those out. */
+  /** Forgets an idle stream if it was deleted, as is common in test clusters. Returns whether it was. */
   async forgetDeleted({ stream: { name } }: TailedStream): Promise<boolean> {
     const { source, cluster, signal } = this.scope;
     if (this.active.includes(name)) return false;
@@ -148,13 +148,13 @@ export class TailedStreams {
       this.listed = await allStreams(source, cluster, signal);
       this.next.list = now + listEvery;
     }
-    // Not before the list: `begin` depends on the clock skew from its response.
+    // This must follow the list request, whose response gives the clock skew.
     const from = Math.min(Math.max(this.begin - maxDelay, this.idleUntil), this.end - 1);
     const range = { from, to: this.end };
     const { active, unknown, unasked } = await activeStreams(this.listed, range, this.scope);
     const added = active.filter(({ name }) => !this.streams.has(name));
     if (this.idleUntil === 0) await this.preload(added);
-    // They had nothing at the last check, so even an event from before the start has just arrived.
+    // These streams were idle at the last check, so even an event from before the start has just arrived.
     else for (const { name } of added) this.named(name, maxDelay);
     for (const { name } of [...active, ...unknown]) this.named(name).isUnconfirmed = true;
     const recent = this.byService(now) - maxDelay;

@@ -25,9 +25,7 @@ const recoveryShare = 1;
 const safeShare = 0.95;
 /** Growth per second above `safeShare`, multiplied by the seconds since the last throttling. */
 const probeShare = 0.05;
-/**
- * The estimated limit is at least this share of the throttled rate, as throttling may be momentary.
- */
+/** The lowest estimate of the limit, as a share of the throttled rate: throttling may be momentary. */
 const minLimitShare = 0.7;
 /** Throttling within this many responses sets no limit: the initial burst may have caused it. */
 const fewAnswers = 8;
@@ -65,7 +63,6 @@ export class AdaptiveRate {
     this.grownAt = this.calmSince;
   }
 
-  /** The current rate, in requests per second. */
   get perSecond(): number {
     return this.rate;
   }

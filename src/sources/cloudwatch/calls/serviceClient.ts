@@ -37,9 +37,7 @@ interface Opened<Api> {
   readonly renewals: number | undefined;
 }
 
-/**
- * A connection's client for one service. Opens on first use and converts failures to `HumanError`.
- */
+/** A connection's client for one service. Opens on first use, and throws failures as `HumanError`. */
 export class ServiceClient<Api> {
   private current: Opened<Api> | undefined;
 

@@ -6,16 +6,13 @@ import { HumanError } from '../../humanError';
 import { type Environment, profileSettings, nonEmpty } from '../profiles';
 import { type AwsServicePrefix, serviceIds, serviceTitles } from './awsServices';
 
-/**
- * A connection with the endpoint for one service, which may come from the environment or the
- * profile.
- */
+/** A connection with one service's endpoint, which may come from the environment or the profile. */
 export interface ServiceConnection extends AwsConnection {
   /** Names the setting that the endpoint came from, if not the connection itself. */
   readonly endpointSetBy?: string;
 }
 
-/** By their names in settings. */
+/** The sign-in services, as named in endpoint settings. */
 export type SignInService = 'sts' | 'sso' | 'sso_oidc' | 'signin';
 
 /** A custom endpoint overrides these, as in the AWS CLI. The SDK refuses to combine them. */

@@ -11,9 +11,9 @@ export interface Section {
   readonly place: string;
   /** By name in lower case, or `parent.name` if nested. A value may end in a comment. */
   readonly values: Record<string, string>;
-  /** Why it is unclear whose credentials it has. */
+  /** Set if a mistake makes it unclear whose credentials the section has. */
   fault?: HumanError;
-  /** The mistakes in it that were forgiven. */
+  /** Mistakes that do not prevent signing in. */
   readonly warnings: string[];
 }
 
@@ -143,7 +143,7 @@ function continuesCommand(command: string, text: string): boolean {
   return hasOpenQuote(withoutComment(command)) || !(isSetting || text.startsWith('['));
 }
 
-/** Under one header, the second value may be that of a profile whose header is commented out. */
+/** Reports a setting with two values. A second identity may belong to a profile whose header is commented out. */
 function noteRepetition(section: Section, name: string, place: string, isUnderOneHeader: boolean) {
   if (!identity.test(name)) {
     // Earlier releases signed in with the later value, so this must not become an error.
@@ -177,7 +177,7 @@ export function hasIdentity(section: Section | undefined): boolean {
   return names.some((name) => identity.test(name) || name === 'login_session');
 }
 
-/** Never quote the line, which may hold a secret. A tail waits until the mistake is corrected. */
+/** Never quote the line, which may hold a secret. The nature `signIn` makes a tail wait for a correction. */
 export function mistakeAt(place: string, advice: string): HumanError {
   const summary = {
     cause: l10n.t('Invalid AWS configuration'),

@@ -8,7 +8,7 @@ import { splitPosixWords, withoutComment } from './shellWords';
 /** A profile in both files. Contains secrets: never store or display them. */
 export interface Profile extends Section {
   readonly name: string;
-  /** The section that has an access key, as the parts of two keys must not mix. */
+  /** The section from which all parts of the access key are read, so that two keys are never mixed. */
   readonly keys: Section;
   readonly hasKeysInCredentials: boolean;
 }

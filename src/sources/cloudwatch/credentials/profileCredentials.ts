@@ -226,8 +226,9 @@ function linesOf(values: Profile['values'], names: RegExp): readonly string[] {
 }
 
 /**
- * The SDK renews a sign-in only from a file, so it gets one that it can read. That file is in
- * memory, because a container may have no writable folder.
+ * Passes settings to an SDK provider that reads them only from a file. The file is in memory, because a container may
+ * have no writable folder. `externalDataInterceptor` is internal to the SDK: the tests of SSO profiles fail if an
+ * update removes it.
  */
 function fromSettings(
   from: (options: object) => Provider,

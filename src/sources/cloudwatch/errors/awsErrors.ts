@@ -40,7 +40,7 @@ export function isAbort(thrown: unknown): boolean {
   return awsErrorOf(thrown).name === 'AbortError';
 }
 
-/** Whether an error from `humanAwsError` means that the credentials are no longer accepted. */
+/** Whether an error from `explainAwsError` means that the credentials are no longer accepted. */
 export function asksForSignIn(error: unknown): boolean {
   return error instanceof HumanError && error.nature === 'signIn';
 }

@@ -32,7 +32,7 @@ const summaries: Readonly<Record<AwsErrorKind, readonly [cause: string, retryLab
   other: ['The request failed'],
 };
 
-/** The usual summary of a kind of failure. Advice that knows more brings its own. */
+/** The default summary for a kind of failure. `ErrorAdvice` can override it. */
 export function summarizeAwsError(kind: AwsErrorKind): ErrorSummary {
   const [cause, retryLabel] = summaries[kind];
   return { cause: l10n.t(cause), ...(retryLabel && { retryLabel: l10n.t(retryLabel) }) };

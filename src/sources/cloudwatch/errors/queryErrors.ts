@@ -8,7 +8,6 @@ import { awsCauseOf } from './awsErrorKind';
 /** In characters. The service quotes the query, which can be long. */
 const maxReasonLength = 500;
 
-/** A position in the service's error message. */
 const positionPattern = / at line (\d+) and position (\d+)\b/;
 
 /**

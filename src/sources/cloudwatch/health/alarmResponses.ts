@@ -170,9 +170,7 @@ export function compositeAlarmsOf(
   }));
 }
 
-/**
- * Whether a rule contains the exact name: `ALARM(name)`, `ALARM("name")`, or at the end of an ARN.
- */
+/** Whether a rule contains the exact name: `ALARM(name)`, `ALARM("name")`, or in an ARN. */
 function isNamed(rule: string, name: string): boolean {
   for (let at = rule.indexOf(name); at >= 0 && name !== ''; at = rule.indexOf(name, at + 1)) {
     if (/[\s(,":]/.test(rule.charAt(at - 1)) && /[\s),"]/.test(rule.charAt(at + name.length))) {
