@@ -10,7 +10,7 @@ import { clusterLog, type NamedLog, searchedLog } from './namedLog';
 /** Events in display order. An index into these parallel arrays is called an entry. */
 export interface EventOrder {
   readonly length: number;
-  readonly logs: Uint16Array;
+  readonly logs: Uint32Array;
   readonly rows: Int32Array;
 }
 
@@ -66,7 +66,7 @@ export function* merged(
   { duplicates, newest = Infinity }: TimelineOptions,
 ): Steps<EventOrder> {
   const length = rows.reduce((sum, own) => sum + own.length, 0);
-  const all = { length, logs: new Uint16Array(length), rows: new Int32Array(length) };
+  const all = { length, logs: new Uint32Array(length), rows: new Int32Array(length) };
   const times = new Float64Array(length);
   let entry = 0;
   for (const [number, { log }] of logs.entries()) {
@@ -89,7 +89,7 @@ export function* merged(
   const order = sorted.subarray(Math.max(0, length - newest));
   return {
     length: order.length,
-    logs: new Uint16Array(order.length).map((_, at) => all.logs[order[at] ?? 0] ?? 0),
+    logs: new Uint32Array(order.length).map((_, at) => all.logs[order[at] ?? 0] ?? 0),
     rows: new Int32Array(order.length).map((_, at) => all.rows[order[at] ?? 0] ?? 0),
   };
 }

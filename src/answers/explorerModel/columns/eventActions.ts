@@ -91,18 +91,19 @@ export class EventActions {
       const { columns, kinds } = events;
       const number = columns.kinds[place] ?? 0;
       const kind = kinds.all[number];
-      const log = kind === undefined ? undefined : record.logs[kind.log];
+      const logIndex = columns.logs[place] ?? 0;
+      const log = record.logs[logIndex];
       if (kind === undefined || log === undefined || kind.facts.isCertificate) continue;
       const row = columns.rows[place] ?? 0;
       const hsm = hsmOf(log, row);
-      columns.kinds[place] = kinds.explained(number, record.by(kind.log, row), hsm);
-      if (afterGaps.size > 0 && afterGaps.has(placeOf(kind.log, row))) lockouts.afterGap(hsm);
+      columns.kinds[place] = kinds.explained(number, record.by(logIndex, row), hsm);
+      if (afterGaps.size > 0 && afterGaps.has(placeOf(logIndex, row))) lockouts.afterGap(hsm);
       const { command } = kind;
       if (command === 'other') continue;
       lockouts.next(place, command, kind);
       if (command === 'login' && this.connections.size > 0)
         this.joinConnections(place, (columns.times[place] ?? 0) - loginWindow);
-      this.follow(record, place, command, kind.log, log, row, hsm);
+      this.follow(record, place, command, logIndex, log, row, hsm);
     }
   }
 
@@ -238,11 +239,10 @@ export class EventActions {
 
   /** Finds a row's position by scanning back from the position `before`. */
   private placeOf(log: number, row: number, before: number): number | undefined {
-    const { columns, kinds } = this.events;
-    const { times, rows } = columns;
+    const { times, logs, rows } = this.events.columns;
     const earliest = (times[before] ?? 0) - maxDelay;
     for (let place = before - 1; place >= 0 && before - place <= maxRootDistance; place--) {
-      if (rows[place] === row && kinds.all[columns.kinds[place] ?? 0]?.log === log) return place;
+      if (rows[place] === row && logs[place] === log) return place;
       if ((times[place] ?? 0) < earliest) return undefined;
     }
     return undefined;

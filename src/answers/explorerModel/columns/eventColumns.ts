@@ -25,10 +25,12 @@ interface NewRows {
   readonly start: number;
 }
 
-/** Events as columns, 22 bytes each. */
+/** Events as columns, 26 bytes each. */
 class Columns {
   /** Unix µs. An event without a time inherits the previous one's. */
   readonly times: Float64Array;
+  /** The index of each event's log, and its row there. */
+  readonly logs: Uint32Array;
   readonly rows: Uint32Array;
   /** Indexes into `EventKinds`. */
   readonly kinds: Uint32Array;
@@ -43,6 +45,7 @@ class Columns {
 
   constructor(readonly capacity: number) {
     this.times = new Float64Array(capacity);
+    this.logs = new Uint32Array(capacity);
     this.rows = new Uint32Array(capacity);
     this.kinds = new Uint32Array(capacity);
     this.keys = new Uint32Array(capacity);
@@ -65,6 +68,7 @@ class Columns {
   /** Copies the first `count` events of other columns. Unless `to` is 0, none may be joined to an action. */
   copy(from: Columns, to: number, count: number): void {
     this.times.set(from.times.subarray(0, count), to);
+    this.logs.set(from.logs.subarray(0, count), to);
     this.rows.set(from.rows.subarray(0, count), to);
     this.kinds.set(from.kinds.subarray(0, count), to);
     this.keys.set(from.keys.subarray(0, count), to);
@@ -75,6 +79,7 @@ class Columns {
 
   copyOne(from: Columns, at: number, to: number): void {
     this.times[to] = from.times[at] ?? 0;
+    this.logs[to] = from.logs[at] ?? 0;
     this.rows[to] = from.rows[at] ?? 0;
     this.kinds[to] = from.kinds[at] ?? 0;
     this.keys[to] = from.keys[at] ?? 0;
@@ -113,7 +118,7 @@ export class EventColumns {
   }
 
   eventAt(place: number): ShownEvent {
-    return { log: this.kindAt(place)?.log ?? 0, row: this.columns.rows[place] ?? 0 };
+    return { log: this.columns.logs[place] ?? 0, row: this.columns.rows[place] ?? 0 };
   }
 
   kindAt(place: number): EventKind | undefined {
@@ -171,6 +176,7 @@ export class EventColumns {
     const added = new Columns(count);
     const sorted = [all.length === 1];
     for (const { explored, log, from, to, start } of all) {
+      added.logs.fill(log, start, start + to - from);
       let first = 0;
       for (const { piece, rows } of explored.table.parts()) {
         const part = { explored, log, piece, first };
@@ -250,9 +256,9 @@ export class EventColumns {
     logs: readonly ExploredLog[],
     ...events: readonly (readonly [Columns, number])[]
   ): number {
-    const [one, other] = events.map(([{ kinds, rows }, place]) => {
-      const explored = logs[this.kinds.all[kinds[place] ?? 0]?.log ?? 0];
-      return explored && tieKeyOf(explored.table, rows[place] ?? 0, explored.stream);
+    const [one, other] = events.map(([columns, place]) => {
+      const explored = logs[columns.logs[place] ?? 0];
+      return explored && tieKeyOf(explored.table, columns.rows[place] ?? 0, explored.stream);
     });
     return one && other ? compareTies(one, other) : 0;
   }

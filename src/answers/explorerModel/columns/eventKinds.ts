@@ -22,12 +22,12 @@ import { KindSamples } from './kindSamples';
  * sentences and counts are evaluated per kind, and loops over events only compare numbers.
  */
 export interface EventKind {
-  /** The index of its log. */
-  readonly log: number;
   readonly facts: ShapeFacts;
   readonly command: Command;
   /** The stream that it came in, if known. */
   readonly stream?: string | undefined;
+  /** That stream, or else the name of its log. */
+  readonly sourceName: string;
   /** Its stream or file, unless the replay finds or guesses another. */
   readonly hsm: string;
   /** As printed. Untrusted. */
@@ -37,7 +37,7 @@ export interface EventKind {
   readonly who: string | undefined;
   readonly isInferred: boolean;
   readonly isTimed: boolean;
-  /** Equal for kinds that can share a line, such as those that differ only in log and HSM. */
+  /** Equal for kinds that can share a line, such as those that differ only in their HSM. */
   readonly alike: number;
 }
 
@@ -60,7 +60,7 @@ export class EventKinds {
   /** By kind and sender: the variants that `withSender` has derived. */
   private readonly withWho: (Map<string | undefined, number[]> | undefined)[] = [];
   /** By log. */
-  readonly logs = new Map<number, NamedTable>();
+  private readonly logs = new Map<number, NamedTable>();
   private readonly streams = new Set<string>();
   private lastSource = 0;
   private readonly sources = new Map<Vocabulary, Map<number, number>>();
@@ -73,9 +73,7 @@ export class EventKinds {
   hsmTest(values: readonly TypedValue[]): TextTest {
     const isNamed = hsmTest(values, this.formerNames);
     const inStreams = new Set(
-      this.all.flatMap(({ hsm, log, stream = this.logs.get(log)?.name ?? hsm }) =>
-        isNamed(stream) ? hsm : [],
-      ),
+      this.all.flatMap(({ hsm, sourceName }) => (isNamed(sourceName) ? hsm : [])),
     );
     return (hsm) => inStreams.has(hsm) || isNamed(hsm);
   }
@@ -128,7 +126,19 @@ export class EventKinds {
     this.logs.set(log, explored);
     this.streams.add(stream ?? hsm);
     const command = facts.isCertificate ? 'other' : commandOf(facts);
-    const kind = { log, facts, command, stream, hsm, user, target, who, isInferred, isTimed };
+    const sourceName = stream ?? explored.name;
+    const kind = {
+      facts,
+      command,
+      stream,
+      sourceName,
+      hsm,
+      user,
+      target,
+      who,
+      isInferred,
+      isTimed,
+    };
     const { length } = this.all;
     const number = this.numberOf(kind);
     if (number === length) this.samples.add(number, piece, at, shape);
@@ -155,7 +165,7 @@ export class EventKinds {
   }
 
   private numberOf(kind: Omit<EventKind, 'alike'>): number {
-    const { log, facts, stream, hsm, user, target, who, isInferred, isTimed } = kind;
+    const { facts, stream, sourceName, hsm, user, target, who, isInferred, isTimed } = kind;
     const { opcode, commandType, userType, responseCode, responseText } = facts;
     const common = JSON.stringify([
       facts.isCertificate,
@@ -166,7 +176,14 @@ export class EventKinds {
       String(facts.opcodeCode),
       facts.ended,
     ]);
-    const own = JSON.stringify([log, isInferred, isTimed, stream, hsm, facts.logType ?? null]);
+    const own = JSON.stringify([
+      isInferred,
+      isTimed,
+      stream,
+      sourceName,
+      hsm,
+      facts.logType ?? null,
+    ]);
     return getOrAdd(this.byText, `${own} ${common}`, () => {
       const alike = getOrAdd(this.alike, common, () => this.alike.size);
       return this.all.push({ ...kind, alike }) - 1;

@@ -88,7 +88,7 @@ export function kindMarks(terms: readonly Term[], { kinds }: EventColumns): Uint
   const kindOf = (row: number) => kinds.all[numbers[row] ?? 0];
   const rows = matchingRows(searchOf(terms), {
     table,
-    streamOf: (row) => kindOf(row)?.stream ?? kinds.logs.get(kindOf(row)?.log ?? 0)?.name,
+    streamOf: (row) => kindOf(row)?.sourceName,
     formerNames: kinds.formerNames,
     hsmOf: (row) => kindOf(row)?.hsm,
     by: (row) => kindOf(row)?.who,

@@ -29,7 +29,7 @@ export function* keepMatching(
   const flip = Number(isNot);
   const hasKeys = keys.includes(1);
   if (rows.some((marks) => marks !== undefined) || (hasKeys && kinds.includes(1))) {
-    const marks = { kinds, keys, rows: all.map(({ log }) => rows[log]) };
+    const marks = { kinds, keys, rows };
     yield* inBatches(0, length, (from, to) => keepByAll(found, columns, marks, flip, from, to));
     return;
   }
@@ -38,10 +38,9 @@ export function* keepMatching(
   yield* found.keep(numbers, isNot ? marks.map((mark) => mark ^ 1) : marks);
 }
 
-/** @param marks with `rows` by kind */
 function keepByAll(
   found: EventMarks,
-  { kinds: kindOf, keys: keyOf, rows: rowOf }: EventColumns['columns'],
+  { kinds: kindOf, keys: keyOf, logs: logOf, rows: rowOf }: EventColumns['columns'],
   marks: Required<TermMarks>,
   flip: number,
   from: number,
@@ -50,8 +49,9 @@ function keepByAll(
   const { kinds, keys, rows } = marks;
   for (let place = from; place < to; place++) {
     const kind = kindOf[place] ?? 0;
+    const ofLog = rows[logOf[place] ?? 0];
     const matches =
-      (kinds[kind] ?? 0) | (keys[keyOf[place] ?? 0] ?? 0) | (rows[kind]?.[rowOf[place] ?? 0] ?? 0);
+      (kinds[kind] ?? 0) | (keys[keyOf[place] ?? 0] ?? 0) | (ofLog?.[rowOf[place] ?? 0] ?? 0);
     if (matches === flip) found.delete(place);
   }
 }

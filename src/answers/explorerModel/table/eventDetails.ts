@@ -46,9 +46,9 @@ export function eventDetails(
   const { logs, folds, clock, locked, incidentMarks } = context;
   const place = folds.shown[index] ?? 0;
   const kind = folds.events.kindAt(place);
-  const log = kind === undefined ? undefined : logs[kind.log]?.log;
+  const { log: logIndex, row } = folds.events.eventAt(place);
+  const log = logs[logIndex]?.log;
   if (kind === undefined || log === undefined) return undefined;
-  const { row } = folds.events.eventAt(place);
   const event = log.eventAlone(row);
   const time = folds.events.timeAt(place);
   const cause = verdict === undefined ? [] : passwordWords(kind, time, verdict);
@@ -59,7 +59,7 @@ export function eventDetails(
     // If the log shows the cause, drop the usual cause and keep only the advice.
     ...(cause.length > 0 ? explanation.slice(-1) : explanation),
   ];
-  const actor = record && actorWords(record, kind, row, clock);
+  const actor = record && actorWords(record, kind, logIndex, row, clock);
   const printed = log.eventText(row);
   const shown = eventWithoutSecrets(printed);
   const title = rawTitle(folds, index, clock);
@@ -68,7 +68,7 @@ export function eventDetails(
     title: textOf(whatHappenedAt(context, place, kind)),
     paragraphs,
     facts: [
-      ...incidentFacts(incidentMarks.at(place), kind.log, row),
+      ...incidentFacts(incidentMarks.at(place), logIndex, row),
       ...factsOf(kind, clock.full(time), actor),
     ],
     rawTitle: shown === printed ? title : l10n.t('{0}, passwords hidden', title),
@@ -131,11 +131,12 @@ function passwordWords(
 function actorWords(
   record: ClusterRecord,
   kind: EventKind,
+  logIndex: number,
   row: number,
   clock: Clock,
 ): Words | undefined {
   if (kind.facts.isCertificate || kind.command === 'login') return undefined;
-  const actor = record.by(kind.log, row);
+  const actor = record.by(logIndex, row);
   if (actor.name === undefined) {
     const why = {
       service: undefined,

@@ -76,10 +76,8 @@ function eventLine(
   };
   const what = locked.has(place) ? [...happened, lock] : happened;
   const words = [clock.time(time), textOf(who), textOf(what), repeated?.times, repeated?.words];
-  const event =
-    columns.length === 0
-      ? undefined
-      : logs[kind.log]?.log.eventAlone(folds.events.eventAt(place).row);
+  const { log, row } = folds.events.eventAt(place);
+  const event = columns.length === 0 ? undefined : logs[log]?.log.eventAlone(row);
   const cells =
     event &&
     columns.map((column) =>

@@ -206,7 +206,7 @@ export class ExplorerTable {
     const { length } = shown;
     const turned = (entry: number): number =>
       this.order === 'newest' ? length - 1 - entry : entry;
-    const order = { length, logs: new Uint16Array(length), rows: new Int32Array(length) };
+    const order = { length, logs: new Uint32Array(length), rows: new Int32Array(length) };
     for (let entry = 0; entry < length; entry++) {
       const { log, row } = events.eventAt(shown[turned(entry)] ?? 0);
       order.logs[entry] = log;

@@ -103,8 +103,8 @@ export function whatHappenedAt(
   const { columns, named } = folds.events;
   const keys = columns.keys[place] ?? 0;
   const life = named.lifeOf(keys, columns.times[place] ?? 0);
-  const table = logs[kind.log]?.table;
-  const row = columns.rows[place] ?? 0;
+  const { log, row } = folds.events.eventAt(place);
+  const table = logs[log]?.table;
   const part = (key: ExactNumber): Part =>
     keyPart(key, names?.label(key, folds.events.timeAt(place)));
   const first = keyWords(folds.events, names, place);
@@ -118,7 +118,7 @@ export function whatHappenedAt(
   const wrapping = wrappingKeyOf(table, row);
   const ids = table.detail(row, 'userIds');
   if (record && isDone && /\w/.test(ids ?? '') && verbOf(kind.facts.opcode ?? '') === 'share')
-    return sharingWords(sharingOf(record, placeOf(kind.log, row)), subject);
+    return sharingWords(sharingOf(record, placeOf(log, row)), subject);
   if (ids !== undefined)
     return [...words, ...about([{ text: l10n.t('user IDs {0}', printable(ids, 64)) }])];
   if (wrapping === undefined) return words;

@@ -255,7 +255,7 @@ describe('the sentence of an event', () => {
           const text = textOf(
             whatHappened(
               {
-                log: 0,
+                sourceName: '',
                 facts,
                 command: 'other',
                 hsm: '',
