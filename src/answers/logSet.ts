@@ -31,6 +31,7 @@ const maxHsms = 1000;
  */
 export class LogSet {
   private overlap: Overlap | undefined;
+  private hasFewHsms: boolean | undefined;
   private replayed: ClusterRecord | undefined;
   private timed: ClusterRecord | undefined;
   private noted: readonly Note[] | undefined;
@@ -90,7 +91,8 @@ export class LogSet {
     }
     // The objects of an archive count as one HSM each until their events are compared.
     const areFew = (logs: readonly RecordLog[]): boolean => hsmCount(logs) <= maxHsms;
-    if (areFew(this.logs.map(clusterLog)) || areFew(atOnce(this.recordLogs()))) return undefined;
+    this.hasFewHsms ??= areFew(this.logs.map(clusterLog)) || areFew(atOnce(this.recordLogs()));
+    if (this.hasFewHsms) return undefined;
     return l10n.t(
       'These logs come from more than {0} HSMs, too many for one cluster. A file that names no HSM counts as one: name it after its HSM.',
       maxHsms,

@@ -39,7 +39,7 @@ export interface NamedLog {
   /** For a log extracted from JSON or CSV: an event's offset there, in UTF-16 code units. */
   readonly rawOffset?: (row: number) => number | undefined;
   /** An event's position in the source, if the log's text differs from the source. */
-  readonly placeOf?: (row: number) => EventPlace;
+  readonly placeOf?: ((row: number) => EventPlace) | undefined;
   /** A sentence about what is missing from the log. */
   readonly missing?: string | undefined;
   /** For a log extracted from JSON or CSV: notes on content other than events. */

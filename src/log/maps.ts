@@ -33,6 +33,16 @@ export function addTo<Key, Item>(groups: Map<Key, Item[]>, key: Key, item: Item)
   else group.push(item);
 }
 
+/**
+ * Appends an item and returns the list, which may be a new one. It is for lists that each of 100,000 small
+ * files has: `push` would reserve room for 16 more items.
+ */
+export function appendCompactly<Item>(list: Item[], item: Item): Item[] {
+  if (list.length < 4) return list.concat([item]);
+  list.push(item);
+  return list;
+}
+
 /** `Map.groupBy`, which Node.js 20 lacks. Groups are in order of first appearance, and none is empty. */
 export function groupedBy<Key, Item>(
   items: Iterable<Item>,

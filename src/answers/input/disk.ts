@@ -2,6 +2,9 @@ import { existsSync, realpathSync, statSync, type BigIntStats } from 'node:fs';
 import { beginsClientLog } from '../../log/client/indexing/clientIndex';
 import type { LineMatchers } from '../../log/client/indexing/lineMatcher';
 import type { Listing } from '../../log/listings/listing';
+import { hostSlicing } from '../../log/slices';
+import type { LogPart } from '../../log/table/logPart';
+import { isFirehoseObject, readFirehoseObject } from '../../sources/files/firehoseObject';
 import { LogSeries } from '../../log/table/indexLog';
 import { Archives } from '../../sources/files/archives/archives';
 import { type ClientSource, openClientFile } from '../../sources/files/clientPieces';
@@ -42,6 +45,8 @@ export interface Disk {
    * different file.
    */
   identify?(file: string): FileIdentity | undefined;
+  /** Reads a small file of subscription records that `filesOf` found in a folder; undefined for any other. */
+  readFirehoseObject?(file: string): LogPart | undefined;
   /** Opens a raw log; undefined for any other format. */
   openRaw(file: string): RawInput | undefined;
   /** Opens a client log that can be read in place; undefined for any other file. */
@@ -65,15 +70,24 @@ interface DiskOptions {
 }
 
 export interface NodeDisk extends Disk {
+  readonly firehoseObjects: ReadonlySet<string>;
   /** @throws why an archive cannot be read, if the file is one */
   stored(file: string): StoredFile;
   /** Frees what was unpacked from archives. Their logs cannot be read afterwards. */
   close(): void;
 }
 
+const filesPerPause = 128;
+
 export function nodeDisk({ standardInput, ...abortable }: DiskOptions = {}): NodeDisk {
   const series = new LogSeries();
   const archives = new Archives(abortable.signal);
+  const firehoseObjects = new Set<string>();
+  function noteFirehoseObject(file: string): boolean {
+    if (isFirehoseObject(archives.at(file)?.member ?? file)) firehoseObjects.add(file);
+    else firehoseObjects.delete(file);
+    return firehoseObjects.has(file);
+  }
   function stored(file: string): StoredFile {
     const { member, names, faults = [], failure } = archives.at(file) ?? {};
     if (failure !== undefined) throw failure;
@@ -94,25 +108,31 @@ export function nodeDisk({ standardInput, ...abortable }: DiskOptions = {}): Nod
   }
   return {
     stored,
+    firehoseObjects,
     close: () => archives.close(),
     read: (file) => (file === '-' && standardInput ? standardInput() : read(file)),
     async filesOf(word, beside) {
       const files: string[] = [];
-      for await (const file of logFiles(word, beside, archives)) files.push(file);
+      for await (const file of logFiles(word, beside, archives, noteFirehoseObject)) {
+        if (files.push(file) % filesPerPause === 0) await hostSlicing.pause();
+        abortable.signal?.throwIfAborted();
+      }
       return files;
     },
     identify,
+    readFirehoseObject: (file) =>
+      firehoseObjects.has(file) ? readFirehoseObject(stored(file), series) : undefined,
     openRaw: (file) => openRawFile(stored(file), { series, ...abortable }),
     openClient: (file, ...rest) => openClientFile(stored(file), ...rest),
     readListing(file) {
       try {
-        return readListingFile(stored(file));
+        return firehoseObjects.has(file) ? undefined : readListingFile(stored(file));
       } catch {
         return undefined; // reading it as a log reports the error
       }
     },
     open: async (file, options) =>
-      openLog(stored(file), { isOtherLog: beginsClientLog, ...options, ...abortable }),
+      openLog(stored(file), { isOtherLog: beginsClientLog, series, ...options, ...abortable }),
     sizeOf(file) {
       const { id, size } = identify(file) ?? {};
       return Promise.resolve(id === undefined || /\.t?gz$/i.test(file) ? undefined : size);

@@ -12,12 +12,11 @@ export class FileVersion {
   private size: number | undefined;
   private verified: FileIdentity | undefined;
 
-  /** @param readAgain reads the file anew */
   constructor(
     private readonly path: string,
     private readonly first: FileIdentity | undefined,
     private readonly disk: Pick<Disk, 'identify' | 'read'>,
-    private readonly readAgain: () => AsyncIterable<Batch> | Iterable<Batch>,
+    private readonly reader: { readFromDisk(): AsyncIterable<Batch> | Iterable<Batch> },
   ) {
     this.verified = first;
   }
@@ -60,7 +59,7 @@ export class FileVersion {
     const length = table.length - Number(now?.size !== this.first?.size);
     let same = 0;
     try {
-      for await (const batch of this.readAgain()) {
+      for await (const batch of this.reader.readFromDisk()) {
         if (batch.client !== undefined) break;
         const end = Math.min(length, same + batch.length);
         for (let row = 0; same < end && factsOf(batch.table, row) === factsOf(table, same); row++)

@@ -27,25 +27,23 @@ export function withGuessedHsms<File extends BatchedFile>(
     return [file, { known, inPath: hsmInPath(file.name), isOwn: hasHsmId(basename(file.name)) }];
   });
   let tested: Promise<HsmGuesses> | undefined;
-  return named.map(([file, names]) => ({
-    ...file,
-    async *batches(maxKept?: number) {
-      let piped = 0;
-      for await (const batch of file.batches(maxKept)) {
-        if (batch.client !== undefined || !dependsOnGuess(batch, names)) {
-          yield batch;
-          continue;
-        }
-        const guesses = await (tested ??= testGuesses(named));
-        if (file.isOnce && piped++ < maxPipedBatches) {
-          guesses.add(names, batch.part);
-          guesses.test();
-        }
-        const stream = guesses.defaultName(names);
-        yield new EventBatch(guesses.correct(names, batch.part), { ...batch.context, stream });
+  async function* read(file: File, names: FileNames, maxKept?: number): AsyncIterable<Batch> {
+    let piped = 0;
+    for await (const batch of file.batches(maxKept)) {
+      if (batch.client !== undefined || !dependsOnGuess(batch, names)) {
+        yield batch;
+        continue;
       }
-    },
-  }));
+      const guesses = await (tested ??= testGuesses(named));
+      if (file.isOnce && piped++ < maxPipedBatches) {
+        guesses.add(names, batch.part);
+        guesses.test();
+      }
+      const stream = guesses.defaultName(names);
+      yield new EventBatch(guesses.correct(names, batch.part), { ...batch.context, stream });
+    }
+  }
+  return named.map(([file, names]) => ({ ...file, batches: read.bind(undefined, file, names) }));
 }
 
 function dependsOnGuess(

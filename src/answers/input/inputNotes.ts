@@ -1,15 +1,10 @@
 import { createHash } from 'node:crypto';
 import { basename, dirname, join } from 'node:path';
 import * as l10n from '@vscode/l10n';
-import type { Fault } from '../../cluster/findings/activity/faults';
 import type { ArchiveFault } from '../../cluster/findings/detect/formerFaults';
 import { distinct } from '../../cluster/findings/series';
 import { skippedRecordsMessages } from '../../log/containers/notes/readingNotes';
-import {
-  irregularEvents,
-  irregularityMessage,
-  type Irregularity,
-} from '../../log/event/irregularity';
+import { irregularityMessage, type Irregularity } from '../../log/event/irregularity';
 import {
   dayInName,
   isTrailListing,
@@ -18,12 +13,9 @@ import {
 } from '../../log/listings/listing';
 import { isEmptyListing } from '../../log/listings/readListing';
 import { getOrAdd } from '../../log/maps';
-import { isInUtf16, isOtherEncoding, otherEncodingMessage } from '../../log/text/otherEncoding';
-import { countLineEnds } from '../../log/text/linePlaces';
-import { printable } from '../../log/text/printable';
-import { withoutSecrets } from '../../log/text/secrets';
-import { eventlessFileMessage, hasClientText } from './eventlessFiles';
+import { eventlessFileMessage } from './eventlessFiles';
 import type { Batch, EventBatch } from './eventBatch';
+import { type FileResult, FileTally, strayTextMessage, unlistedTextMessage } from './fileTally';
 import type { LogFile } from './logFile';
 import type { Disk } from './disk';
 import { faultOf, type Note, type NoteCode } from '../note';
@@ -40,15 +32,6 @@ import {
   SkippedFile,
   UnfetchedParts,
 } from './inputErrors';
-import { strayFaults } from './eventTraces';
-import { type Span, spansOf } from './readSpans';
-
-/** The start of a raw event, and of a JSON record that may hold one. */
-const eventStart = /Time\s*:\s*\d\d\/\d\d\/\d\d/;
-const recordStart = /^\s*\{.*"(?:opcode|message|@message)"\s*:/;
-
-/** A JSON record directly below an event, which was parsed as one of the event's lines. */
-const recordBelow = /\n.*usecs:\d{16}\\[nr]|\n\{.*"(?:opcode|message|@message)"\s*:/;
 
 /** The names that the client SDKs give their logs. */
 const clientLogName = /^cloudhsm[-_](?:pkcs11|jce|cli|ksp|openssl|dyn|client)[\w-]*\.log/;
@@ -57,39 +40,6 @@ const clientLogName = /^cloudhsm[-_](?:pkcs11|jce|cli|ksp|openssl|dyn|client)[\w
 function stemOf(file: string): string {
   return join(dirname(file), basename(file).replace(/(?:\.log|\.gz|[-_.]\d+)(?![a-z\d])/g, ''));
 }
-
-interface FileState {
-  readonly file: string;
-  events: number;
-  bytes: number;
-  /** Bytes outside events, including whitespace. */
-  bytesBetween: number;
-  /** Whether it has client lines that were not read as such. */
-  hasClientText: boolean;
-  /** Whether it is the answer of an API, which may rightly be empty. */
-  isPage: boolean;
-  readonly spans: Span[];
-  /** Its stray text that could be events. */
-  readonly strays: Fault[];
-  /** The number of places with stray text, and how many of them the batches list. */
-  places: number;
-  named: number;
-  /** The first stray text: its line, from 1, if known, and its start. Untrusted. */
-  firstLine: number | undefined;
-  firstText: string;
-  /** Records that hold no audit events, and how many of them are from other log groups. */
-  skipped: number;
-  ofOtherGroups: number;
-  /** Irregular events by kind: their count and the line of the first. */
-  readonly doubts: Map<Irregularity, { count: number; readonly line: number | undefined }>;
-  /** Why parts of the file could not be read; empty if all of it was. */
-  readonly unread: string[];
-}
-
-/** The result of reading a file, for reports. */
-export type FileResult = Readonly<
-  Omit<FileState, 'hasClientText' | 'isPage' | 'spans' | 'strays' | 'named' | 'doubts'>
->;
 
 /** Follows the reading of files, and notes all that was not read or not understood. */
 export class InputNotes {
@@ -110,7 +60,7 @@ export class InputNotes {
   /** What each file is that only resembles a listing. */
   private readonly otherOutputs = new Map<string, string>();
   private hasAuditEvents = false;
-  private readonly files = new Map<string, FileState>();
+  private readonly files = new Map<string, FileTally>();
   /** Maps a file to the folder operand in which it was found. */
   private readonly folders = new Map<string, string>();
   /** Those that were found in a folder, and not given themselves. */
@@ -126,12 +76,12 @@ export class InputNotes {
 
   /** @returns the file's result, which grows as it is read */
   begin(file: string): FileResult {
-    return this.state(file);
+    return this.tallyOf(file);
   }
 
   /** Passes on a file's batches. An error, in the file or in `onBatch`, ends only this file. */
   async readAll(file: LogFile, onBatch: (batch: Batch) => void): Promise<void> {
-    const state = this.state(file.name);
+    const tally = this.tallyOf(file.name);
     try {
       for await (const batch of file.batches()) {
         this.read(file.name, batch);
@@ -141,7 +91,7 @@ export class InputNotes {
       this.failed(file.name, error);
     }
     this.addNotesOf(file);
-    if (file.version === undefined || (state.events > 0 && state.unread.length === 0)) return;
+    if (file.version === undefined || (tally.events > 0 && tally.unread.length === 0)) return;
     const hash = createHash('sha256');
     try {
       for await (const chunk of this.disk.read(file.name)) hash.update(chunk);
@@ -153,24 +103,26 @@ export class InputNotes {
 
   /** Adds what a log group has to say besides its events, unless that is already noted. */
   addNotesOf(log: LogFile): void {
-    for (const note of log.notes?.() ?? []) {
-      const isSame = ({ code, file, sentence }: Note): boolean =>
-        code === note.code && file === note.file && sentence === note.sentence;
-      if (!this.all.some(isSame)) this.addNote(note);
-    }
+    for (const note of log.notes?.() ?? []) this.addOnce(note);
+  }
+
+  private addOnce(note: Note): void {
+    const isSame = ({ code, file, sentence }: Note): boolean =>
+      code === note.code && file === note.file && sentence === note.sentence;
+    if (!this.all.some(isSame)) this.addNote(note);
   }
 
   read(file: string, { whole: batch }: Batch): void {
-    const state = this.state(file);
-    state.events += batch.length;
-    state.bytes += batch.size;
-    if (batch.client === undefined) this.readEvents(file, state, batch);
+    const tally = this.tallyOf(file);
+    tally.events += batch.length;
+    tally.bytes += batch.size;
+    if (batch.client === undefined) this.readEvents(file, tally, batch);
     else this.clientStems.add(stemOf(file));
   }
 
   /** For a client log that was read in another way. */
   readClient(file: string, lines: number): void {
-    this.state(file).events += lines;
+    this.tallyOf(file).events += lines;
     this.clientStems.add(stemOf(file));
   }
 
@@ -202,73 +154,12 @@ export class InputNotes {
     return all.filter((one) => !isTrailListing(one));
   }
 
-  private readEvents(file: string, state: FileState, batch: EventBatch): void {
+  private readEvents(file: string, tally: FileTally, batch: EventBatch): void {
     this.hasAuditEvents ||= batch.length > 0;
-    if (state.events === 0) state.hasClientText ||= hasClientText(batch);
-    state.isPage ||= batch.rest.pages !== undefined;
-    if (this.folders.size > 0) for (const span of spansOf(batch)) state.spans.push(span);
-    const isOfGroup = batch.context.file === undefined;
-    state.strays.push(...strayFaults(batch, isOfGroup));
-    const { texts, places, bytes, skipped } = batch.rest;
-    const [first] = texts;
-    if (first !== undefined && state.named === 0) {
-      state.firstLine = first.line;
-      state.firstText = first.text;
+    for (const [code, sentence] of tally.addEvents(batch, this.folders.size > 0)) {
+      if (code === 'damaged') this.failed(file, new DamagedFile([sentence]));
+      else this.addOnce({ code, file, sentence });
     }
-    state.bytesBetween += bytes;
-    state.places += places;
-    state.named += texts.length;
-    state.skipped += skipped;
-    state.ofOtherGroups += batch.rest.ofOtherGroups ?? 0;
-    // A file may change its encoding partway through.
-    const otherEncoding = (line: number | undefined): void =>
-      this.failed(file, new DamagedFile([otherEncodingMessage(line)]));
-    const other = texts.find(({ text }) => isOtherEncoding(text));
-    if (other !== undefined) otherEncoding(other.line);
-    const starts = isOfGroup || state.events > 0 ? [eventStart, recordStart] : [eventStart];
-    const events = texts.find(({ text }) => starts.some((start) => start.test(text)));
-    if (events !== undefined && isOfGroup) this.otherEntries(file);
-    else if (events !== undefined) this.otherForm(file, events.line);
-    const isBeginning = state.events === batch.length;
-    for (const { row, doubt: own } of irregularEvents(batch.log.table)) {
-      // Output of `tail` starts in the middle of an event.
-      const isCut = isBeginning && row === 0 && Number.isNaN(batch.time(row));
-      const doubt = own === 'no-command' && isCut && state.events > 1 ? 'cut-beginning' : own;
-      const known = state.doubts.get(doubt);
-      const { line } = batch.origin(row).source ?? {};
-      if (known !== undefined) known.count++;
-      else state.doubts.set(doubt, { count: 1, line });
-      if (own !== 'other-text') continue;
-      const text = batch.eventText(row);
-      const below = text.search(recordBelow);
-      if (below >= 0) this.otherForm(file, line && line + countLineEnds(text, 0, below + 1));
-      // UTF-16 embedded in other text is reported by the file reader.
-      if (isInUtf16(text)) otherEncoding(line);
-    }
-  }
-
-  private otherEntries(group: string): void {
-    if (this.all.some(({ code, file }) => code === 'other-form' && file === group)) return;
-    this.add(
-      'other-form',
-      group,
-      l10n.t('some of its events are in an unknown form, and are not read.'),
-    );
-  }
-
-  /** Reports a file that changes format partway through. */
-  private otherForm(file: string, line: number | undefined): void {
-    if (this.state(file).unread.length > 0) return;
-    const sentence =
-      line === undefined
-        ? l10n.t(
-            'events in it are in another form than its beginning, and are not read. Save each form as a file of its own.',
-          )
-        : l10n.t(
-            'from line {0} on there are events in another form than before, which are not read. If that line is damaged, get the log again. Otherwise save each form as a file of its own.',
-            line,
-          );
-    this.failed(file, new DamagedFile([sentence]));
   }
 
   /**
@@ -291,11 +182,11 @@ export class InputNotes {
     const archive = error instanceof DamagedArchive ? (archiveAround(file) ?? file) : undefined;
     if (archive !== undefined && !join(this.folders.get(file) ?? file).startsWith(join(archive)))
       this.damagedArchives.add(archive);
-    const state = this.state(file);
-    const reasons = error instanceof DamagedFile ? error.notes : [readUpTo(state, error, file)];
+    const tally = this.tallyOf(file);
+    const reasons = error instanceof DamagedFile ? error.notes : [readUpTo(tally, error, file)];
     const isOfData = error instanceof DamagedFile && !(error instanceof UnfetchedParts);
     for (const reason of reasons) {
-      state.unread.push(reason);
+      tally.unread.push(reason);
       this.add(isOfData ? 'damaged' : 'unread', file, reason);
     }
   }
@@ -314,8 +205,8 @@ export class InputNotes {
    * @param shown the kinds that the output already shows
    */
   reportIrregularities(shown: readonly Irregularity[] = []): void {
-    for (const [file, { doubts, events }] of this.files) {
-      for (const [doubt, { count, line }] of doubts) {
+    for (const [file, { irregularities = [], events }] of this.files) {
+      for (const [doubt, { count, line }] of irregularities) {
         // Newer firmware and log collectors add their own labels.
         if (shown.includes(doubt) || (doubt === 'other-label' && count * 4 > events)) continue;
         const code = doubt === 'no-command' ? doubt : 'irregular';
@@ -384,25 +275,14 @@ export class InputNotes {
    */
   end(saysBetween: boolean, hasOthers = false): void {
     const hasEvents = this.events > 0;
-    for (const [file, state] of this.files) {
+    for (const [file, tally] of this.files) {
       const folder = this.folders.get(file);
-      if (folder !== undefined) this.skipped.addRecords(folder, state);
+      if (folder !== undefined) this.skipped.addRecords(folder, tally);
       else
-        for (const sentence of skippedRecordsMessages(state)) this.add('skipped', file, sentence);
-      const other = this.otherOutputs.get(file);
-      if (state.events > 0) {
-        if (other !== undefined && this.clientStems.has(stemOf(file)))
-          this.add('listing', file, other);
-        for (const fault of state.strays) this.faults.push(fault);
-        if (!saysBetween && state.places > 0) this.add('stray', file, strayTextMessage(state));
-        if (saysBetween && state.places > state.named)
-          this.add('stray', file, unlistedTextMessage(state));
-      } else if (state.unread.length === 0 && !this.mayBeEventless(file, state, hasEvents)) {
-        const isPipe = file === '-' || this.disk.identify?.(file)?.isPipe === true;
-        const isOther = other !== undefined || state.hasClientText;
-        const code = isOther ? 'eventless' : 'unknown-log';
-        this.add(code, file, other ?? eventlessFileMessage(state, isPipe));
-      }
+        for (const sentence of skippedRecordsMessages(tally)) this.add('skipped', file, sentence);
+      if (tally.events > 0) this.reportOtherText(tally, saysBetween);
+      else if (tally.unread.length === 0 && !this.mayBeEventless(file, tally, hasEvents))
+        this.reportEventless(tally);
     }
     const trails = new Set(this.listings.filter(isTrailListing).map(({ file }) => file));
     for (const file of this.hasAuditEvents || hasOthers ? [] : this.listingFiles)
@@ -413,6 +293,24 @@ export class InputNotes {
     const read = new Set(Array.from(used, (file) => this.folders.get(file)));
     for (const note of this.skipped.notes(read, [...this.files.values()])) this.addNote(note);
     this.identifyFaults();
+  }
+
+  private reportOtherText(tally: FileTally, saysBetween: boolean): void {
+    const { file, places } = tally;
+    const other = this.otherOutputs.get(file);
+    if (other !== undefined && this.clientStems.has(stemOf(file))) this.add('listing', file, other);
+    for (const fault of tally.strays) this.faults.push(fault);
+    if (!saysBetween && places > 0) this.add('stray', file, strayTextMessage(tally));
+    if (saysBetween && places > tally.quotedPlaces)
+      this.add('stray', file, unlistedTextMessage(tally));
+  }
+
+  private reportEventless(tally: FileTally): void {
+    const { file } = tally;
+    const other = this.otherOutputs.get(file);
+    const isPipe = file === '-' || this.disk.identify?.(file)?.isPipe === true;
+    const code = other !== undefined || tally.hasClientText ? 'eventless' : 'unknown-log';
+    this.add(code, file, other ?? eventlessFileMessage(tally, isPipe));
   }
 
   /** The damaged archive in a folder that a file is, or is in. */
@@ -441,71 +339,29 @@ export class InputNotes {
   }
 
   /** An object of an archive may hold only records that are skipped. */
-  private mayBeEventless(file: string, state: FileState, othersHaveEvents: boolean): boolean {
+  private mayBeEventless(file: string, tally: FileTally, othersHaveEvents: boolean): boolean {
     const isSkipped =
-      othersHaveEvents && (state.isPage || (state.skipped > 0 && state.places === 0));
-    return isSkipped || this.isEmptyClientLog(file, state);
+      othersHaveEvents && (tally.isPage || (tally.skipped > 0 && tally.places === 0));
+    return isSkipped || this.isEmptyClientLog(file, tally);
   }
 
   /** A client that had nothing to report leaves an empty file among its rotated logs. */
-  private isEmptyClientLog(file: string, { bytes }: FileState): boolean {
+  private isEmptyClientLog(file: string, { bytes }: FileTally): boolean {
     if (bytes > 0 || file === '-' || this.clientStems.size === 0) return false;
     return this.clientStems.has(stemOf(file)) || clientLogName.test(basename(file));
   }
 
-  private state(file: string): FileState {
-    return getOrAdd(this.files, file, () => ({
-      file,
-      events: 0,
-      bytes: 0,
-      bytesBetween: 0,
-      hasClientText: false,
-      isPage: false,
-      spans: [],
-      strays: [],
-      places: 0,
-      named: 0,
-      skipped: 0,
-      ofOtherGroups: 0,
-      firstLine: undefined,
-      firstText: '',
-      doubts: new Map(),
-      unread: [],
-    }));
+  private tallyOf(file: string): FileTally {
+    return getOrAdd(this.files, file, () => new FileTally(file));
   }
 }
 
-function readUpTo({ events }: FileState, error: unknown, file: string): string {
+function readUpTo({ events }: FileTally, error: unknown, file: string): string {
   const reason = readErrorMessage(error, file);
   // A file changes after its events were counted.
   return events === 0 || error instanceof ChangedFile
     ? reason
     : l10n.t('it could be read only up to its event {0}: {1}', events, reason);
-}
-
-export function strayTextMessage({
-  places,
-  firstLine,
-  firstText,
-}: Omit<FileResult, 'file'>): string {
-  const shown = printable(withoutSecrets(firstText), 60);
-  if (places === 1) {
-    return firstLine === undefined
-      ? l10n.t('text in it is not an audit event and is left out: “{0}”.', shown)
-      : l10n.t('text on line {0} is not an audit event and is left out: “{1}”.', firstLine, shown);
-  }
-  const leftOut = l10n.t('text in {0} places is not an audit event and is left out', places);
-  return firstLine === undefined
-    ? l10n.t('{0}, first “{1}”.', leftOut, shown)
-    : l10n.t('{0}, first on line {1}: “{2}”.', leftOut, firstLine, shown);
-}
-
-function unlistedTextMessage({ places, named }: FileState): string {
-  return l10n.t(
-    'text in {0} places is not an audit event; only the first {1} are shown. “summary” counts all of it.',
-    places,
-    named,
-  );
 }
 
 function loneListingMessage(isTrail: boolean): string {

@@ -1,33 +1,17 @@
-import { createHash } from 'node:crypto';
-import { damageNotes } from '../../log/containers/notes/readingNotes';
 import type { Lapse } from '../../sources/archive/lapses';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
-import type { ReopenedBytes } from '../../sources/files/fileBytes';
-import { namesInPath } from '../../sources/files/pathNames';
 import type { ListedHsm } from '../../log/client/links/hsmAddress';
 import type { Checksum } from '../namedLog';
 import type { Note } from '../note';
 import { archiveCopies, copiesMessage, type FoundFile } from './archiveCopies';
 import { ClientFiles } from './clientFiles';
-import { DamagedFile, ListingPipe, SkippedClientLog, SkippedFile } from './inputErrors';
+import { SkippedClientLog, SkippedFile } from './inputErrors';
 import { withGuessedHsms } from './guessedFiles';
-import { pipedListing } from './pipedListing';
 import { isPlainList, type Listing } from '../../log/listings/listing';
-import type { OpenedLog } from '../../sources/files/openLog';
-import type { Disk, RawInput, FileIdentity } from './disk';
-import { assertMemory } from './memory';
-import { ChangedEncoding, utf16Start } from '../../sources/files/textEncoding';
-import { irregularEvents } from '../../log/event/irregularity';
-import { type Batch, EventBatch } from './eventBatch';
-import type { LogPart } from '../../log/table/logPart';
-import { FileVersion } from './fileVersion';
-import { type FileRole, skipCheckpoint, skipReport, unlessEventless } from './folderFiles';
-import { headLength } from '../../log/containers/containers';
-
-/** Records of a container are indexed this many at a time, unless they arrive through a pipe. */
-const minBatchEvents = 256;
-
-type Batches = AsyncIterable<Batch> | Iterable<Batch>;
+import type { Disk } from './disk';
+import { type Batches, FileReader, type FileReaderOptions } from './fileReader';
+import type { FileVersion } from './fileVersion';
+import type { FileRole } from './folderFiles';
 
 /** A log that a command reads. */
 export interface LogFile {
@@ -122,8 +106,10 @@ export async function namedLogs(
     return isLog || listing.isOtherOutput === true || (showsClients && listing.isClientLog);
   }
   const isOnlyInput = !hasOthers && words.length === 1;
-  const onPiped = (file: string) =>
-    isStreamed && isOnlyInput ? undefined : (listing: Listing) => take(file, listing, isOnlyInput);
+  const onPiped =
+    isStreamed && isOnlyInput
+      ? undefined
+      : (file: string, listing: Listing) => take(file, listing, isOnlyInput);
   const found: FoundFile[] = [];
   for (const word of words) {
     for (const file of await disk.filesOf(word, words)) {
@@ -144,7 +130,7 @@ export async function namedLogs(
   for (const { file, identity } of found) {
     if (copies.has(file)) continue;
     const isInFolder = !given.has(file);
-    const options = { otherwise, identity, clients, isInFolder, onPiped: onPiped(file) };
+    const options = { otherwise, identity, clients, isInFolder, onPiped };
     const log = logFile(file, disk, options);
     logs.push(log);
     const listing = identity?.id === undefined ? undefined : disk.readListing?.(file);
@@ -183,133 +169,11 @@ export async function probeFile(file: string, disk: Disk): Promise<FileRole> {
   return 'unknown';
 }
 
-interface FileOptions {
-  readonly otherwise?: string | undefined;
-  readonly identity: FileIdentity | undefined;
-  readonly clients: ClientFiles | undefined;
-  readonly isInFolder: boolean;
-  /** Takes a listing that arrives through a pipe, and says whether it is to be read as a log too. */
-  readonly onPiped?: ((listing: Listing) => boolean) | undefined;
-}
-
-function logFile(
-  file: string,
-  disk: Disk,
-  { otherwise, identity, clients, isInFolder, onPiped }: FileOptions,
-): LogFile {
-  const { stream, cluster } = namesInPath(file);
-  const context = { file, stream: stream ?? otherwise, cluster };
-  const isOnce = file === '-' || identity?.isPipe === true;
-  const version = new FileVersion(file, identity, disk, () => fromDisk(0));
-  let onBytes: ((bytes: Uint8Array) => void) | undefined;
-  let checksum: (() => Checksum) | undefined;
-  let wasOpened = false;
-  let kept: { readonly bytes: ReopenedBytes; readonly batches: readonly EventBatch[] } | undefined;
-
-  async function* inPlace(raw: RawInput, maxKept: number): AsyncIterable<EventBatch> {
-    if (isInFolder) skipRawReport(raw);
-    const batches: EventBatch[] = [];
-    let events = 0;
-    let other: number | undefined;
-    for await (const part of raw.parts()) {
-      const batch = new EventBatch(part, context);
-      assertMemory();
-      events += batch.length;
-      if (events <= maxKept) batches.push(batch);
-      yield batch;
-      other ??= otherEncodingIn(part);
-    }
-    version.wasRead(raw.bytes.size);
-    if (other !== undefined) throw new DamagedFile([new ChangedEncoding(other).message]);
-    // A small file is one part, which would keep its text in memory too.
-    if (batches.length > 1 && events <= maxKept) kept = { bytes: raw.bytes, batches };
-  }
-
-  /** @throws ListingPipe for a listing that is no client log to this command */
-  async function unlessListing(opened: OpenedLog): Promise<OpenedLog> {
-    const piped = isOnce && onPiped !== undefined ? await pipedListing(opened) : undefined;
-    if (piped?.listing === undefined) return piped?.again ?? opened;
-    const isLog = onPiped?.({ ...piped.listing, sha256: checksum?.().sha256 });
-    if (isLog !== true) throw new ListingPipe();
-    return piped.again;
-  }
-
-  async function* streamed(): AsyncIterable<Batch> {
-    const opened = await unlessListing(await disk.open(file, { onBytes }));
-    try {
-      skipCheckpoint(opened.head);
-      if (isInFolder) skipReport(opened.head);
-      const lines = await clients?.batches(opened, isOnce);
-      if (lines !== undefined) {
-        yield* lines;
-        return;
-      }
-      for await (const part of opened.parts(isOnce ? 1 : minBatchEvents)) {
-        assertMemory();
-        yield new EventBatch(part, context);
-      }
-      version.wasRead();
-      const { reading, isCompressed } = opened;
-      if (reading.damages.size > 0)
-        throw new DamagedFile(damageNotes(reading), [...reading.damages.keys()], isCompressed);
-    } finally {
-      if (!isOnce) await opened.close();
-    }
-  }
-
-  function fromDisk(maxKept: number): Batches {
-    const lines = clients?.ifLikely(file);
-    if (lines !== undefined) return lines;
-    const raw = disk.openRaw(file);
-    return raw === undefined ? streamed() : inPlace(raw, maxKept);
-  }
-
-  function batches(maxKept = 0): Batches {
-    if (isOnce) return streamed();
-    if (kept !== undefined) return reopened(kept.bytes, kept.batches);
-    // What an earlier pass has learned must apply to this one.
-    if (wasOpened) version.assertSameFile();
-    wasOpened = true;
-    return isInFolder ? unlessEventless(file, disk, () => fromDisk(maxKept)) : fromDisk(maxKept);
-  }
-
-  function beginChecksum(): () => Checksum {
-    const hash = createHash('sha256');
-    let bytes = 0;
-    onBytes = (chunk) => {
-      hash.update(chunk);
-      bytes += chunk.length;
-    };
-    return (checksum = () => ({ bytes, sha256: hash.copy().digest('hex') }));
-  }
-  const own = isOnce ? { beginChecksum } : { version };
-  return { name: file, isOnce, batches, ...own };
-}
-
-function skipRawReport({ bytes }: RawInput): void {
-  try {
-    skipReport(bytes.head(headLength));
-  } catch (error) {
-    bytes.close();
-    throw error;
-  }
-}
-
-/** Yields batches that are already indexed. The file is open meanwhile, so that it survives rotation. */
-function* reopened(bytes: ReopenedBytes, batches: readonly EventBatch[]): Iterable<EventBatch> {
-  try {
-    bytes.reopen();
-    yield* batches;
-  } finally {
-    bytes.close();
-  }
-}
-
-/** The offset at which a file switches to UTF-16, as happens when PowerShell appends to it. */
-function otherEncodingIn({ log, placeOf }: LogPart): number | undefined {
-  for (const { row } of irregularEvents(log.table)) {
-    const at = utf16Start(log.eventText(row));
-    if (at !== undefined) return (placeOf(row).offset ?? 0) + at;
-  }
-  return undefined;
+function logFile(name: string, disk: Disk, options: FileReaderOptions): LogFile {
+  const reader = new FileReader(name, disk, options);
+  const { isOnce, version } = reader;
+  const batches = reader.batches.bind(reader);
+  return isOnce
+    ? { name, isOnce, batches, beginChecksum: reader.beginChecksum.bind(reader) }
+    : { name, isOnce, batches, version };
 }

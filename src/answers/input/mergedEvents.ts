@@ -42,10 +42,12 @@ export async function* mergedEvents(
   try {
     const cursors: Cursor[] = [];
     for (const file of files) {
-      const { least, open } = await firstPass(file, watcher, spill, maxKeptEvents / files.length);
-      if (least !== undefined) cursors.push(new Cursor(least, cursors.length, open()));
+      const sorted = new SortedFile(file, watcher, spill);
+      const least = await sorted.scan(maxKeptEvents / files.length);
+      if (least !== undefined) cursors.push(new Cursor(least, cursors.length, sorted.read()));
     }
-    yield* runsOf(new MergeHeap(cursors));
+    // Only the heap keeps the cursors, so that a finished file's last batch is freed.
+    yield* runsOf(new MergeHeap(cursors.splice(0)));
     await watcher.flush();
   } finally {
     spill.close();
@@ -68,76 +70,80 @@ async function* runsOf(
   }
 }
 
-interface FirstPass {
-  /** The lowest key; undefined if the file has no events. */
-  readonly least: OrderKey | undefined;
-  /** Reads the events in sorted order. */
-  readonly open: () => AsyncIterator<readonly EventRun[], void>;
-}
+/** Reads a file twice: to learn whether it is sorted, and then for its events in order. */
+class SortedFile {
+  private readonly kept: Batch[] = [];
+  private isOrdered = true;
+  private hasFailed = false;
+  private length = 0;
 
-/** The first pass over a file. */
-async function firstPass(
-  file: LogFile,
-  watcher: MergeWatcher,
-  spill: TextSpill,
-  maxKept: number,
-): Promise<FirstPass> {
-  const kept: Batch[] = [];
-  const keep = (batch: Batch): void => {
-    if (batch.client === undefined) spill.add(batch.log.content);
-    if (batch.length > 0) kept.push(batch);
-  };
-  let least: OrderKey | undefined;
-  let key = beforeAll;
-  let isOrdered = true;
-  let isBroken = false;
-  let length = 0;
-  try {
-    for await (const batch of file.batches(maxKept)) {
-      watcher.onBatch(file, batch);
-      length += batch.length;
-      if (file.isOnce) keep(batch);
-      for (let row = 0; row < batch.length; row++) {
-        const next = orderKey(batch, row, key);
-        if (compareKeys(next, key) < 0) isOrdered = false;
-        if (least === undefined || compareKeys(next, least) < 0) least = next;
-        key = next;
+  constructor(
+    private readonly file: LogFile,
+    private readonly watcher: MergeWatcher,
+    private readonly spill: TextSpill,
+  ) {}
+
+  /** The first pass. Returns the lowest key, or undefined if the file has no events. */
+  async scan(maxKept: number): Promise<OrderKey | undefined> {
+    const { file, watcher } = this;
+    let least: OrderKey | undefined;
+    let key = beforeAll;
+    try {
+      for await (const batch of file.batches(maxKept)) {
+        watcher.onBatch(file, batch);
+        this.length += batch.length;
+        if (file.isOnce) this.keep(batch);
+        for (let row = 0; row < batch.length; row++) {
+          const next = orderKey(batch, row, key);
+          if (compareKeys(next, key) < 0) this.isOrdered = false;
+          if (least === undefined || compareKeys(next, least) < 0) least = next;
+          key = next;
+        }
       }
-    }
-  } catch (error) {
-    isBroken = true;
-    watcher.failed(file, error);
-  }
-  // A damaged file fails again in the second pass, after the events that can be read.
-  const isReported = (error: unknown): boolean => isBroken && !(error instanceof OutOfMemory);
-  async function* sorted(): AsyncGenerator<readonly EventRun[], void, undefined> {
-    try {
-      if (!file.isOnce) for await (const batch of file.batches()) keep(batch);
     } catch (error) {
-      if (!isReported(error)) throw error;
+      this.hasFailed = true;
+      watcher.failed(file, error);
     }
-    yield* sortedRuns(kept);
+    // A copy, as the key of a row keeps its batch in memory.
+    return least && { time: least.time, stream: least.stream, sequence: least.sequence };
   }
-  async function* asWritten(): AsyncGenerator<readonly EventRun[], void, undefined> {
-    for await (const batch of file.isOnce ? kept : file.batches()) {
-      if (batch.length > 0) yield [{ batch, from: 0, to: batch.length }];
-    }
-  }
-  async function* open(): AsyncGenerator<readonly EventRun[], void, undefined> {
-    let left = length;
+
+  /** The second pass. */
+  async *read(): AsyncGenerator<readonly EventRun[], void, undefined> {
+    let left = this.length;
     try {
-      for await (const runs of isOrdered ? asWritten() : sorted()) {
+      for await (const runs of this.isOrdered ? this.readAsWritten() : this.readAndSort()) {
         for (const { from, to } of runs) left -= to - from;
         yield runs;
       }
-      if (left > 0) throw replacedFileError(file.name);
+      if (left > 0) throw replacedFileError(this.file.name);
     } catch (error) {
-      if (!isReported(error)) watcher.failed(file, error);
+      if (!this.isReported(error)) this.watcher.failed(this.file, error);
     }
   }
-  // A copy, as the key of a row keeps its batch in memory.
-  return {
-    least: least && { time: least.time, stream: least.stream, sequence: least.sequence },
-    open,
-  };
+
+  private async *readAsWritten(): AsyncIterable<readonly EventRun[]> {
+    for await (const batch of this.file.isOnce ? this.kept : this.file.batches()) {
+      if (batch.length > 0) yield [{ batch, from: 0, to: batch.length }];
+    }
+  }
+
+  private async *readAndSort(): AsyncIterable<readonly EventRun[]> {
+    try {
+      if (!this.file.isOnce) for await (const batch of this.file.batches()) this.keep(batch);
+    } catch (error) {
+      if (!this.isReported(error)) throw error;
+    }
+    yield* sortedRuns(this.kept);
+  }
+
+  private keep(batch: Batch): void {
+    if (batch.client === undefined) this.spill.add(batch.log.content);
+    if (batch.length > 0) this.kept.push(batch);
+  }
+
+  /** A damaged file fails again in the second pass, after the events that can be read. */
+  private isReported(error: unknown): boolean {
+    return this.hasFailed && !(error instanceof OutOfMemory);
+  }
 }

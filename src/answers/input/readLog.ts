@@ -5,7 +5,7 @@ import { EventTable } from '../../log/table/eventTable';
 import { JoinedLogs } from '../../log/table/joinedLog';
 import type { LogPart } from '../../log/table/logPart';
 import type { TextSpill } from '../../sources/files/textSpill';
-import type { LogInput, NamedLog } from '../namedLog';
+import type { Checksum, LogInput, NamedLog } from '../namedLog';
 import type { Batch, EventBatch } from './eventBatch';
 import type { InputNotes } from './inputNotes';
 import type { LogFile } from './logFile';
@@ -26,7 +26,7 @@ export async function readLog(
   notes: InputNotes,
   { spill, onBatch }: ReadOptions,
 ): Promise<NamedLog | undefined> {
-  const { name, version } = file;
+  const { name } = file;
   const result = notes.begin(name);
   const piped = file.beginChecksum?.();
   const read: {
@@ -35,17 +35,8 @@ export async function readLog(
     isClient?: boolean;
     claims?: PageClaims | undefined;
   } = {};
-  const inputOf = (table: EventTable, isFile: boolean): LogInput => ({
-    name,
-    isFile,
-    unread: result.unread,
-    faults: notes.faults,
-    skipped: notes.skipped.names,
-    safety: file.safety,
-    checksum: async () => piped?.() ?? version?.checksum(),
-    // A file that could not be read has been reported.
-    assertUnchanged: async () => (table.length > 0 ? version?.assertUnchanged(table) : undefined),
-  });
+  const inputOf = (table: EventTable, isFile: boolean): LogInput =>
+    new ReadInput(file, notes, isFile, table, piped);
   await notes.readAll(file, (batch) => {
     if (batch.client === undefined) {
       const parts = (read.parts ??= new FileParts(batch.part, spill));
@@ -66,8 +57,13 @@ export async function readLog(
   const pages = read.parts?.pages ?? [];
   const { events: rows } = result;
   if (read.claims && rows > 0) pages.push({ ...read.claims, rows, from: 0, to: rows });
-  if (read.log !== undefined && pages.length > 0) return { ...read.log, pages };
-  if (read.log !== undefined || read.isClient === true) return read.log;
+  if (read.log !== undefined)
+    return {
+      ...read.log,
+      placeOf: read.parts?.finalPlaceOf,
+      pages: pages.length > 0 ? pages : undefined,
+    };
+  if (read.isClient === true) return undefined;
   const log = AuditLog.of('');
   return { log, name: undefined, fileName: name, input: inputOf(log.table, true) };
 }
@@ -94,8 +90,43 @@ function namedLog(
       time: ((from + to) / 2) * 1000,
     })),
     isOnDisk: true,
-    ...(placeOf && { placeOf }),
+    placeOf,
+    pages: undefined,
   };
+}
+
+/** A class, because closures would keep the whole reading of each file in memory. */
+class ReadInput implements LogInput {
+  readonly name;
+  readonly unread;
+  readonly faults;
+  readonly skipped;
+  readonly safety;
+  private readonly version;
+
+  constructor(
+    file: LogFile,
+    notes: InputNotes,
+    readonly isFile: boolean,
+    private readonly table: EventTable,
+    private readonly pipeChecksum: (() => Checksum) | undefined,
+  ) {
+    this.name = file.name;
+    this.unread = notes.begin(file.name).unread;
+    this.faults = notes.faults;
+    this.skipped = notes.skipped.names;
+    this.safety = file.safety;
+    this.version = file.version;
+  }
+
+  async checksum(): Promise<Checksum | undefined> {
+    return this.pipeChecksum?.() ?? this.version?.checksum();
+  }
+
+  async assertUnchanged(): Promise<void> {
+    // A file that could not be read has been reported.
+    if (this.table.length > 0) await this.version?.assertUnchanged(this.table);
+  }
 }
 
 /** Joins the parts of a file as they are read. */
@@ -121,6 +152,11 @@ class FileParts {
         const part = lastAtOrBefore(this.firstRows, row);
         return this.places[part]?.(row - (this.firstRows[part] ?? 0)) ?? {};
       });
+  }
+
+  /** `placeOf` once all parts are added. A file of one part need not keep this object. */
+  get finalPlaceOf(): LogPart['placeOf'] | undefined {
+    return this.places.length === 1 ? this.places[0] : this.placeOf;
   }
 
   add({ log, inFile, placeOf, rest, clusters = [] }: LogPart): void {

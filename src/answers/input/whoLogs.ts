@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { SenderLookup } from '../../cluster/record/senderLookup';
 import { nobody, type Who } from '../../log/event/who';
 import { EventTable } from '../../log/table/eventTable';
-import type { EventBatch } from './eventBatch';
+import type { Batch, EventBatch } from './eventBatch';
 import type { LogFile } from './logFile';
 import { LogSet } from '../logSet';
 import { clusterLog, type NamedLog } from '../namedLog';
@@ -103,6 +103,14 @@ export function whoFiles(
     needsEvidence,
     run,
   );
+  async function* read(file: LogFile, log: number): AsyncIterable<Batch> {
+    let first = 0;
+    // The replay holds on to the index anyway.
+    for await (const batch of file.batches(Infinity)) {
+      yield batch.client === undefined ? logs.attribute(log, batch, first) : batch;
+      first += batch.length;
+    }
+  }
   return files.map((file, log) => ({
     ...file,
     hsmOf: (row) => logs.hsmOf(log, row),
@@ -111,13 +119,6 @@ export function whoFiles(
       const table = logs.tableOf(log);
       if (table !== undefined && table.length > 0) await file.version?.assertUnchanged(table);
     },
-    async *batches() {
-      let first = 0;
-      // The replay holds on to the index anyway.
-      for await (const batch of file.batches(Infinity)) {
-        yield batch.client === undefined ? logs.attribute(log, batch, first) : batch;
-        first += batch.length;
-      }
-    },
+    batches: () => read(file, log),
   }));
 }

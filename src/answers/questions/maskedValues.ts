@@ -7,18 +7,21 @@ import type { LogSet } from '../logSet';
 
 /** One fault for all logs in which a data protection policy has replaced values. */
 export function maskedValues({ logs }: LogSet): readonly Fault[] {
-  return logs.some(({ log }) => hasMaskedValues(log)) ? [{ kind: 'masked' }] : [];
+  const seen = new Set<Shape>();
+  return logs.some(({ log }) => hasMaskedValues(log, seen)) ? [{ kind: 'masked' }] : [];
 }
 
 /** A masked value other than a name changes the shape of its event, so one event of each shape is enough. */
-function hasMaskedValues(log: AuditLog): boolean {
-  const examples = new Map<Shape, number>();
+function hasMaskedValues(log: AuditLog, seen: Set<Shape>): boolean {
   let first = 0;
   for (const { piece, rows } of log.table.parts()) {
     const { kinds, names } = tallyOf(piece, rows);
     if (names.some(({ number }) => isMasked(piece.vocabulary.name(number) ?? ''))) return true;
-    for (const { shape, at } of kinds) examples.set(shape, first + at);
+    for (const { shape, at } of kinds) {
+      if (!seen.has(shape) && isMasked(log.eventText(first + at))) return true;
+      seen.add(shape);
+    }
     first += rows;
   }
-  return [...examples.values()].some((row) => isMasked(log.eventText(row)));
+  return false;
 }

@@ -7,7 +7,8 @@ import type { Shape } from '../../log/scan/shape';
 import type { TablePiece } from '../../log/scan/tablePiece';
 import { tallyOf } from '../../log/table/pieceTally';
 import type { Batch, EventBatch } from '../input/eventBatch';
-import type { FileResult, InputNotes } from '../input/inputNotes';
+import type { FileResult } from '../input/fileTally';
+import type { InputNotes } from '../input/inputNotes';
 import { DistinctEvents, rowsWithout, writerOf } from '../../log/ordering/distinctEvents';
 import type { LogFile } from '../input/logFile';
 

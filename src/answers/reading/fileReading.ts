@@ -5,6 +5,7 @@ import { clientLogOf } from '../../log/client/indexing/clientIndex';
 import { TextBytes } from '../../log/scan/logBytes';
 import { hostSlicing, inSlices } from '../../log/slices';
 import { rawPart } from '../../log/table/logPart';
+import { groupedBy } from '../../log/maps';
 import { printable } from '../../log/text/printable';
 import { formatBytes } from '../../log/text/quantities';
 import { archiveAround } from '../../sources/files/archives/archives';
@@ -28,6 +29,8 @@ import { type ReadLog, remark, warning, isClientText } from './readableLogs';
 
 /** A file or folder path, or a function that returns a document's log. */
 export type FileInput = string | (() => Promise<ReadLog>);
+
+const maxReports = 200;
 
 /** Reads logs once, for a command. What could not be read is in their `notes`. */
 export async function readLogs(
@@ -94,9 +97,12 @@ export class FileReading {
     const sizes = files.map(({ name }) => disk.identify?.(name)?.size ?? 0);
     const whole = sizes.reduce((sum, size) => sum + size, 0);
     let before = 0;
+    // Each report copies the list of logs, so of many small files only some are reported.
+    const filesPerReport = Math.ceil(files.length / maxReports);
     for (const [index, file] of files.entries()) {
       const size = sizes[index] ?? 0;
       await this.addFile(file, (bytes, growing) => {
+        if (index % filesPerReport !== 0 && size < whole / maxReports) return;
         const done = formatBytes(before + Math.min(bytes, size));
         const readTo = l10n.t('{0} of {1} read', done, formatBytes(whole));
         const logs = growing === undefined ? [...this.logs] : [...this.logs, growing];
@@ -159,7 +165,8 @@ export class FileReading {
     const fileName = path.relative(this.folder, file.name);
     // An error comes again when the file is read for its events.
     const readClient = async () => readClientLog(this.disk.stored(file.name), { signal, progress });
-    const client = await readClient().catch(() => undefined);
+    const isAuditLog = this.disk.firehoseObjects.has(file.name);
+    const client = isAuditLog ? undefined : await readClient().catch(() => undefined);
     if (client !== undefined) {
       const { log, isCompressed } = client;
       this.clients.push({ log, name: fileName, origin, isCompressed });
@@ -186,9 +193,7 @@ export class FileReading {
 
   /** Views of a log as text show its notes. They mark stray text themselves, if the log has it. */
   private attachNotes(): void {
-    const byFile = new Map<string | undefined, Note[]>();
-    for (const note of this.notes.all)
-      byFile.set(note.file, [...(byFile.get(note.file) ?? []), note]);
+    const byFile = groupedBy(this.notes.all, ({ file }) => file);
     this.logs = this.logs.map((log) => {
       if (log.input === undefined) return log;
       const marked = unclearParts(log).map(({ sentence }) => sentence);

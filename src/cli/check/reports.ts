@@ -6,7 +6,7 @@ import { formatHex } from '../../log/text/exactNumber';
 import { countedOrNone } from '../../log/text/quantities';
 import { printable } from '../../log/text/printable';
 import { styled } from '../colours';
-import type { FileResult } from '../../answers/input/inputNotes';
+import type { FileResult } from '../../answers/input/fileTally';
 import { shownName } from '../../answers/note';
 import type { Io } from '../io';
 import { wrapped } from '../terminalText';

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import * as path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Disk } from '../../answers/input/disk';
-import { strayTextMessage, type FileResult } from '../../answers/input/inputNotes';
+import { strayTextMessage, type FileResult } from '../../answers/input/fileTally';
 import type { EventOrigin, EventSource } from '../../log/export/exportedEvent';
 import { formatHex } from '../../log/text/exactNumber';
 import { printable } from '../../log/text/printable';

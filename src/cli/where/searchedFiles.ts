@@ -37,21 +37,19 @@ export class SearchedFiles {
     private readonly showsWho: boolean,
   ) {
     this.nothing = new NothingFound(search);
-    const select = this.select.bind(this);
-    this.files = files.map((file) => ({
-      ...file,
-      async *batches() {
-        let first = 0;
-        const hsmOf = (row: number) => file.hsmOf?.(first + row);
-        for await (const batch of file.batches()) {
-          yield select(
-            batch,
-            asksForGuess(search) ? { hsmOf, formerNames: file.formerNames?.() } : {},
-          );
-          first += batch.length;
-        }
-      },
-    }));
+    this.files = files.map((file) => ({ ...file, batches: () => this.read(file) }));
+  }
+
+  private async *read(file: ReplayedFile): AsyncIterable<Batch> {
+    let first = 0;
+    const hsmOf = (row: number) => file.hsmOf?.(first + row);
+    for await (const batch of file.batches()) {
+      const replayed = asksForGuess(this.search)
+        ? { hsmOf, formerNames: file.formerNames?.() }
+        : {};
+      yield this.select(batch, replayed);
+      first += batch.length;
+    }
   }
 
   /**

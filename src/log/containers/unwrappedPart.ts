@@ -59,7 +59,12 @@ export function unwrappedPart({ events, ...others }: Unwrapped, series?: LogSeri
   const streamAt = (row: number) => streams.at(streams.names.length > 1 ? texts.textOf(row) : 0);
   const hasStreams = streams.names.some((stream) => stream !== undefined);
   const log = hasStreams ? enterStreams(texts.log, streamAt) : texts.log;
-  const placeOf = placesOf(texts, places, clusters, events[0]?.record ?? 0);
+  const firstRecord = events[0]?.record ?? 0;
+  const isOnlyNumbered =
+    clusters.names.length === 1 && places.every((value) => value === 0) && texts.isOneToOne;
+  const placeOf = isOnlyNumbered
+    ? numberRecords(firstRecord, clusters.at(0))
+    : placesOf(texts, places, clusters, firstRecord);
   const rowAfter = (offset: number): number =>
     lastNotAbove(log.length, (row) => placeOf(row).offset ?? -1, offset) + 1;
   const strayTexts = others.foreign.map(({ place, text, ...origin }) => ({
@@ -95,6 +100,11 @@ function placesOf(
     const { offset, length, line } = placeIn(places, text) ?? {};
     return { offset, length, line, record: firstRecord + text, cluster: clusters.at(text) };
   };
+}
+
+/** Compressed records have only numbers, so nothing needs to be kept for each. */
+function numberRecords(first: number, cluster: string | undefined): (row: number) => EventPlace {
+  return (row) => ({ record: first + row, cluster });
 }
 
 /**

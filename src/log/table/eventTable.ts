@@ -1,3 +1,4 @@
+import { appendCompactly } from '../maps';
 import { lastAtOrBefore, lastNotAbove } from '../ordering/binarySearch';
 import { exactNumber, type ExactNumber } from '../text/exactNumber';
 import { details, Has, type Detail, type Shape, type ShapeFacts } from '../scan/shape';
@@ -5,32 +6,34 @@ import { TablePiece } from '../scan/tablePiece';
 
 export const Kind = { audit: 0, certificate: 1 } as const;
 
+const noRows = { from: 0, to: 0 };
+
 /**
  * A columnar index of a log: one row per event in text order, with no per-event objects or strings.
  * It is a list of pieces of a few thousand rows each, appended during indexing.
  */
 export class EventTable {
-  private readonly pieces: TablePiece[] = [];
+  private pieces: TablePiece[] = [];
   /** The first row of each piece, followed by the row count. */
-  private readonly firsts: number[] = [0];
+  private firsts: number[] = [0];
   // The last piece used, cached because access is mostly sequential.
   private piece: TablePiece | undefined;
   private first = 0;
   private last = -1;
   /** The last run of rows without a time that `timedRow` has passed. */
-  private untimed = { from: 0, to: 0 };
+  private untimed = noRows;
 
   /** Appends the first `rows` rows of a piece. */
   add(piece: TablePiece, rows = piece.rows): void {
     if (rows === 0) return;
-    this.pieces.push(piece);
-    this.firsts.push(this.length + rows);
+    this.pieces = appendCompactly(this.pieces, piece);
+    this.firsts = appendCompactly(this.firsts, this.length + rows);
   }
 
   /** Appends the rows of a table whose text begins at this offset and line. */
   addMoved(table: EventTable, offset: number, line: number): void {
     for (const { piece, rows } of table.parts())
-      this.add(TablePiece.moved(piece, offset, line), rows);
+      this.add(offset === 0 && line === 0 ? piece : TablePiece.moved(piece, offset, line), rows);
   }
 
   /** The pieces, each with the number of its rows that belong to this table. */

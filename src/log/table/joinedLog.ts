@@ -64,10 +64,19 @@ export class JoinedTexts {
     }
     flush();
     this.bytes = new ChainedBytes(joined);
-    // The scanner leaves an event without a line end to the decoder, as it may be cut. One in a run is whole.
-    const isWhole = typeof texts.at(-1) === 'object';
+    // The scanner leaves an event without a line end to the decoder, which is far slower.
+    const last = texts.at(-1) ?? '';
+    const isWhole =
+      typeof last === 'object' || (last.startsWith('Time') && /[\w)]/.test(last.slice(-1)));
     const scanned = isWhole ? new ChainedBytes(joined.followedBy('\n')) : this.bytes;
     this.log = new AuditLog(joined, indexBytes(scanned, length + Number(isWhole), { series }));
+  }
+
+  /** Whether each text is one event. */
+  get isOneToOne(): boolean {
+    return (
+      this.count === this.log.length && this.starts.every((_, row) => this.textOf(row) === row)
+    );
   }
 
   /** The index of the text that contains a row's event. */

@@ -1,3 +1,4 @@
+import { appendCompactly } from '../maps';
 import { lastAtOrBefore } from '../ordering/binarySearch';
 import type { LogText } from './logText';
 
@@ -5,13 +6,13 @@ import type { LogText } from './logText';
 export class ChainedText implements LogText {
   length = 0;
   private texts: LogText[] = [];
-  private readonly starts: number[] = [];
+  private starts: number[] = [];
   private whole: string | undefined;
 
   add(text: LogText): void {
     this.whole = undefined;
-    this.texts.push(text);
-    this.starts.push(this.length);
+    this.texts = appendCompactly(this.texts, text);
+    this.starts = appendCompactly(this.starts, this.length);
     this.length += text.length;
   }
 

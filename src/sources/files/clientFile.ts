@@ -25,7 +25,9 @@ export async function readClientLog(
 ): Promise<{ log: ClientLog; isCompressed: boolean; notes: readonly string[] } | undefined> {
   // Peeking would consume a pipe's bytes.
   if (typeof stored === 'string' && !statSync(stored).isFile()) return undefined;
-  const open = (): Promise<OpenedLog> => openLog(stored, { signal, isOtherLog: beginsClientLog });
+  // Either settles what the file is, so its container need not be detected.
+  const isOtherLog = (head: string): boolean => hasEvents(head) || beginsClientLog(head);
+  const open = (): Promise<OpenedLog> => openLog(stored, { signal, isOtherLog });
   const opened = await open();
   try {
     const isClient = await isClientLog(opened, { open });

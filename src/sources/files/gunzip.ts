@@ -1,5 +1,13 @@
 import { Readable } from 'node:stream';
-import { gunzipSync, constants, crc32, createInflateRaw, type InflateRaw } from 'node:zlib';
+import { setImmediate } from 'node:timers/promises';
+import {
+  gunzipSync,
+  inflateRawSync,
+  constants,
+  crc32,
+  createInflateRaw,
+  type InflateRaw,
+} from 'node:zlib';
 import type { Damage } from '../../log/containers/notes/describeDamage';
 import { ByteQueue } from './byteQueue';
 
@@ -66,6 +74,7 @@ export async function* gunzipped(
 ): AsyncGenerator<Uint8Array, void, undefined> {
   const start = input.offset;
   let unpacked = 0;
+  let pausedAt = 0;
   const isTooMuch = (): boolean =>
     unpacked > limits.size ||
     (unpacked > limits.ratioFrom && unpacked > limits.ratio * (input.offset - start));
@@ -89,6 +98,10 @@ export async function* gunzipped(
         yield lineEnd;
       }
       isReported = member.damage === 'gzip';
+      // Short members are inflated on this thread, which must stay responsive.
+      if (unpacked + input.offset - pausedAt < outputBytesOnce) continue;
+      pausedAt = unpacked + input.offset;
+      await setImmediate();
     }
   } finally {
     await input.close();
@@ -178,6 +191,14 @@ class Member {
 
   /** Yields the decompressed data, and sets `damage` on failure. */
   async *chunks(): AsyncGenerator<Uint8Array, void, undefined> {
+    const short = inflateShortMember(await this.input.some(inputBytes));
+    if (short !== undefined) {
+      this.input.take(short.engine.bytesWritten);
+      this.count(short.buffer);
+      // A copy, so that a few events do not keep zlib's whole buffer in memory.
+      yield new Uint8Array(short.buffer);
+      return this.readTrailer();
+    }
     this.dataStart = this.input.offset;
     const isLarge = this.isFirst && this.input.buffered(Infinity).length > large.fileBytes;
     const step =
@@ -283,6 +304,25 @@ class Member {
       inflater.close();
       await input.close();
     }
+  }
+}
+
+/** What zlib returns with the option `info`. */
+export interface ZlibResult {
+  readonly buffer: Buffer;
+  readonly engine: InflateRaw;
+}
+
+/**
+ * Firehose writes a member for every few events, and setting up a stream costs far more than inflating them.
+ * @returns undefined if the member is longer than these bytes, or damaged
+ */
+function inflateShortMember(bytes: Uint8Array): ZlibResult | undefined {
+  try {
+    const options = { info: true, maxOutputLength: outputBytes };
+    return inflateRawSync(bytes, options) as unknown as ZlibResult;
+  } catch {
+    return undefined;
   }
 }
 

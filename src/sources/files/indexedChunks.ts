@@ -2,7 +2,7 @@ import { joined } from '../../log/containers/records/byteText';
 import { lastCertainStart } from '../../log/scan/certainStart';
 import { MemoryBytes } from '../../log/scan/logBytes';
 import { AuditLog } from '../../log/table/auditLog';
-import { indexBytes, LogSeries } from '../../log/table/indexLog';
+import { indexBytes, type LogSeries } from '../../log/table/indexLog';
 import { rawPart, type LogPart } from '../../log/table/logPart';
 import { FileText } from './fileText';
 
@@ -18,9 +18,9 @@ export async function* indexedChunks(
   chunks: AsyncIterable<Uint8Array>,
   isLive: boolean,
   begin: number | undefined,
+  series: LogSeries,
 ): AsyncGenerator<LogPart, void, undefined> {
   const least = isLive ? 1 : partSize;
-  const series = new LogSeries();
   let held: Uint8Array[] = [];
   let length = 0;
   let wanted = least;

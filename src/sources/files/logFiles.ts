@@ -37,15 +37,17 @@ const maxManifestBytes = 1 << 26;
  * itself, so that reading it reports the error. An archive is a folder, and is yielded too if it has a fault.
  * @param beside all paths given, since a shell expands `FOLDER/*` to every file of an evidence
  * export
+ * @param isKnownLog spares a file in a folder the tests for archives and rules
  */
 export async function* logFiles(
   given: string,
   beside: readonly string[] = [],
   archives = new Archives(),
+  isKnownLog: (file: string) => boolean = () => false,
 ): AsyncGenerator<string, void, undefined> {
   if (await isBesideEvidence(given, beside, archives)) return;
   let isEmpty = true;
-  for await (const file of filesOf(given, new Set(), archives)) {
+  for await (const file of filesOf(given, new Set(), archives, isKnownLog)) {
     isEmpty = false;
     yield file;
   }
@@ -57,6 +59,7 @@ async function* filesOf(
   given: string,
   seen: Set<string>,
   archives: Archives,
+  isKnownLog: (file: string) => boolean,
 ): AsyncGenerator<string, void, undefined> {
   const names = given === '-' ? undefined : await namesIn(given, archives);
   if (names === undefined) {
@@ -70,7 +73,10 @@ async function* filesOf(
   seen.add(real);
   const besides = (await isEvidence(given, names, archives)) ? besidesEvidence : [];
   for (const name of names.sort()) {
-    if (!besides.includes(name)) yield* filesOf(path.join(given, name), seen, archives);
+    if (besides.includes(name)) continue;
+    const file = path.join(given, name);
+    if (isKnownLog(file)) yield file;
+    else yield* filesOf(file, seen, archives, isKnownLog);
   }
 }
 

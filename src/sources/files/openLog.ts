@@ -12,6 +12,7 @@ import {
 import { ReadResult, type Unwrapped } from '../../log/containers/notes/readResult';
 import { unsupportedFormat } from '../../log/containers/refusedFiles';
 import { unwrappedPart } from '../../log/containers/unwrappedPart';
+import type { Unwrapper } from '../../log/containers/unwrapper';
 import { LogSeries } from '../../log/table/indexLog';
 import type { LogPart } from '../../log/table/logPart';
 import { ByteQueue } from './byteQueue';
@@ -66,6 +67,8 @@ export interface OpenLogOptions {
   readonly onBytes?: ((bytes: Uint8Array) => void) | undefined;
   /** Reads on where UTF-8 turns into UTF-16, which is otherwise an error. */
   readonly isMixed?: boolean;
+  /** For a caller that reads many small files. */
+  readonly series?: LogSeries;
   /** What `-` reads. */
   readonly standardInput?: AsyncIterable<Uint8Array>;
 }
@@ -84,7 +87,7 @@ export async function openLog(
   stored: StoredFile,
   options: OpenLogOptions = {},
 ): Promise<OpenedLog> {
-  const { signal, standardInput = process.stdin } = options;
+  const { signal, standardInput = process.stdin, series = new LogSeries() } = options;
   const reading = new ReadResult();
   const path = typeof stored === 'string' ? stored : stored.path;
   // A pipe cannot be reread.
@@ -93,58 +96,77 @@ export async function openLog(
   const bytes = path === '-' ? standardInput : storedChunks(stored, signal);
   const source = options.onBytes === undefined ? bytes : observed(bytes, options.onBytes);
   const { queue, isCompressed } = await unpacked(new ByteQueue(source), reading, options, again);
-  await Promise.race([queue.peek(headLength), sleep(headMs, undefined, { ref: false })]);
+  const fullHead = queue.peek(headLength);
+  await (isFile ? fullHead : Promise.race([fullHead, sleep(headMs, undefined, { ref: false })]));
   const utf8 = await Utf8.of(queue, options.isMixed);
   const { chunks, isOriginal, mark } = utf8;
   const { head, container } = await recognise(chunks, reading, options);
   const hasPlaces = isOriginal && !isCompressed;
   const isRaw = container.name === 'raw' && isOriginal && hasBareReturns(head, true) !== true;
-  async function* readable(): AsyncGenerator<Uint8Array, void, undefined> {
-    yield head;
-    yield* chunks;
-  }
-  async function* all(): AsyncGenerator<Uint8Array, void, undefined> {
-    yield* readable();
-    signal?.throwIfAborted();
-    if (utf8.fault !== undefined) throw utf8.fault.error;
-  }
+  const decoded = { head, utf8, signal };
   const unwrapper = unwrapperOf(container, reading, {
     ...namesInPath(path),
     places: hasPlaces,
     offset: mark,
     gunzip: recordGunzip,
   });
-  async function* records(least = 1): AsyncGenerator<Unwrapped, void, undefined> {
-    let taken = 0;
-    for await (const chunk of readable()) {
-      signal?.throwIfAborted();
-      unwrapper.push(chunk);
-      if (reading.events - taken < least) continue;
-      taken = reading.events;
-      yield reading.take();
-    }
-    signal?.throwIfAborted();
-    unwrapper.end();
-    yield reading.take();
-    if (utf8.fault !== undefined) throw utf8.fault.error;
-  }
+  const records = (least = 1) => readRecords(decoded, unwrapper, reading, least);
   return {
     path,
     container: container.name,
     isCompressed,
     head,
-    text: all,
+    text: () => readText(decoded),
     mark,
     hasPlaces,
     reading,
     parts: (least) =>
-      isRaw ? indexedChunks(all(), !isFile, hasPlaces ? mark : undefined) : indexed(records(least)),
+      isRaw
+        ? indexedChunks(readText(decoded), !isFile, hasPlaces ? mark : undefined, series)
+        : indexed(records(least), series),
     records,
     close: async () => {
       await chunks.return();
       await queue.close();
     },
   };
+}
+
+interface DecodedInput {
+  /** The bytes that were already taken from `utf8`. */
+  readonly head: Uint8Array;
+  readonly utf8: Utf8;
+  readonly signal: AbortSignal | undefined;
+}
+
+/** @param throwsFault whether to end with the error that cut the input short, if any */
+async function* readText(
+  { head, utf8, signal }: DecodedInput,
+  throwsFault = true,
+): AsyncIterable<Uint8Array> {
+  yield head;
+  yield* utf8.chunks;
+  signal?.throwIfAborted();
+  if (throwsFault && utf8.fault !== undefined) throw utf8.fault.error;
+}
+
+async function* readRecords(
+  input: DecodedInput,
+  unwrapper: Unwrapper,
+  reading: ReadResult,
+  least: number,
+): AsyncGenerator<Unwrapped, void, undefined> {
+  let taken = 0;
+  for await (const chunk of readText(input, false)) {
+    input.signal?.throwIfAborted();
+    unwrapper.push(chunk);
+    if (reading.events - taken < least) continue;
+    taken = reading.events;
+    yield reading.take();
+  }
+  unwrapper.end();
+  yield reading.take();
+  if (input.utf8.fault !== undefined) throw input.utf8.fault.error;
 }
 
 async function* observed(
@@ -159,8 +181,8 @@ async function* observed(
 
 async function* indexed(
   records: AsyncIterable<Unwrapped>,
+  series: LogSeries,
 ): AsyncGenerator<LogPart, void, undefined> {
-  const series = new LogSeries();
   for await (const some of records) {
     const isEmpty = some.events.length === 0 && some.bytes === 0 && some.skipped === 0;
     if (!isEmpty || some.pages !== undefined) yield unwrappedPart(some, series);

@@ -12,6 +12,7 @@ export interface PathNames {
 
 /** The nearest part of a path that names an HSM or a cluster. What holds a whole cluster is no HSM. */
 function namingPart(file: string): string {
+  if (!/hsm|cluster/i.test(file)) return '';
   const [base = '', ...folders] = path.normalize(file).split(path.sep).reverse();
   if (hasHsmId(base) || clusterIn(base) !== undefined) return base;
   return folders.find((folder) => hasHsmId(folder) || clusterIn(folder) === folder) ?? '';

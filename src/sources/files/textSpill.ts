@@ -8,7 +8,7 @@ import { FileText } from './fileText';
 import { ScratchFile } from './scratchFile';
 
 /** A shorter text takes less memory than the objects around it. */
-const shortest = 1024;
+const shortest = 256;
 
 /** Moves log text from memory to a temporary file, to be read back on demand. */
 export class TextSpill {

@@ -1,3 +1,4 @@
+import { streamsOf } from '../../../log/table/pieceTally';
 import { hsmIdIn } from '../../../log/event/hsmId';
 import { getOrAdd, groupedBy } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
@@ -18,6 +19,8 @@ import { UnnamedHsms } from './unnamedHsms';
 
 /** How far new events may lag behind those already replayed, in µs. */
 const maxLate = 60_000_000;
+
+const shortLogEvents = 1000;
 
 /** Detects whether a row still holds the same event. */
 function rowFingerprint({ table }: RecordLog, row: number): string {
@@ -84,8 +87,10 @@ export class Replay implements EventVisitor {
     const named: RecordLog[] = [];
     const isAlone = given.filter(({ isCopy }) => !isCopy).length === 1;
     for (const [number, log] of given.entries()) {
-      const unnamed = (this.unnamed[number] ??= new UnnamedHsms());
-      named.push(log.isCopy ? log : yield* unnamed.named(log, isAlone));
+      // An archive has 100,000 short logs, whose records mostly name their HSMs.
+      const isNamed = log.table.length < shortLogEvents && !streamsOf(log.table).has(undefined);
+      if (log.isCopy || isNamed) named.push(log);
+      else named.push(yield* (this.unnamed[number] ??= new UnnamedHsms()).named(log, isAlone));
     }
     const logs = yield* nameCopiedLogs(named);
     // The HSMs of a log may get other names once it has grown, or once another log has been added.

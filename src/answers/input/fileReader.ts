@@ -1,0 +1,174 @@
+import { createHash } from 'node:crypto';
+import { damageNotes } from '../../log/containers/notes/readingNotes';
+import type { ReopenedBytes } from '../../sources/files/fileBytes';
+import { namesInPath } from '../../sources/files/pathNames';
+import type { Checksum } from '../namedLog';
+import type { ClientFiles } from './clientFiles';
+import { DamagedFile, ListingPipe } from './inputErrors';
+import { pipedListing } from './pipedListing';
+import type { Listing } from '../../log/listings/listing';
+import type { OpenedLog } from '../../sources/files/openLog';
+import type { Disk, RawInput, FileIdentity } from './disk';
+import { assertMemory } from './memory';
+import { ChangedEncoding, utf16Start } from '../../sources/files/textEncoding';
+import { irregularEvents } from '../../log/event/irregularity';
+import { type Batch, EventBatch } from './eventBatch';
+import type { LogPart } from '../../log/table/logPart';
+import { FileVersion } from './fileVersion';
+import { skipCheckpoint, skipReport, unlessEventless } from './folderFiles';
+import { headLength } from '../../log/containers/containers';
+
+/** Records of a container are indexed this many at a time, unless they arrive through a pipe. */
+const minBatchEvents = 256;
+
+export type Batches = AsyncIterable<Batch> | Iterable<Batch>;
+
+export interface FileReaderOptions {
+  readonly otherwise?: string | undefined;
+  readonly identity: FileIdentity | undefined;
+  readonly clients: ClientFiles | undefined;
+  readonly isInFolder: boolean;
+  /** Takes a listing that arrives through a pipe, and says whether it is to be read as a log too. */
+  readonly onPiped?: ((file: string, listing: Listing) => boolean) | undefined;
+}
+
+/** Reads one file or pipe as batches, in whichever form it has. An archive has 100,000 of these, so it keeps little. */
+export class FileReader {
+  readonly isOnce: boolean;
+  readonly version: FileVersion;
+  private onBytes: ((bytes: Uint8Array) => void) | undefined;
+  private checksum: (() => Checksum) | undefined;
+  private wasOpened = false;
+  private kept:
+    | { readonly bytes: ReopenedBytes; readonly batches: readonly EventBatch[] }
+    | undefined;
+
+  constructor(
+    private readonly file: string,
+    private readonly disk: Disk,
+    private readonly options: FileReaderOptions,
+  ) {
+    this.isOnce = file === '-' || options.identity?.isPipe === true;
+    this.version = new FileVersion(file, options.identity, disk, this);
+  }
+
+  /** See `LogFile.batches`. */
+  batches(maxKept = 0): Batches {
+    if (this.isOnce) return this.readStream();
+    if (this.kept !== undefined) return reopened(this.kept.bytes, this.kept.batches);
+    // What an earlier pass has learned must apply to this one.
+    if (this.wasOpened) this.version.assertSameFile();
+    this.wasOpened = true;
+    const read = (): Batches => this.readFromDisk(maxKept);
+    return this.options.isInFolder ? unlessEventless(this.file, this.disk, read) : read();
+  }
+
+  /** See `LogFile.beginChecksum`. */
+  beginChecksum(): () => Checksum {
+    const hash = createHash('sha256');
+    let bytes = 0;
+    this.onBytes = (chunk) => {
+      hash.update(chunk);
+      bytes += chunk.length;
+    };
+    return (this.checksum = () => ({ bytes, sha256: hash.copy().digest('hex') }));
+  }
+
+  readFromDisk(maxKept = 0): Batches {
+    const part = this.disk.readFirehoseObject?.(this.file);
+    if (part !== undefined) {
+      this.version.wasRead();
+      return [this.createBatch(part)];
+    }
+    const lines = this.options.clients?.ifLikely(this.file);
+    if (lines !== undefined) return lines;
+    const raw = this.disk.openRaw(this.file);
+    return raw === undefined ? this.readStream() : this.readInPlace(raw, maxKept);
+  }
+
+  private createBatch(part: LogPart): EventBatch {
+    assertMemory();
+    const { stream = this.options.otherwise, cluster } = namesInPath(this.file);
+    return new EventBatch(part, { file: this.file, stream, cluster });
+  }
+
+  private async *readInPlace(raw: RawInput, maxKept: number): AsyncIterable<EventBatch> {
+    if (this.options.isInFolder) skipRawReport(raw);
+    const batches: EventBatch[] = [];
+    let events = 0;
+    let utf16Offset: number | undefined;
+    for await (const part of raw.parts()) {
+      const batch = this.createBatch(part);
+      events += batch.length;
+      if (events <= maxKept) batches.push(batch);
+      yield batch;
+      utf16Offset ??= otherEncodingIn(part);
+    }
+    this.version.wasRead(raw.bytes.size);
+    if (utf16Offset !== undefined)
+      throw new DamagedFile([new ChangedEncoding(utf16Offset).message]);
+    // A small file is one part, which would keep its text in memory too.
+    if (batches.length > 1 && events <= maxKept) this.kept = { bytes: raw.bytes, batches };
+  }
+
+  private async *readStream(): AsyncIterable<Batch> {
+    const { isOnce, options } = this;
+    const opened = await this.open();
+    try {
+      skipCheckpoint(opened.head);
+      if (options.isInFolder) skipReport(opened.head);
+      const lines = await options.clients?.batches(opened, isOnce);
+      if (lines !== undefined) {
+        yield* lines;
+        return;
+      }
+      for await (const part of opened.parts(isOnce ? 1 : minBatchEvents))
+        yield this.createBatch(part);
+      this.version.wasRead();
+      const { reading, isCompressed } = opened;
+      if (reading.damages.size > 0)
+        throw new DamagedFile(damageNotes(reading), [...reading.damages.keys()], isCompressed);
+    } finally {
+      if (!isOnce) await opened.close();
+    }
+  }
+
+  /** @throws ListingPipe if a pipe holds a listing that is not to be read as a client log too */
+  private async open(): Promise<OpenedLog> {
+    const { onPiped } = this.options;
+    const opened = await this.disk.open(this.file, { onBytes: this.onBytes });
+    if (!this.isOnce || onPiped === undefined) return opened;
+    const { listing, again } = await pipedListing(opened);
+    if (listing && !onPiped(this.file, { ...listing, sha256: this.checksum?.().sha256 }))
+      throw new ListingPipe();
+    return again;
+  }
+}
+
+function skipRawReport({ bytes }: RawInput): void {
+  try {
+    skipReport(bytes.head(headLength));
+  } catch (error) {
+    bytes.close();
+    throw error;
+  }
+}
+
+/** Yields batches that are already indexed. The file is open meanwhile, so that it survives rotation. */
+function* reopened(bytes: ReopenedBytes, batches: readonly EventBatch[]): Iterable<EventBatch> {
+  try {
+    bytes.reopen();
+    yield* batches;
+  } finally {
+    bytes.close();
+  }
+}
+
+/** The offset at which a file switches to UTF-16, as happens when PowerShell appends to it. */
+function otherEncodingIn({ log, placeOf }: LogPart): number | undefined {
+  for (const { row } of irregularEvents(log.table)) {
+    const at = utf16Start(log.eventText(row));
+    if (at !== undefined) return (placeOf(row).offset ?? 0) + at;
+  }
+  return undefined;
+}
