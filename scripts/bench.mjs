@@ -35,6 +35,11 @@ const benches = [
     what: 'that cluster with tabs, CRLF and both layouts beside spaces',
     bundles: true,
   },
+  {
+    name: 'smallFiles',
+    what: '30,000 files from Firehose beside the same records in three',
+    bundles: true,
+  },
   { name: 'archives', what: 'zip, tar and tgz beside the same logs as .gz files', bundles: true },
   { name: 'tokenise', what: "the grammar beside VS Code's `log` grammar" },
   { name: 'hover', what: 'the hover on every kind of field' },
