@@ -1,7 +1,8 @@
 /** Compares a verdict with a baseline. */
 import * as l10n from '@vscode/l10n';
 import { type Finding, isOpen } from '../../cluster/findings/detect/finding';
-import { coversOf, newsSince } from '../../cluster/findings/incidents/coverage';
+import { coversOf } from '../../cluster/findings/incidents/coverage';
+import { newsSince } from '../../cluster/findings/incidents/news';
 import {
   expiredReportOf,
   isCovered,

@@ -57,39 +57,46 @@ export function* eventFaults(record: ClusterRecord): Steps<readonly Fault[]> {
     const key = [kind, label, hsm, opcode, dayOf(time)].join('\n');
     getOrAdd(faults, key, () => ({ ...fault, count: 0 })).count++;
   };
-  /** Has the shapes of all commands. */
-  const defects = new Map<Shape, Defect | undefined>();
-  for (const [number, log] of record.logs.entries()) {
-    if (log.isCopy) continue;
-    const { table } = log;
-    let first = 0;
-    for (const { piece, rows } of table.parts()) {
-      const { kinds, times } = tallyOf(piece, rows);
-      for (const { shape } of kinds)
-        if (!defects.has(shape) && isCommand(shape.facts))
-          defects.set(shape, defectOf(shape.facts));
-      const hasAny = times.withoutTime > 0 || kinds.some(({ shape }) => defects.get(shape));
-      for (let at = 0, row = first; hasAny && at < rows; at++, row++) {
-        const shape = piece.vocabulary.shape(piece.shapes[at] ?? 0);
-        const isUntimed = Number.isNaN(piece.times[at]) && defects.has(shape);
-        if (isUntimed ? row === 0 && isCutHarmless(log, record) : !defects.get(shape)) continue;
-        const defect = defects.get(shape) ?? { kind: 'no-time', label: 'Time' };
-        const timed = table.timedRow(row);
-        const time = record.timeOf(placeOf(number, timed < 0 ? row + 1 : timed));
-        const { opcode } = shape.facts;
-        const event = placeOf(number, row);
-        add({ ...defect, hsm: hsmOf(log, row), opcode, event, time: time || undefined });
-      }
-      first += rows;
-      yield;
-    }
-  }
+  for (const [logIndex, log] of record.logs.entries())
+    if (!log.isCopy) yield* scanLog(record, log, logIndex, add);
   for (const { name: hsm, renumbered, isMixed } of record.hsms) {
     for (const { place: event, time } of renumbered) add({ kind: 'renumbered', hsm, event, time });
     if (isMixed) add({ kind: hsmIdIn(hsm) === hsm ? 'renumbered' : 'mixed-hsms', hsm });
   }
   for (const hsm of hsmsWithoutKnownOpcodes(record)) add({ kind: 'unknown-opcodes', hsm });
   return [...faults.values()];
+}
+
+/** Reports each event of a log that has a defect or no time. Pieces whose tally shows neither are skipped. */
+function* scanLog(
+  record: ClusterRecord,
+  log: RecordLog,
+  logIndex: number,
+  add: (fault: Fault) => void,
+): Steps<void> {
+  /** Has an entry for every shape that is a command, also if it has no defect. */
+  const defects = new Map<Shape, Defect | undefined>();
+  const { table } = log;
+  let first = 0;
+  for (const { piece, rows } of table.parts()) {
+    const { kinds, times } = tallyOf(piece, rows);
+    for (const { shape } of kinds)
+      if (!defects.has(shape) && isCommand(shape.facts)) defects.set(shape, defectOf(shape.facts));
+    const hasAny = times.withoutTime > 0 || kinds.some(({ shape }) => defects.get(shape));
+    for (let at = 0, row = first; hasAny && at < rows; at++, row++) {
+      const shape = piece.vocabulary.shape(piece.shapes[at] ?? 0);
+      const isUntimed = Number.isNaN(piece.times[at]) && defects.has(shape);
+      if (isUntimed ? row === 0 && isCutHarmless(log, record) : !defects.get(shape)) continue;
+      const defect = defects.get(shape) ?? { kind: 'no-time', label: 'Time' };
+      const timed = table.timedRow(row);
+      const time = record.timeOf(placeOf(logIndex, timed < 0 ? row + 1 : timed));
+      const { opcode } = shape.facts;
+      const event = placeOf(logIndex, row);
+      add({ ...defect, hsm: hsmOf(log, row), opcode, event, time: time || undefined });
+    }
+    first += rows;
+    yield;
+  }
 }
 
 /** Whether a log's cut first event hides nothing: its HSM has no earlier event, or another log spans it. */

@@ -1,8 +1,16 @@
-import { addTo } from '../../../log/maps';
+import { addTo, getOrAdd } from '../../../log/maps';
 import { atOnce, type Steps } from '../../../log/slices';
+import type { Place } from '../../record/recordLog';
 import { idOf } from '../activity/keyWords';
 import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
-import { actsOf, involvedIn, isState, timeOf, type Finding } from '../detect/finding';
+import {
+  actsOf,
+  involvedIn,
+  isState,
+  timeOf,
+  type Finding,
+  type Involvement,
+} from '../detect/finding';
 import { isSerious, type Thresholds } from '../rules/rule';
 import { distinct, endOf, visitInSteps } from '../series';
 
@@ -24,80 +32,123 @@ export function* linkFindings(
   { occasionPause: pause }: Thresholds,
   closeness: Closeness = 'related',
 ): Steps<[Finding, ...Finding[]][]> {
-  const parents = findings.map((_, index) => index);
-  const rootOf = (index: number): number => {
+  const causes = new Set(distinct(findings.map(({ causedBy }) => causedBy)));
+  const linker = new Linker(pause, closeness, causes);
+  yield* visitInSteps(findings, (finding) => linker.add(finding), 64);
+  const groups = new Map<number, [Finding, ...Finding[]]>();
+  yield* visitInSteps(findings, (finding, index) => addTo(groups, linker.rootOf(index), finding));
+  return [...groups.values()];
+}
+
+/** Links each finding to earlier ones, in a union-find structure over their indexes. */
+class Linker {
+  private readonly parents: number[] = [];
+  /** By login, user, key, HSM or cause: the findings that a later one would join, and until when. */
+  private readonly waiting = new Map<string, { index: number; until: number }[]>();
+  private readonly firstByAnchor = new Map<string, number>();
+  /** The finding that is being added: its index, and when it began and ended in Unix µs. */
+  private current = { index: 0, time: 0, last: 0 };
+
+  constructor(
+    private readonly pause: number,
+    private readonly closeness: Closeness,
+    private readonly causes: ReadonlySet<Place>,
+  ) {}
+
+  rootOf(index: number): number {
+    const { parents } = this;
     let at = index;
     while (parents[at] !== at) at = parents[at] = parents[parents[at] ?? 0] ?? 0;
     return at;
-  };
-  /** By login, user, key, HSM or cause: the findings that a later one would join, and until when. */
-  const waiting = new Map<string, { readonly index: number; readonly until: number }[]>();
-  const firstObserved = new Map<string, number>();
-  const causes = new Set(distinct(findings.map(({ causedBy }) => causedBy)));
-  const [isNamed, isNear] = [closeness === 'named', closeness === 'near'];
-  const link = (finding: Finding, index: number): void => {
-    const { anchor, joins, cause, causedBy, began, rows, activity, question } = finding;
-    const time = timeOf(finding);
-    if (anchor !== undefined) {
-      const subject = `${finding.rule.id} ${anchor.subject}`;
-      parents[index] = firstObserved.get(subject) ?? index;
-      if (!firstObserved.has(subject)) firstObserved.set(subject, index);
-    }
+  }
+
+  add(finding: Finding): void {
+    const { anchor, joins, began, rows, rule, activity } = finding;
+    const index = this.parents.length;
+    const anchorKey = anchor && `${rule.id} ${anchor.subject}`;
+    this.parents.push(anchorKey ? getOrAdd(this.firstByAnchor, anchorKey, () => index) : index);
     if (joins === 'none' || (isState(finding) && began === undefined)) return;
+    const time = timeOf(finding);
     const last = isState(finding) || joins === 'start' ? time : endOf(rows);
-    const join = (subject: string): void => {
-      const near = waiting.get(subject)?.filter(({ until }) => until >= time) ?? [];
-      for (const other of near) parents[rootOf(other.index)] = rootOf(index);
-      // They are one group now, so only the one that can be joined longest is kept.
-      if (near.length > 0)
-        waiting.set(subject, [
-          near.reduce((one, other) => (other.until > one.until ? other : one)),
-        ]);
-      else waiting.delete(subject);
-    };
-    const share = (subject: string, until = last + pause, partner = subject): void => {
-      join(partner);
-      addTo(waiting, subject, { index, until });
-    };
-    /** Two findings meet on a subject only if it is the main one of either. */
-    const meet = (subject: string, isMain: boolean): void => {
-      if (isMain) join(`on ${subject}`);
-      share(`${isMain ? 'about' : 'on'} ${subject}`, last + pause, `about ${subject}`);
-    };
-    const { logins, users, keys, hsms } = involvedIn(finding);
-    for (const { event } of logins) share(`login ${event}`, Infinity);
-    const hasFailed = activity?.verb === 'fail';
-    const acts = actsOf(finding);
-    const changes = isNear || hasFailed ? [] : actionsIn(rows).filter(({ verb }) => verb);
-    if (cause !== undefined) share(`cause ${cause.key}`, cause.until + pause);
-    for (const event of [causedBy, ...[...acts, ...changes].map((act) => act.event)])
-      if (event !== undefined && causes.has(event)) share(`command ${event}`, Infinity);
+    this.current = { index, time, last };
+    const involved = involvedIn(finding);
+    const isNear = this.closeness === 'near';
+    const commands = isNear || activity?.verb === 'fail' ? [] : actionsIn(rows);
+    const changes = commands.filter(({ verb }) => verb);
+    for (const { event } of involved.logins) this.share(`login ${event}`, Infinity);
+    this.linkByCause(finding, changes);
+    if (!isNear) this.linkChangeToUse(finding, involved, changes);
+    if (this.closeness !== 'named') this.linkBySubject(finding, involved, changes);
+  }
+
+  private linkByCause(finding: Finding, changes: ActionRow[]): void {
+    const { cause, causedBy } = finding;
+    if (cause !== undefined) this.share(`cause ${cause.key}`, cause.until + this.pause);
+    for (const event of [causedBy, ...[...actsOf(finding), ...changes].map((act) => act.event)])
+      if (event !== undefined && this.causes.has(event)) this.share(`command ${event}`, Infinity);
+  }
+
+  /** Links a change to an account or key with the findings that use it. */
+  private linkChangeToUse(finding: Finding, { users, keys }: Involvement, changes: ActionRow[]) {
+    const { index, time, last } = this.current;
+    const isNamed = this.closeness === 'named';
     const accounts = distinct(changes.map(({ user }) => user));
     const edits = changes.filter(({ verb }) => verb !== 'export');
     const changed = isNamed ? livesOf(edits) : edits.flatMap(({ handles }) => handles);
     const senders = accounts.length > 0 ? changes.map(({ by }) => by) : users;
     const opened = changes.flatMap((one) => (isNamed && one.isOnUserOfLogin ? [] : one.user));
-    for (const one of subjectsOf(accounts, changed)) join(`used ${one}`);
+    for (const one of subjectsOf(accounts, changed)) this.join(`used ${one}`);
     for (const one of subjectsOf(opened, changed))
-      addTo(waiting, `changed ${one}`, { index, until: last + pause });
-    // A change while refusals go on explains the login that ends them. One amid commands explains none.
-    for (const one of isNear ? [] : subjectsOf(senders, isNamed ? livesOf(actionsIn(rows)) : keys))
-      share(`used ${one}`, acts.length > 0 ? time : last, `changed ${one}`);
+      addTo(this.waiting, `changed ${one}`, { index, until: last + this.pause });
+    // A change during refusals explains the login that ends them, but a change during successful commands does not.
+    const until = actsOf(finding).length > 0 ? time : last;
+    for (const one of subjectsOf(senders, isNamed ? livesOf(actionsIn(finding.rows)) : keys))
+      this.share(`used ${one}`, until, `changed ${one}`);
+  }
 
-    // What lasts for hours would collect whatever else its sender happens to do meanwhile.
-    const [isMain, isLong] = [isNear || isSerious(finding.level), last - time > pause];
-    if (isNamed || (isLong && !isMain)) return;
-    const own = isLong && accounts.length > 0 ? accounts : users;
-    for (const one of subjectsOf(own, keys)) meet(one, isMain);
-    if (typeof activity?.subject === 'symbol') meet(activity.subject.toString(), isMain);
-    const isTrouble = hasFailed || question === 'differing' || question === 'stopped';
+  /** Links findings that involve the same user, key or HSM at about the same time. */
+  private linkBySubject(finding: Finding, involved: Involvement, changes: ActionRow[]): void {
+    const { level, activity, question, joins } = finding;
+    const isNear = this.closeness === 'near';
+    const isMain = isNear || isSerious(level);
+    // A finding that lasts for hours would collect whatever else its sender happens to do meanwhile.
+    const isLong = this.current.last - this.current.time > this.pause;
+    if (isLong && !isMain) return;
+    const accounts = isLong ? distinct(changes.map(({ user }) => user)) : [];
+    const users = accounts.length > 0 ? accounts : involved.users;
+    for (const one of subjectsOf(users, involved.keys)) this.meet(one, isMain);
+    if (typeof activity?.subject === 'symbol') this.meet(activity.subject.toString(), isMain);
+    const isTrouble =
+      activity?.verb === 'fail' || question === 'differing' || question === 'stopped';
     if (isNear || isTrouble || joins === 'hsm')
-      for (const hsm of hsms) meet(`hsm ${hsm}`, joins === 'hsm');
-  };
-  yield* visitInSteps(findings, link, 64);
-  const groups = new Map<number, [Finding, ...Finding[]]>();
-  yield* visitInSteps(findings, (finding, index) => addTo(groups, rootOf(index), finding));
-  return [...groups.values()];
+      for (const hsm of involved.hsms) this.meet(`hsm ${hsm}`, joins === 'hsm');
+  }
+
+  /** Joins the findings that are still waiting on a subject. */
+  private join(subject: string): void {
+    const { index, time } = this.current;
+    const near = this.waiting.get(subject)?.filter(({ until }) => until >= time) ?? [];
+    for (const other of near) this.parents[this.rootOf(other.index)] = this.rootOf(index);
+    // They are one group now, so only the one that can be joined longest is kept.
+    if (near.length > 0)
+      this.waiting.set(subject, [
+        near.reduce((one, other) => (other.until > one.until ? other : one)),
+      ]);
+    else this.waiting.delete(subject);
+  }
+
+  /** Joins the findings that wait on `partner`, then waits on `subject` for later ones. */
+  private share(subject: string, until: number, partner = subject): void {
+    this.join(partner);
+    addTo(this.waiting, subject, { index: this.current.index, until });
+  }
+
+  /** Like `share`, but links two findings only if the subject is the main one of either. */
+  private meet(subject: string, isMain: boolean): void {
+    if (isMain) this.join(`on ${subject}`);
+    const until = this.current.last + this.pause;
+    this.share(`${isMain ? 'about' : 'on'} ${subject}`, until, `about ${subject}`);
+  }
 }
 
 /** Whether two findings have a link that a headline may claim. */

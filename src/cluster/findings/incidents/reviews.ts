@@ -6,7 +6,8 @@ import { isState, laterRowsOf, timeOf, type Finding } from '../detect/finding';
 import { withItem } from '../rules/editRules';
 import { byLevel, isSerious, timeOfId, type Covers, type Review } from '../rules/rule';
 import { distinct, endOf, startOf } from '../series';
-import { coversOf, eventTimesOf, isOfRefusals, newsSince } from './coverage';
+import { coversOf, eventTimesOf, isOfRefusals } from './coverage';
+import { newsSince } from './news';
 import { possibleIdsOf } from './formerIds';
 import { idAfter, latestOf } from './incidentIds';
 

@@ -84,41 +84,40 @@ export const bursts: Detector<ActionRow> = {
   rules: ['burst'],
   needs: ['whole log'],
   *find(context) {
-    const {
-      burstWindow: window,
-      burstKeys,
-      burstUsers,
-      burstFactor: factor,
-      creationFactor,
-    } = context.thresholds;
-    for (const activity of context.activities) {
-      const { verb, object, times } = activity;
-      const isOnKeys = object === 'persistent keys';
-      const isMild = !isHarmful(activity);
-      if (isMild && !isOnKeys) continue;
-      // Creating keys is harmless until it fills an HSM.
-      const least = isOnKeys ? burstKeys * (verb === 'create' ? creationFactor : 1) : burstUsers;
-      const targets = yield* targetsOf(activity);
-      let before = -Infinity;
-      for (const surge of yield* surgesOf(times, targets, { window, least, factor }, context)) {
-        const isUsual = surge.laterDays > 0;
-        // `firstOccasions` reports the first time, either as the start of a routine or as rare work.
-        if (surge.peak === 0 && (isUsual || isMild)) continue;
-        if (isUsual && (isMild || context.isEarly(times[surge.from] ?? 0))) continue;
-        if (verb !== 'export' && context.isSetUp(times[surge.to - 1] ?? 0)) continue;
-        const more = moreOf('burst', activity, surge, isOnKeys ? 'keys' : 'users', window, context);
-        // A migration goes on for days, so only its first day keeps its level.
-        const isSequel =
-          isOnKeys &&
-          verb !== 'export' &&
-          verb !== 'delete' &&
-          startOf(more.rows) - before < migrationPause;
-        before = startOf(more.rows);
-        yield { ...more, lowered: [isSequel && 'repeat', isMild && 'harmless'] };
-      }
-    }
+    for (const activity of context.activities)
+      if (isHarmful(activity) || activity.object === 'persistent keys')
+        yield* findBursts(activity, context);
   },
 };
+
+function* findBursts(activity: Activity, context: AuditContext): Search<More> {
+  const { burstWindow: window, burstKeys, burstUsers, creationFactor } = context.thresholds;
+  const { verb, object, times } = activity;
+  const isOnKeys = object === 'persistent keys';
+  // Creating keys is harmless until it fills an HSM.
+  const least = isOnKeys ? burstKeys * (verb === 'create' ? creationFactor : 1) : burstUsers;
+  const limits = { window, least, factor: context.thresholds.burstFactor };
+  const mayBeMigration = isOnKeys && verb !== 'export' && verb !== 'delete';
+  let before = -Infinity;
+  for (const surge of yield* surgesOf(times, yield* targetsOf(activity), limits, context)) {
+    if (!isBurst(surge, activity, context)) continue;
+    const more = moreOf('burst', activity, surge, isOnKeys ? 'keys' : 'users', window, context);
+    // A migration goes on for days, so only its first day keeps its level.
+    const isSequel = mayBeMigration && startOf(more.rows) - before < migrationPause;
+    before = startOf(more.rows);
+    yield { ...more, lowered: [isSequel && 'repeat', !isHarmful(activity) && 'harmless'] };
+  }
+}
+
+function isBurst(surge: Surge, activity: Activity, context: AuditContext): boolean {
+  const { verb, times } = activity;
+  const isMild = !isHarmful(activity);
+  const isUsual = surge.laterDays > 0;
+  // `firstOccasions` reports the first time, either as the start of a routine or as rare work.
+  if (surge.peak === 0 && (isUsual || isMild)) return false;
+  if (isUsual && (isMild || context.isEarly(times[surge.from] ?? 0))) return false;
+  return verb === 'export' || !context.isSetUp(times[surge.to - 1] ?? 0);
+}
 
 /** Numbers the key or user of each act. */
 function* targetsOf(activity: Activity): Steps<Int32Array | undefined> {

@@ -21,7 +21,7 @@ import {
   mayBeHoliday,
   unseenTimes,
 } from './quietTimes';
-import { overdueAfter, usualWork, type Stretch } from './usualWork';
+import { overdueAfter, usualWork, type Stretch, type UsualWork } from './usualWork';
 
 /** Connections or work that end this close together stopped at the same time, in µs. */
 export const sameStop = 600e6;
@@ -196,85 +196,101 @@ function silenceOf(
 
 function* silencesOf(activity: Activity, context: AuditContext): Search<Detection> {
   const { thresholds, horizon } = context;
-  const { stopLength, stopCount, stopMargin, stopRuns, overdueCount } = thresholds;
-  const { times } = activity;
-  const missed = overdueAfter(activity, thresholds);
-  const slack = missed / (2 * stopRuns + 1);
-  const dense = shortestSpan(times, stopCount);
-  const excluded: Stretch[] = [];
+  const { stopLength, stopCount, overdueCount } = thresholds;
+  const { times, verb } = activity;
+  const overdue = overdueAfter(activity, thresholds);
+  const reported: Stretch[] = [];
   // Every HSM records a login, but any other command may be on an HSM whose log is silent.
-  const unseen = activity.verb === 'login' ? [] : yield* context.shared(unseenTimes);
-  const least = Math.min(dense, missed, activity.verb === 'backup' ? day : Infinity);
+  const unseen = verb === 'login' ? [] : yield* context.shared(unseenTimes);
+  const dense = shortestSpan(times, stopCount);
+  const least = Math.min(dense, overdue, verb === 'backup' ? day : Infinity);
   const shortest = Math.max(stopLength, least);
   yield;
   for (const { to: next } of activity.runs(shortest - 1)) {
     const pause = { from: times[next - 1] ?? 0, to: times[next] ?? horizon, index: next - 1 };
-    const length = pause.to - pause.from;
-    if (length < shortest) continue;
-    // Trim both ends of the pause, because runs may start a little early or late.
-    const margin = Math.min(Math.min(length, day) / stopCount, slack);
-    const compared = Math.min(length, Math.max(comparedLength, missed === Infinity ? 0 : missed));
-    const isMissed = length >= missed && !isFirstRest(activity, pause, slack);
+    if (pause.to - pause.from < shortest) continue;
     // The silence of a deleted account is reported only if it was active until its deletion.
     const isDeleted = deletionOf(activity, pause.from, context) <= pause.to;
     if (isDeleted && activity.between(pause.from - day, pause.from) < overdueCount) continue;
-    const limit = isMissed && !isDeleted ? stopRuns : stopCount;
-    const comparison = {
-      grain: Math.min(stopLength, length / stopRuns / stopCount),
-      least: Math.ceil(limit / stopMargin),
-      needed: limit,
-      isEarly: context.isEarly(pause.from),
-      excluded,
-    };
-    // If the silence is too long to compare as a whole, its first day is compared.
-    const [usual] = distinct([compared, Math.min(compared, day)]).flatMap((part) => {
-      const stretch = {
-        from: pause.from + margin,
-        to: Math.min(pause.to - margin, pause.from + part),
-      };
-      const work = usualWork(times, stretch, comparison, thresholds);
-      return work === undefined ? [] : { ...work, length: stretch.to - stretch.from };
-    });
+    const usual = measureMissedWork(activity, pause, { overdue, isDeleted, reported }, context);
     yield;
-    const isOverdue = activity.verb === 'backup' && areBackupsOverdue(activity, pause, context);
-    if ((usual === undefined && !isOverdue) || isExplained(activity, pause, unseen, context))
-      continue;
-    if (usual !== undefined) {
-      excluded.push(pause);
-      // Work that goes on all the time is not due at any one moment.
-      const isSteady = missed === Infinity && usual.due - pause.from < 2 * margin;
-      const isHoliday = pause.to < horizon && mayBeHoliday(activity, pause, context);
-      const measure = {
-        unit: 'commands',
-        measured: 0,
-        usual: usual.count,
-        limit,
-        days: usual.days,
-      } as const;
-      yield {
-        ...silenceOf(activity, pause, isSteady ? pause.from : usual.due, context),
-        measure,
-        why: () =>
-          l10n.t(
-            'In a comparable period of {0}, it usually {1} {2}.',
-            formatLength(usual.length),
-            formatActivity(activity, 'past'),
-            formatTimes(usual.count),
-          ),
-        lowered: [isHoliday && 'holiday'],
-        ...(isHandover(activity, pause, context) && handedOver),
-      };
-    } else {
-      const measure = {
-        unit: 'µs',
-        measured: lengthOf(pause, context),
-        usual: longestPause(times),
-      } as const;
-      const why = (): string =>
-        l10n.t('Its rate until then was {0}.', formatUsualRate(activity, context, pause.from + 1));
-      yield { ...silenceOf(activity, pause, pause.from, context), measure, why };
-    }
+    const isSilence = usual !== undefined || areBackupsOverdue(activity, pause, context);
+    if (!isSilence || isExplained(activity, pause, unseen, context)) continue;
+    if (usual !== undefined) reported.push(pause);
+    yield usual
+      ? reportMissedWork(activity, pause, usual, context)
+      : reportOverdueBackups(activity, pause, context);
   }
+}
+
+/** The work that a pause lacks, with the length that was compared, in µs, and the count that it had to reach. */
+type MissedWork = UsualWork & { readonly length: number; readonly limit: number };
+
+/** Measures the work that other days had during the hours of a pause; undefined if they had too little. */
+function measureMissedWork(
+  activity: Activity,
+  pause: Pause,
+  { overdue, isDeleted, reported }: { overdue: number; isDeleted: boolean; reported: Stretch[] },
+  context: AuditContext,
+): MissedWork | undefined {
+  const { stopLength, stopCount, stopMargin, stopRuns } = context.thresholds;
+  const length = pause.to - pause.from;
+  const slack = overdue / (2 * stopRuns + 1);
+  // Trim both ends of the pause, because runs may start a little early or late.
+  const margin = Math.min(Math.min(length, day) / stopCount, slack);
+  const compared = Math.min(length, Math.max(comparedLength, overdue === Infinity ? 0 : overdue));
+  const isMissed = length >= overdue && !isFirstRest(activity, pause, slack);
+  const limit = isMissed && !isDeleted ? stopRuns : stopCount;
+  const comparison = {
+    grain: Math.min(stopLength, length / stopRuns / stopCount),
+    least: Math.ceil(limit / stopMargin),
+    needed: limit,
+    isEarly: context.isEarly(pause.from),
+    excluded: reported,
+  };
+  // If the silence is too long to compare as a whole, its first day is compared.
+  for (const part of distinct([compared, Math.min(compared, day)])) {
+    const from = pause.from + margin;
+    const to = Math.min(pause.to - margin, pause.from + part);
+    const usual = usualWork(activity.times, { from, to }, comparison, context.thresholds);
+    if (usual === undefined) continue;
+    // Work that goes on all the time is not due at any one moment.
+    const isSteady = overdue === Infinity && usual.due - pause.from < 2 * margin;
+    return { ...usual, due: isSteady ? pause.from : usual.due, length: to - from, limit };
+  }
+  return undefined;
+}
+
+function reportMissedWork(
+  activity: Activity,
+  pause: Pause,
+  { count, due, days, length, limit }: MissedWork,
+  context: AuditContext,
+): Detection {
+  const isHoliday = pause.to < context.horizon && mayBeHoliday(activity, pause, context);
+  return {
+    ...silenceOf(activity, pause, due, context),
+    measure: { unit: 'commands', measured: 0, usual: count, limit, days },
+    why: () =>
+      l10n.t(
+        'In a comparable period of {0}, it usually {1} {2}.',
+        formatLength(length),
+        formatActivity(activity, 'past'),
+        formatTimes(count),
+      ),
+    lowered: [isHoliday && 'holiday'],
+    ...(isHandover(activity, pause, context) && handedOver),
+  };
+}
+
+function reportOverdueBackups(backups: Activity, pause: Pause, context: AuditContext): Detection {
+  const usual = longestPause(backups.times);
+  return {
+    ...silenceOf(backups, pause, pause.from, context),
+    measure: { unit: 'µs', measured: lengthOf(pause, context), usual },
+    why: () =>
+      l10n.t('Its rate until then was {0}.', formatUsualRate(backups, context, pause.from + 1)),
+  };
 }
 
 /**
@@ -282,12 +298,13 @@ function* silencesOf(activity: Activity, context: AuditContext): Search<Detectio
  * end of the log is enough. Source: AWS CloudHSM User Guide, manage-backups.
  */
 function areBackupsOverdue(
-  { times }: Activity,
+  { times, verb }: Activity,
   { from, to }: Pause,
   { horizon, thresholds }: AuditContext,
 ): boolean {
   const { pauseFactor, rhythmDays } = thresholds;
   return (
+    verb === 'backup' &&
     to >= horizon &&
     to - from > pauseFactor * Math.max(longestPause(times), day) &&
     daysOf(times, rhythmDays) >= rhythmDays

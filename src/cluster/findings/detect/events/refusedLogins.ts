@@ -190,93 +190,128 @@ export function endsInLogin({ nextLogin, last }: Series, { thresholds }: AuditCo
   return (nextLogin?.time ?? Infinity) - last <= thresholds.occasionPause;
 }
 
+/** Reports a series as a login after guesses, as refused logins, or as both. */
 function guesses(
   series: Series,
   reported: Set<Series>,
   context: AuditContext,
 ): readonly Refusals[] {
-  const { facts, history, thresholds } = context;
-  const { refusalsBeforeLogin: least, refusalsWithoutLogin } = thresholds;
-  const { rows, isOngoing, user, time } = series;
+  const { refusalsBeforeLogin: least, refusalsWithoutLogin } = context.thresholds;
+  const { rows, isOngoing, time } = series;
   if (rows.length < Math.min(least, refusalsWithoutLogin)) return [];
   const isSprayed = reported.has(series);
-  const latest = changeBefore(series, context);
-  const logins = history.logins.get(user);
-  const isUnused = latest && (logins?.loginAfter(latest.time)?.time ?? Infinity) > time;
-  const change = isUnused === true ? latest : undefined;
   const found: Refusals[] = [];
-  const isDown = isOutage(series, context) && context.rule('refused-logins') !== undefined;
-  const isBack = endsInLogin(series, context);
-  const { login, refusals = [], among = [] } = loginAfter(series, context) ?? {};
-  const isLong = rows.length >= refusalsWithoutLogin;
-  // Few of the refusals were guesses: the others had another cause, or were for an earlier account.
-  const isOther =
-    isBack && !isDown && refusals.length < rows.length && refusals.length < least + Number(isLong);
-  const isGuess = login !== undefined && refusals.length >= least && !isDown && !isOther;
-  if (isGuess && context.rule('login-after-failures') !== undefined) {
-    const between = logins?.between(startOf(refusals), endOf(refusals)) ?? 0;
-    const wasReset =
-      (changeBefore({ ...series, time: login.time }, context)?.time ?? -Infinity) > time;
-    found.push({
-      ...failingOf('login-after-failures', refusals, least, context, change),
-      rows: [login],
-      evidence: refusals,
-      began: startOf(refusals),
-      aliases: formerStarts(
-        { rule: 'login-after-failures', time: startOf(refusals) },
-        series,
-        context,
-      ),
-      repeatKey: user,
-      // People mistype, so each further refusal raises the level.
-      lowered: [refusals.length === least && 'few', refusals.length === least + 1 && 'several'],
-      describe: () => describeLogin(login, refusals, between > 0, facts),
-      why: () =>
-        joinSentences(
-          formatAbsence(refusals, facts),
-          formatShare(refusals, context),
-          formatOthers(refusals, among),
-          between > 0 && l10n.t('It also logged in {0} between them.', formatTimes(between)),
-          formatChange(change, refusals, facts),
-          wasReset && l10n.t('The password was changed before that login.'),
-        ),
-    });
-    if (refusals.length > least) reported.add(series);
+  const { success, isGuess, isOther, isDown, isRefused, isFew } = classifySeries(series, context);
+  if (success && isGuess && context.rule('login-after-failures') !== undefined) {
+    found.push(reportGuessedLogin(series, success, context));
+    if (success.refusals.length > least) reported.add(series);
   }
-  if (!isSprayed && (isOther || ((isDown || !isBack) && isLong))) {
-    const isFew = !isLong && rows.filter((one) => one.mayBeGuess).length <= least;
-    if (!isFew) reported.add(series);
-    found.push({
-      ...failingOf('refused-logins', rows, refusalsWithoutLogin, context, change),
-      aliases: [
-        ...(login && !isGuess ? [{ rule: 'login-after-failures', time: login.time }] : []),
-        ...formerStarts({ rule: 'refused-logins', time }, series, context),
-      ],
-      isOngoing: isOngoing && !isOther,
-      lowered: [isFew && 'few'],
-      repeatKey: user,
-      alsoExcusedBy: 'login-after-failures',
-      describe(own: readonly Refusal[]) {
-        const wording = describeRefusals(own, facts);
-        return {
-          ...wording,
-          sentence: joinSentences(
-            wording.sentence,
-            isBack && formatOutcome(rows, series.nextLogin, facts),
-          ),
-          guidance: refusalGuidance(rows, facts, isBack && isDown && !isOngoing),
-        };
-      },
-    });
-  }
+  if (isSprayed || !isRefused) return found;
+  if (!isFew) reported.add(series);
+  found.push({
+    ...reportRefusedSeries(series, isDown, context),
+    aliases: [
+      ...(success && !isGuess ? [{ rule: 'login-after-failures', time: success.login.time }] : []),
+      ...formerStarts({ rule: 'refused-logins', time }, series, context),
+    ],
+    isOngoing: isOngoing && !isOther,
+    lowered: [isFew && 'few'],
+  });
   return found;
 }
 
-/**
- * The login that ends a series, or else the one within it that follows the most guesses in a row.
- * @returns with it `among`, all refusals in that row, and `refusals`, the ones that may be guesses of its password
- */
-function loginAfter(series: Series, context: AuditContext) {
+function classifySeries(series: Series, context: AuditContext) {
+  const { refusalsBeforeLogin: least, refusalsWithoutLogin } = context.thresholds;
+  const { rows } = series;
+  const isDown = isOutage(series, context) && context.rule('refused-logins') !== undefined;
+  const isResolved = endsInLogin(series, context) && !isDown;
+  const success = loginAfter(series, context);
+  const guessCount = success?.refusals.length ?? 0;
+  const isLong = rows.length >= refusalsWithoutLogin;
+  // Few of the refusals were guesses: the others had another cause, or were for an earlier account.
+  const isOther = isResolved && guessCount < rows.length && guessCount < least + Number(isLong);
+  const isGuess = guessCount >= least && !isDown && !isOther;
+  const isRefused = isResolved ? isOther : isLong;
+  const isFew = !isLong && rows.filter((one) => one.mayBeGuess).length <= least;
+  return { success, isGuess, isOther, isDown, isRefused, isFew };
+}
+
+/** Finds the last password change before a series, unless the user has logged in between the two. */
+function findUnusedChange(series: Series, context: AuditContext): Change | undefined {
+  const change = changeBefore(series, context);
+  const login = change && context.history.logins.get(series.user)?.loginAfter(change.time);
+  return (login?.time ?? Infinity) > series.time ? change : undefined;
+}
+
+function reportGuessedLogin(series: Series, success: Success, context: AuditContext): Refusals {
+  const { facts, history, thresholds } = context;
+  const { user, time } = series;
+  const { login, refusals, among } = success;
+  const least = thresholds.refusalsBeforeLogin;
+  const change = findUnusedChange(series, context);
+  const between = history.logins.get(user)?.between(startOf(refusals), endOf(refusals)) ?? 0;
+  const wasReset =
+    (changeBefore({ ...series, time: login.time }, context)?.time ?? -Infinity) > time;
+  return {
+    ...failingOf('login-after-failures', refusals, least, context, change),
+    rows: [login],
+    evidence: refusals,
+    began: startOf(refusals),
+    aliases: formerStarts(
+      { rule: 'login-after-failures', time: startOf(refusals) },
+      series,
+      context,
+    ),
+    repeatKey: user,
+    // People mistype, so each further refusal raises the level.
+    lowered: [refusals.length === least && 'few', refusals.length === least + 1 && 'several'],
+    describe: () => describeLogin(login, refusals, between > 0, facts),
+    why: () =>
+      joinSentences(
+        formatAbsence(refusals, facts),
+        formatShare(refusals, context),
+        formatOthers(refusals, among),
+        between > 0 && l10n.t('It also logged in {0} between them.', formatTimes(between)),
+        formatChange(change, refusals, facts),
+        wasReset && l10n.t('The password was changed before that login.'),
+      ),
+  };
+}
+
+function reportRefusedSeries(series: Series, isDown: boolean, context: AuditContext): Refusals {
+  const { facts, thresholds } = context;
+  const { rows, user, isOngoing } = series;
+  const change = findUnusedChange(series, context);
+  const isBack = endsInLogin(series, context);
+  return {
+    ...failingOf('refused-logins', rows, thresholds.refusalsWithoutLogin, context, change),
+    repeatKey: user,
+    alsoExcusedBy: 'login-after-failures',
+    describe(own: readonly Refusal[]) {
+      const wording = describeRefusals(own, facts);
+      return {
+        ...wording,
+        sentence: joinSentences(
+          wording.sentence,
+          isBack && formatOutcome(rows, series.nextLogin, facts),
+        ),
+        guidance: refusalGuidance(rows, facts, isBack && isDown && !isOngoing),
+      };
+    },
+  };
+}
+
+/** A login that follows refusals. */
+interface Success {
+  readonly login: LoginRow;
+  /** All refusals in a row before it. */
+  readonly among: readonly Refusal[];
+  /** Those of them that may be guesses of its password. */
+  readonly refusals: readonly Refusal[];
+}
+
+/** Finds the login that ends a series, or else the one within it that follows the most guesses in a row. */
+function loginAfter(series: Series, context: AuditContext): Success | undefined {
   const { rows, nextLogin, user } = series;
   const logins = context.history.logins.get(user);
   const isBack = endsInLogin(series, context);

@@ -6,12 +6,8 @@ import type {
   Involved,
 } from '../../../../../src/cluster/findings/activity/tables/factRow';
 import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
-import {
-  coversOf,
-  eventTimesOf,
-  newsSince,
-  type Seen,
-} from '../../../../../src/cluster/findings/incidents/coverage';
+import { coversOf, eventTimesOf } from '../../../../../src/cluster/findings/incidents/coverage';
+import { newsSince, type Seen } from '../../../../../src/cluster/findings/incidents/news';
 import { byTime, once } from '../../../../../src/cluster/findings/series';
 import type { SimulatedClient } from '../../../../fixtures/cluster/simulatedClient';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';

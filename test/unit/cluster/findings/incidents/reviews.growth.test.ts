@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { FactRow } from '../../../../../src/cluster/findings/activity/tables/factRow';
 import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
-import { newsSince, type Seen } from '../../../../../src/cluster/findings/incidents/coverage';
+import { newsSince, type Seen } from '../../../../../src/cluster/findings/incidents/news';
 import { idAt } from '../../../../../src/cluster/findings/incidents/incidentIds';
 import {
   noveltyOf,
