@@ -1,19 +1,20 @@
 import * as l10n from '@vscode/l10n';
 import { shellQuote } from '../../log/text/printable';
 import {
-  resourceName,
+  commentLine,
   description,
   dimensionList,
   headLines,
+  isLogAlarm,
   metricQueries,
   periodSeconds,
   placeOptions,
-  isLogAlarm,
+  resourceName,
   scheduledQuery,
+  type Alarm,
+  type AlarmPlan,
   type LogAlarm,
   type MetricAlarm,
-  type AlarmPlan,
-  commentLine,
 } from './alarmPlan';
 
 /** A plan as a shell script of AWS CLI commands. */
@@ -42,19 +43,7 @@ export function awsCli(plan: AlarmPlan): string {
       where,
     ]),
   );
-  const alarms = plan.alarms.map((alarm) => {
-    if (isLogAlarm(alarm)) return logAlarm(plan, alarm);
-    const words = command('aws cloudwatch put-metric-alarm', [
-      ['--alarm-name', resourceName(plan, alarm)],
-      ['--alarm-description', description(alarm.why)],
-      ...watchedOptions(alarm),
-      ['--evaluation-periods', String(alarm.points)],
-      ['--threshold', String(alarm.threshold), '--comparison-operator', alarm.comparison],
-      ['--treat-missing-data', 'notBreaching'],
-      where,
-    ]);
-    return `${commentLine(alarm.why)}${words}${actionWords}`;
-  });
+  const alarms = plan.alarms.map((alarm) => formatAlarm(plan, alarm));
   const role = plan.alarms.some(isLogAlarm) ? roleLine : '';
   const head = `#!/usr/bin/env bash\n${comments.join('')}set -euo pipefail
 ${role}actions=()
@@ -67,20 +56,31 @@ const actionWords = ' \\\n  ${actions[@]+"${actions[@]}"}';
 const roleLine =
   ': "${QUERY_ROLE:?Set QUERY_ROLE to the ARN of the role that CloudWatch runs the query with}"\n';
 
-function logAlarm(plan: AlarmPlan, alarm: LogAlarm): string {
-  // The role comes last, so it can be spliced in by position whatever the search contains.
-  const query = JSON.stringify({ ...scheduledQuery(plan, alarm), ScheduledQueryRoleARN: '' });
-  const words = command('aws cloudwatch put-log-alarm', [
+function formatAlarm(plan: AlarmPlan, alarm: Alarm): string {
+  const points = String(alarm.points);
+  const options = isLogAlarm(alarm)
+    ? [
+        ['--query-results-to-evaluate', points],
+        ['--query-results-to-alarm', points],
+      ]
+    : [...watchedOptions(alarm), ['--evaluation-periods', points]];
+  const text = command(`aws cloudwatch put-${isLogAlarm(alarm) ? 'log' : 'metric'}-alarm`, [
     ['--alarm-name', resourceName(plan, alarm)],
     ['--alarm-description', description(alarm.why)],
-    ['--query-results-to-evaluate', String(alarm.points)],
-    ['--query-results-to-alarm', String(alarm.points)],
+    ...options,
     ['--threshold', String(alarm.threshold), '--comparison-operator', alarm.comparison],
     ['--treat-missing-data', 'notBreaching'],
     placeOptions(plan.place),
   ]);
+  const query = isLogAlarm(alarm) ? formatQueryOption(plan, alarm) : '';
+  return `${commentLine(alarm.why)}${text}${query}${actionWords}`;
+}
+
+function formatQueryOption(plan: AlarmPlan, alarm: LogAlarm): string {
+  // The role comes last, so it can be spliced in by position whatever the search contains.
+  const query = JSON.stringify({ ...scheduledQuery(plan, alarm), ScheduledQueryRoleARN: '' });
   const configuration = `${shellQuote(query.slice(0, -2))}"$QUERY_ROLE"${shellQuote(query.slice(-2))}`;
-  return `${commentLine(alarm.why)}${words} \\\n  --scheduled-query-configuration ${configuration}${actionWords}`;
+  return ` \\\n  --scheduled-query-configuration ${configuration}`;
 }
 
 function watchedOptions({ watched, statistic }: MetricAlarm): readonly (readonly string[])[] {

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { formatHex } from '../../log/text/exactNumber';
 import { formatList } from '../../log/text/lists';
 import { quoted } from '../../log/text/printable';
 import { formatInteger } from '../../log/text/quantities';
@@ -49,6 +50,11 @@ export function formatLength(usecs: number): string {
 export function formatTimes(count: number): string {
   if (count === 1) return l10n.t('once');
   return count === 2 ? l10n.t('twice') : l10n.t('{0} times', formatInteger(count));
+}
+
+/** `0x1a–0x2f`, or one number if both are the same. */
+export function formatHexRange(...ends: readonly (number | bigint | undefined)[]): string {
+  return [...new Set(ends.map((end) => formatHex(end) ?? ''))].join('–');
 }
 
 /** Joins the sentences that apply. */

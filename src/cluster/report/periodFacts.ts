@@ -3,7 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { getOrAdd } from '../../log/maps';
 import type { Steps } from '../../log/slices';
 import type { RecordFacts } from '../findings/activity/recordFacts';
-import { visitInSteps } from '../findings/series';
+import { byTime, visitInSteps } from '../findings/series';
 import type { Activity } from '../findings/activity/activity';
 import type { Verdict } from '../findings/verdict';
 import { roleOf } from '../record/clusterState';
@@ -95,5 +95,5 @@ export function backupsOf({ facts, history }: Verdict): readonly BackupEvent[] {
     }));
   return [...listed('backup', history.backups), ...listed('restore', history.restores)]
     .filter(({ time }) => facts.isInTime(time))
-    .sort((one, other) => one.time - other.time);
+    .sort(byTime);
 }

@@ -83,27 +83,28 @@ function spellings(
       return [text.toLowerCase() === 'persistent' ? 'token' : text];
     case 'origin':
       return [text];
-    case 'hsm': {
-      const names = facts.record.hsms.map(({ name }) => name);
-      if (text === '' || names.includes(text)) return undefined;
-      const isMeant = text.includes('*') ? testOf(text) : hsmTest([{ text, isQuoted: false }]);
-      // A pattern matches the present names by itself.
-      const all = (name: string) => [
-        ...(text.includes('*') ? [] : [name]),
-        ...facts.record.formerNames
-          .of(name)
-          .filter(
-            (former) =>
-              isGuessedName(name) || former === text || mayBeGuessedName({ text, isQuoted: false }),
-          ),
-      ];
-      const exact = names.filter((name) => all(name).includes(text));
-      const meant = exact.length > 0 ? exact : names.filter((name) => all(name).some(isMeant));
-      return [text, ...meant.map(literal)];
-    }
+    case 'hsm':
+      return resolveHsmName(text, facts);
     default:
       return undefined;
   }
+}
+
+/** Adds the present names of the HSMs that a value means, which it may give by a name from an earlier version. */
+function resolveHsmName(text: string, { record }: RecordFacts): readonly string[] | undefined {
+  const names = record.hsms.map(({ name }) => name);
+  if (text === '' || names.includes(text)) return undefined;
+  const term = { text, isQuoted: false };
+  const isMeant = text.includes('*') ? testOf(text) : hsmTest([term]);
+  const aliasesOf = (name: string): string[] => {
+    const takesAll = isGuessedName(name) || mayBeGuessedName(term);
+    const former = record.formerNames.of(name).filter((one) => takesAll || one === text);
+    // A pattern matches the present names by itself.
+    return text.includes('*') ? former : [name, ...former];
+  };
+  const exact = names.filter((name) => aliasesOf(name).includes(text));
+  const meant = exact.length > 0 ? exact : names.filter((name) => aliasesOf(name).some(isMeant));
+  return [text, ...meant.map(literal)];
 }
 
 /** Every value that a column can have; undefined if there is no such list. */

@@ -16,6 +16,11 @@ export interface IncidentStep {
   readonly sure: 'recorded' | 'inferred';
 }
 
+/** Copies the members of a step into a plain object, which unlike a class with getters can be spread. */
+export function toStep({ time, sentence, events, event, sure }: IncidentStep): IncidentStep {
+  return { time, sentence, events, event, sure };
+}
+
 /** How a finding reads. The optional parts let two headlines be joined without cutting either. */
 export interface Wording {
   /** Without a full stop. */

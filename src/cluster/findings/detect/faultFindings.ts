@@ -7,11 +7,10 @@ import type { AuditContext } from '../activity/auditContext';
 import type { Fault } from '../activity/faults';
 import type { FactRow } from '../activity/tables/factRow';
 import { gradeOf } from '../rules/levels';
-import type { Exception } from '../rules/rule';
 import type { ColumnOf } from '../rules/tableSchemas';
 import { byTime, dayOf, distinct } from '../series';
 import { describeFaults } from './faultWords';
-import type { Finding } from './finding';
+import type { ExceptionLookup, Finding } from './finding';
 import {
   listFormerFaults,
   listRenamedFaults,
@@ -21,12 +20,10 @@ import {
 
 type FaultRow = FactRow<ColumnOf<'faults'>> & { readonly fault: RenamedFault };
 
-type FindException = (finding: Finding, row: FactRow) => Exception | undefined;
-
 /** @param exceptionOf applied here, because a finding counts only the days of its own rows */
 export function faultFindings(
   context: AuditContext,
-  exceptionOf: FindException,
+  exceptionOf: ExceptionLookup,
 ): readonly Finding[] {
   const { faults, record } = context.facts;
   const renamedAudits = listRenamedFaults(faults, record).map((some) =>
@@ -66,7 +63,7 @@ function groupKeyOf(fault: Fault): string {
 function groupFaults(
   faults: readonly Fault[],
   context: AuditContext,
-  exceptionOf: FindException,
+  exceptionOf: ExceptionLookup,
 ): readonly Finding<FaultRow>[] {
   const { facts } = context;
   const rule = context.rule('not-audited');

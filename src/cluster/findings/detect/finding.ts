@@ -7,7 +7,7 @@ import type { Wording } from '../activity/wording';
 import { gradeOf, type Grade } from '../rules/levels';
 import {
   isSerious,
-  rankOf,
+  isUrgent,
   type Exception,
   type Level,
   type Review,
@@ -123,6 +123,9 @@ export interface Finding<Row extends FactRow = FactRow> extends Grade {
   why?(rows: readonly Row[]): Reasons;
 }
 
+/** Finds the exception that covers one row of a finding. */
+export type ExceptionLookup = (finding: Finding, row: FactRow) => Exception | undefined;
+
 /** Keeps only some rows. Without the first, a finding loses its start; without the last, it is not ongoing. */
 export function withRows(finding: Finding, rows: readonly FactRow[]): Finding {
   return {
@@ -179,7 +182,7 @@ export function harmOf(finding: Finding): number {
   const { rule, lowered, activity } = finding;
   const isNew = ({ key, time }: ActionRow): boolean => time - (key?.made?.time ?? -Infinity) < day;
   const isTidying = activity?.verb === 'delete' && actsOf(finding).every(isNew);
-  const { weight = Number(rankOf(rule.level) >= rankOf('high')) } = rule;
+  const { weight = Number(isUrgent(rule.level)) } = rule;
   return Math.min(weight, isTidying || lowered.includes('harmless') ? 0 : Infinity);
 }
 

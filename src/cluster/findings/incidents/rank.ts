@@ -1,5 +1,5 @@
 import { harmOf, isNotable, timeOf, type Finding } from '../detect/finding';
-import { groups, isSerious, rankOf, type Group, type Review } from '../rules/rule';
+import { groups, isSerious, isUrgent, rankOf, type Group, type Review } from '../rules/rule';
 import { distinct } from '../series';
 
 /**
@@ -11,7 +11,7 @@ export function groupOf(findings: readonly Finding[]): Group {
   if (notable.some(({ isOngoing, rule }) => isOngoing === true || rule.group === 'now'))
     return 'now';
   const isChange = ({ rule, level }: Finding): boolean =>
-    rule.group === 'confirm' && rankOf(level) < rankOf('high') && rule === notable[0]?.rule;
+    rule.group === 'confirm' && !isUrgent(level) && rule === notable[0]?.rule;
   return notable.every(isChange) ? 'confirm' : 'attention';
 }
 

@@ -5,13 +5,17 @@ import type { AuditContext } from '../activity/auditContext';
 import type { RecordFacts } from '../activity/recordFacts';
 import { resolveWhere } from '../activity/ruleValues';
 import type { FactRow } from '../activity/tables/factRow';
-import { isOpen, laterRowsOf, reasonsOf, withRows, type Finding } from '../detect/finding';
+import {
+  isOpen,
+  laterRowsOf,
+  reasonsOf,
+  withRows,
+  type ExceptionLookup,
+  type Finding,
+} from '../detect/finding';
 import type { Exception, RuleSet } from '../rules/rule';
 import { exactForm, exactValues, rowTest } from '../rules/values';
 import { day, flatMapInSteps, once, runsOf } from '../series';
-
-/** Finds the exception that covers one row of a finding. */
-export type ExceptionLookup = (finding: Finding, row: FactRow) => Exception | undefined;
 
 /** Splits each finding into the rows that each exception covers, and the rest. */
 export function applyExceptions(

@@ -5,13 +5,12 @@ import { formatInteger } from '../../../log/text/quantities';
 import type { AuditContext } from '../activity/auditContext';
 import type { FactRow } from '../activity/tables/factRow';
 import { formatCounts, type Assumption } from '../detect/assumptions/assumptions';
-import { involvedIn, type Finding } from '../detect/finding';
+import { involvedIn, type ExceptionLookup, type Finding } from '../detect/finding';
 import { formatNames, joinSentences } from '../phrases';
 import { gradeOf } from '../rules/levels';
 import { atLeast, byLevel, isRule, type Rule } from '../rules/rule';
 import { guidanceOf } from '../rules/ruleWords';
 import { byTime, distinct, endOf, firstOfEach } from '../series';
-import type { ExceptionLookup } from './exceptions';
 
 /**
  * The new finding has the highest level of those that it replaces, so that an attacker gains nothing

@@ -4,11 +4,16 @@ import { groupedBy } from '../../../log/maps';
 import { formatInteger } from '../../../log/text/quantities';
 import type { AuditContext } from '../activity/auditContext';
 import type { FactRow } from '../activity/tables/factRow';
-import { lastingLevelOf, reasonsOf, type Finding, type Reasons } from '../detect/finding';
+import {
+  lastingLevelOf,
+  reasonsOf,
+  type ExceptionLookup,
+  type Finding,
+  type Reasons,
+} from '../detect/finding';
 import { formatTimes } from '../phrases';
 import { gradeOf } from '../rules/levels';
 import { byTime, daysOf, once, startOf } from '../series';
-import type { ExceptionLookup } from './exceptions';
 
 /** A repeat of this many times the largest before keeps its level. */
 const largerFactor = 3;

@@ -5,14 +5,13 @@ import { formatList } from '../../../log/text/lists';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
 import type { InventoryUser } from '../../names/inventory';
-import { formatUsers } from '../activity/actionWords';
 import { objectOf } from '../activity/history';
 import { areNamed, formatKeys, idOf } from '../activity/keyWords';
 import type { RecordFacts } from '../activity/recordFacts';
 import { formatLocked, lockedAtEnd } from '../activity/shutOutUsers';
 import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
 import { actsOf, allRowsOf } from '../detect/finding';
-import { joinSentences } from '../phrases';
+import { joinNames, joinSentences } from '../phrases';
 import { isRule, isSerious } from '../rules/rule';
 import { byTime, distinct, firstOfEach, startOf } from '../series';
 import type { DescribedFinding } from './describedFinding';
@@ -136,12 +135,8 @@ function exists(user: string, facts: RecordFacts): boolean {
 }
 
 /** The accounts whose passwords someone may have guessed or set, and those that set them. */
-function exposedBy({
-  rule,
-  level,
-  users,
-  plain,
-}: DescribedFinding): readonly (string | undefined)[] {
+function exposedBy(finding: DescribedFinding): readonly (string | undefined)[] {
+  const { rule, level, users, plain } = finding;
   if (isRule(rule, 'login-after-failures')) return isSerious(level) ? users : [];
   return actsOf(plain).flatMap(({ verb, by, user }) =>
     verb === 'resetPassword' ? [by, user] : [],
@@ -182,7 +177,7 @@ const maxNamed = 4;
 function formatAll(names: readonly string[]): string {
   return names.length > maxNamed
     ? l10n.t('the {0} users', formatInteger(names.length))
-    : formatList(names.map((name) => formatUsers([name], true)));
+    : joinNames(names);
 }
 
 function usersOf(rows: readonly ActionRow[]): string {

@@ -4,7 +4,7 @@ import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
 import { placeOf, type Place } from '../../record/recordLog';
 import type { Gap } from '../../record/tables/hsms';
-import type { IncidentStep, Wording } from '../activity/wording';
+import { toStep, type IncidentStep, type Wording } from '../activity/wording';
 import {
   endsOf,
   evidenceOf,
@@ -43,12 +43,10 @@ export class DescribedFinding implements IncidentStep {
   private knownInvolvement: Involvement | undefined;
 
   constructor(readonly plain: Finding) {
-    [this.rule, this.level, this.time, this.last] = [
-      plain.rule,
-      plain.level,
-      timeOf(plain),
-      endOf(plain.rows),
-    ];
+    this.rule = plain.rule;
+    this.level = plain.level;
+    this.time = timeOf(plain);
+    this.last = endOf(plain.rows);
     [this.exception, this.incident, this.review] = [plain.exception, plain.incident, plain.review];
   }
 
@@ -163,8 +161,7 @@ export class DescribedFinding implements IncidentStep {
 
   /** What it adds to the story of an incident. */
   get steps(): readonly IncidentStep[] {
-    const { time, sentence, events, event, sure } = this;
-    return this.wording.steps ?? [{ time, sentence, events, event, sure }];
+    return this.wording.steps ?? [toStep(this)];
   }
 
   get involvement(): Involvement {

@@ -8,17 +8,15 @@ import { timeOfId, type RuleId } from '../rules/rule';
 import { distinct } from '../series';
 import type { Incident } from './incident';
 
+interface Audit {
+  readonly incidents: readonly Incident[];
+  readonly context: AuditContext;
+  readonly notTested: readonly NotTested[];
+}
+
 /** @param ids of earlier incidents; those that it still has, or that are outside its time, are skipped */
 export function formerIncidentNotes(
-  {
-    incidents,
-    context,
-    notTested,
-  }: {
-    readonly incidents: readonly Incident[];
-    readonly context: AuditContext;
-    readonly notTested: readonly NotTested[];
-  },
+  { incidents, context, notTested }: Audit,
   ids: readonly string[],
 ): readonly string[] {
   const { facts } = context;

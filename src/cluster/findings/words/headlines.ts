@@ -94,13 +94,10 @@ function companionOf(
     if (isAlike(one, main)) return false;
     // That an account was created does not explain why its work stopped.
     if (main.plain.joins === 'start' && plain.activity?.verb === 'createUser') return false;
+    const isPartOfMain =
+      event === main.event || time === main.time || plain.rows.some((row) => row.time === cited);
     // Mention an oddity, such as an unusual login, only if it has a short phrase (`asCause`).
-    if (
-      harmOf(plain) < 0
-        ? one.wording.asCause === undefined
-        : event === main.event || time === main.time || plain.rows.some((row) => row.time === cited)
-    )
-      return false;
+    if (harmOf(plain) < 0 ? one.wording.asCause === undefined : isPartOfMain) return false;
     // Of the minor findings, only what an admin did to another user is worth a mention.
     return isNotable(plain) || (rule.isBackground === true && users.length > 1);
   });

@@ -5,7 +5,7 @@ import { capitalised } from '../../../log/text/printable';
 import { shortHsm } from '../../../log/event/hsmId';
 import { formatInteger } from '../../../log/text/quantities';
 import type { Routine } from '../../findings/activity/routine';
-import { dayOf } from '../../findings/series';
+import { byTime, dayOf } from '../../findings/series';
 import type { Verdict } from '../../findings/verdict';
 import type { DescribedFinding } from '../../findings/words/describedFinding';
 import type { Place } from '../../record/recordLog';
@@ -150,7 +150,7 @@ export function acceptedSections(known: DocumentFacts): readonly Section[] {
   });
   const excepted = [...groupedBy(verdict.findings, ({ exception }) => exception)].flatMap(
     ([exception, findings]) => {
-      const own = findings.toSorted((one, other) => one.time - other.time);
+      const own = findings.toSorted(byTime);
       const [first, latest] = [own[0], own.at(-1)];
       if (exception === undefined || first === undefined || latest === undefined) return [];
       const days = daysOf({ findings, time: first.time, last: latest.last }, known);

@@ -7,6 +7,7 @@ import { counted, countedOrNone, eventCount, formatInteger } from '../../../log/
 import { differs } from '../../checkpoints/checkpointTest';
 import { rangeRuns } from '../../checkpoints/ranges';
 import { formatAssumptions } from '../../findings/detect/assumptions/assumptions';
+import { joinSentences } from '../../findings/phrases';
 import { day, distinct } from '../../findings/series';
 import { type Hsm, missingEvents } from '../../record/tables/hsms';
 import { hsmsOf } from '../periodFacts';
@@ -73,7 +74,7 @@ export function completenessSection(known: DocumentFacts): Section {
       : left === hsms.length
         ? from
         : l10n.t('{0}, {1} of them still in the cluster', from, left),
-    blocks: [timeline(hsms, known), note(remarks.filter((one) => one !== false).join(' '))],
+    blocks: [timeline(hsms, known), note(joinSentences(...remarks))],
   };
 }
 

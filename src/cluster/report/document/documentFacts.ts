@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { nameInPath } from '../../../log/containers/streamNames';
 import { shortHsm } from '../../../log/event/hsmId';
+import { getOrAdd } from '../../../log/maps';
 import { printable } from '../../../log/text/printable';
 import type { RecordFacts } from '../../findings/activity/recordFacts';
 import type { IncidentStep } from '../../findings/activity/wording';
@@ -38,10 +39,8 @@ export class Evidence {
   /** Of many events, only the first and last few. */
   cite(events: readonly (Place | undefined)[]): Inline {
     const all = distinct(events);
-    const numbers = all.toSpliced(maxCited / 2, Math.max(0, all.length - maxCited)).map((event) => {
-      if (!this.numbers.has(event)) this.numbers.set(event, this.numbers.size + 1);
-      return this.numbers.get(event) ?? 0;
-    });
+    const cited = all.toSpliced(maxCited / 2, Math.max(0, all.length - maxCited));
+    const numbers = cited.map((ref) => getOrAdd(this.numbers, ref, () => this.numbers.size + 1));
     return { kind: 'evidence', numbers: numbers.sort((one, other) => one - other) };
   }
 }

@@ -164,11 +164,8 @@ function inventorySentence(known: DocumentFacts): Text {
       lead,
       l10n.t('changes cannot be counted, because the HSMs cannot be told apart.'),
     );
-  if (
-    facts
-      .faultsSince()
-      .some(({ opcode, kind }) => opcode !== undefined || kind === 'unknown-opcodes')
-  )
+  const faults = facts.faultsSince();
+  if (faults.some(({ opcode, kind }) => opcode !== undefined || kind === 'unknown-opcodes'))
     return statement(
       lead,
       l10n.t('changes cannot be counted, because not all events were audited.'),
@@ -279,7 +276,7 @@ function incidentList(known: DocumentFacts, room: number): Section {
     );
   return {
     title: l10n.t('Incidents'),
-    aside: remarks.filter((remark) => remark !== false).join(' '),
+    aside: joinSentences(...remarks),
     blocks: incidentLines(known, 0, shown.length),
   };
 }

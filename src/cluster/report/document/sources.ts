@@ -6,6 +6,7 @@ import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
 import { uncomparedReason } from '../../checkpoints/checkpointTest';
 import { rangeRuns, verdictWord } from '../../checkpoints/ranges';
+import { formatHexRange } from '../../findings/phrases';
 import { day } from '../../findings/series';
 import { hsmsOf } from '../periodFacts';
 import type { Block, Inline, Section } from './document';
@@ -148,10 +149,6 @@ function hsmBlocks({ facts, state, calendar, eventCounts }: DocumentFacts): read
   ];
 }
 
-function sequences(first: number | bigint | undefined, last: number | bigint | undefined): string {
-  return [...new Set([formatHex(first) ?? '', formatHex(last) ?? ''])].join('–');
-}
-
 function gapBlocks({ facts, calendar, evidence }: DocumentFacts): readonly Block[] {
   const columns = [
     column(l10n.t('HSM')),
@@ -169,7 +166,7 @@ function gapBlocks({ facts, calendar, evidence }: DocumentFacts): readonly Block
     (gap) => [
       gap.hsm,
       formatHex(gap.rebootCounter) ?? '–',
-      sequences(gap.first, gap.last),
+      formatHexRange(gap.first, gap.last),
       formatInteger(Number(gap.last - gap.first + 1n)),
       Number.isFinite(gap.from) ? calendar.moment(gap.from) : muted(l10n.t('Expired or not read')),
       calendar.moment(gap.to),
@@ -207,7 +204,7 @@ function checkpointBlocks({ checkpoint, calendar }: DocumentFacts): readonly Blo
       boot.kind === 'certificates' ? l10n.t('Certificates') : (boot.hsm ?? l10n.t('Unnamed')),
       boot.rebootCounter ?? '',
       calendar.days(first.day * day, last.day * day),
-      sequences(first.sequences?.[0], last.sequences?.[1]),
+      formatHexRange(first.sequences?.[0], last.sequences?.[1]),
       formatInteger(events),
     ];
   });

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { groupedBy } from '../../../log/maps';
-import { formatHex } from '../../../log/text/exactNumber';
+import { formatHexRange } from '../../findings/phrases';
 import type { DescribedFinding } from '../../findings/words/describedFinding';
 import type { Gap } from '../../record/tables/hsms';
 import type { Members, RecordRow } from '../recordTable';
@@ -121,8 +121,7 @@ function basisOf({ plain: { question, measure, lowered }, isOngoing }: Described
 }
 
 function formatGap({ hsm, first, last }: Gap): string {
-  const [from, to] = [first, last].map(formatHex);
-  return from === to ? `${hsm} ${from}` : `${hsm} ${from}–${to}`;
+  return `${hsm} ${formatHexRange(first, last)}`;
 }
 
 function routineTable({ verdict, citations }: TableFacts): ReportTable {

@@ -3,6 +3,7 @@ import type { Place } from '../../../record/recordLog';
 import type { Gap } from '../../../record/tables/hsms';
 import type { ColumnOf } from '../../rules/tableSchemas';
 import type { Value, Where } from '../../rules/values';
+import { byTime } from '../../series';
 import type { RecordFacts } from '../recordFacts';
 import type { FactRow, TableRows } from './factRow';
 
@@ -46,7 +47,7 @@ class ClusterRow implements FactRow<Columns> {
       })
       .filter((one) => one !== undefined)
       .filter(({ time }) => time <= this.time);
-    changes.sort((one, other) => one.time - other.time);
+    changes.sort(byTime);
     return changes.slice(-5).map(({ event }) => event);
   }
 

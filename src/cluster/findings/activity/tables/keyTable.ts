@@ -9,7 +9,7 @@ import type { ColumnOf } from '../../rules/tableSchemas';
 import { testOf, type Value, type Where } from '../../rules/values';
 import { eachInSteps } from '../../series';
 import { formatKeys } from '../keyWords';
-import type { RecordFacts } from '../recordFacts';
+import { reconnectTime, type RecordFacts } from '../recordFacts';
 import type { FactRow, Involved, TableRows } from './factRow';
 
 type Columns = ColumnOf<'keys'>;
@@ -38,9 +38,6 @@ interface Copying {
   readonly all: number;
 }
 
-/** How long a running client may take to find a new HSM, in µs. */
-const joinTime = 600e6;
-
 /** The HSMs on which a new key was never seen; undefined if their logs are inconclusive. */
 function missingOn(facts: RecordFacts, key: KeyLife, made: Change): readonly Hsm[] | undefined {
   const done = made.time + copyDelay;
@@ -56,7 +53,7 @@ function missingOn(facts: RecordFacts, key: KeyLife, made: Change): readonly Hsm
     return [];
   const { marks } = key;
   const isJoining = ({ first, firstLogin }: Hsm): boolean => {
-    if (made.time - first >= joinTime) return false;
+    if (made.time - first >= reconnectTime) return false;
     const login = facts.record.hsmLoginOf(made.event)?.login.known ?? Infinity;
     return first > facts.first + copyDelay && login + copyDelay < firstLogin;
   };

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { memoized } from '../../../../log/maps';
 import { formatInteger } from '../../../../log/text/quantities';
 import { roleOf } from '../../../record/clusterState';
 import type { Place } from '../../../record/recordLog';
@@ -13,12 +14,10 @@ import type { FactRow, Involved, TableRows } from './factRow';
 type Columns = ColumnOf<'logins'>;
 
 export function* loginRows(facts: RecordFacts, { user = '*' }: Where): TableRows {
-  const isWanted = testOf(user);
-  const names = new Map<string, boolean>();
+  const isWanted = memoized(testOf(user));
   let seen = 0;
   for (const login of facts.record.logins) {
-    if (!names.has(login.user)) names.set(login.user, isWanted(login.user));
-    if (names.get(login.user) === true) yield loginRow(facts, login);
+    if (isWanted(login.user)) yield loginRow(facts, login);
     else if (++seen % 16 === 0) yield undefined;
   }
 }

@@ -197,11 +197,8 @@ function isServing(
   time: number,
   { facts }: AuditContext,
 ): boolean {
-  if (
-    time >= ended - reconnectTime ||
-    time < first + (first - facts.first > reconnectTime ? reconnectTime : 0)
-  )
-    return false;
+  const ready = first - facts.first > reconnectTime ? first + reconnectTime : first;
+  if (time < ready || time >= ended - reconnectTime) return false;
   return !turns.some(
     ({ what, before, time: at }) =>
       what !== 'setback' && time >= (before?.time ?? at) - copyDelay && time < at + reconnectTime,

@@ -134,22 +134,15 @@ export const sprees: Detector<ActionRow> = {
   rules: ['spree'],
   needs: ['whole log'],
   *find(context) {
-    const {
-      occasionPause,
-      spreeWindow: window,
-      spreeOccasions: least,
-      spreeFactor: factor,
-    } = context.thresholds;
+    const { occasionPause, spreeWindow: window, spreeOccasions, spreeFactor } = context.thresholds;
+    const limits = { window, least: spreeOccasions, factor: spreeFactor };
     for (const activity of context.activities) {
       const { verb, object, times } = activity;
-      if (
-        object === 'admins' ||
-        !(isHarmful(activity) || (verb === 'modify' && object === 'persistent keys'))
-      )
-        continue;
+      const changesKeys = verb === 'modify' && object === 'persistent keys';
+      if (object === 'admins' || !(isHarmful(activity) || changesKeys)) continue;
       const occasions = [...activity.runs(occasionPause)];
       const starts = Float64Array.from(occasions, ({ from }) => times[from] ?? 0);
-      for (const surge of yield* surgesOf(starts, undefined, { window, least, factor }, context)) {
+      for (const surge of yield* surgesOf(starts, undefined, limits, context)) {
         const isUsual = surge.laterDays > 0 || typeof activity.subject === 'object';
         if (isUsual && (surge.peak === 0 || context.isEarly(starts[surge.from] ?? 0))) continue;
         const acts = {

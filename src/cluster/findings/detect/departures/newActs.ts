@@ -154,11 +154,8 @@ export const newCommands: Detector<ActionRow> = {
         continue;
       if (verb === 'copy') yield keptKeys(activity, context);
       const [first] = activity.runs(occasionPause, undefined, day);
-      if (
-        first === undefined ||
-        context.pastOf(subject, activity.first - occasionPause, pastDays) < pastDays
-      )
-        continue;
+      if (first === undefined) continue;
+      if (context.pastOf(subject, activity.first - occasionPause, pastDays) < pastDays) continue;
       const isAsked =
         (verb === 'run' && !isStrange(activity)) ||
         (object === 'session keys' && (verb === 'export' || verb === 'import'));

@@ -7,7 +7,7 @@ import { Activity, type Range } from '../../activity/activity';
 import { formatSubject } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
 import type { LoginRow } from '../../activity/tables/loginTable';
-import { describeClause, type IncidentStep, type Wording } from '../../activity/wording';
+import { describeClause, toStep, type Wording } from '../../activity/wording';
 import { formatLength } from '../../phrases';
 import type { Thresholds } from '../../rules/rule';
 import { day, dayOf, distinct, eachInSteps, firstOfEach, hour, startOf, week } from '../../series';
@@ -118,10 +118,7 @@ export function isReconnection(logins: Activity, index: number, { facts }: Audit
 }
 
 export function isAdmin(logins: Activity): boolean {
-  return (
-    logins.loginAt(0)?.value('role') === 'crypto officer' ||
-    logins.loginAt(logins.count - 1)?.value('role') === 'crypto officer'
-  );
+  return [0, logins.count - 1].some((at) => logins.loginAt(at)?.value('role') === 'crypto officer');
 }
 
 /** The logins of each subject except the appliance user, which AWS uses at any hour. */
@@ -193,9 +190,6 @@ function describeLogins(rows: readonly LoginRow[]): Wording {
     );
   const firsts = firstOfEach(rows, ({ user }) => user);
   if (firsts.length === 1) return wordingOf(rows);
-  const steps = firsts.map((one): IncidentStep => {
-    const { time, events, event, sure } = one;
-    return { time, events, event, sure, sentence: wordingOf([one]).sentence };
-  });
+  const steps = firsts.map((one) => ({ ...toStep(one), sentence: wordingOf([one]).sentence }));
   return { ...wordingOf(rows), steps };
 }

@@ -5,7 +5,7 @@ import { copyDelay } from '../../../record/tables/copies';
 import { formatSenders, sendersOf } from '../../activity/actionWords';
 import { ActionRow } from '../../activity/tables/actionTable';
 import type { LoginRow } from '../../activity/tables/loginTable';
-import { describeClause, formatDoer, type Wording } from '../../activity/wording';
+import { describeClause, formatDoer, toStep, type Wording } from '../../activity/wording';
 import { formatLength, formatName } from '../../phrases';
 import { distinct } from '../../series';
 import type { Detector } from '../detector';
@@ -53,13 +53,7 @@ function describeLife(name: string, creation: ActionRow, deletion: ActionRow): W
         ? l10n.t('{0} created {1} and deleted it {2} later.', creator, user, life)
         : l10n.t('{0} created {1}, and {2} deleted it {3} later.', creator, user, deleter, life),
     events: distinct([...creation.events, ...deletion.events]),
-    steps: [creation, deletion].map(({ time, sentence, events, event, sure }) => ({
-      time,
-      sentence,
-      events,
-      event,
-      sure,
-    })),
+    steps: [creation, deletion].map(toStep),
   };
 }
 

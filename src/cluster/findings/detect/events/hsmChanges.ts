@@ -109,12 +109,8 @@ export const fewHsms: Detector<TurnRow> = {
       const until = next?.time ?? horizon;
       const size = until - turn.time;
       if (left === 1 && size < replacementTime) continue;
-      if (
-        left > 1 &&
-        (size < day ||
-          facts.membersAt(Math.max(facts.first + day, turn.time - temporaryLife)).length <= left)
-      )
-        continue;
+      const earlier = Math.max(facts.first + day, turn.time - temporaryLife);
+      if (left > 1 && (size < day || facts.membersAt(earlier).length <= left)) continue;
       const members = facts.membersAt(turn.time - replacementTime);
       const involved = { hsms: [...members, hsm].map(({ name }) => name) };
       const measure = { unit: 'HSMs', measured: left, usual: most } as const;

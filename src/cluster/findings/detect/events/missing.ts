@@ -1,12 +1,11 @@
 import * as l10n from '@vscode/l10n';
 import { groupedBy } from '../../../../log/maps';
-import { formatHex } from '../../../../log/text/exactNumber';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { Place } from '../../../record/recordLog';
 import { missingEvents, type Gap } from '../../../record/tables/hsms';
 import type { FactRow } from '../../activity/tables/factRow';
 import type { Wording } from '../../activity/wording';
-import { formatLength, formatNames } from '../../phrases';
+import { formatHexRange, formatLength, formatNames } from '../../phrases';
 import { timeOfId, type Review } from '../../rules/rule';
 import { byTime, distinct, endOf, lengthOf, type Timed } from '../../series';
 import type { Detector } from '../detector';
@@ -134,7 +133,7 @@ function describeGaps(rows: readonly GapRow[]): Wording {
     count === 1n
       ? l10n.t('1 event is missing from {0}', logs)
       : l10n.t('{0} events are missing from {1}', formatInteger(Number(count)), logs);
-  const numbers = distinct([gaps[0]?.first, gaps[0]?.last].map(formatHex)).join('–');
+  const numbers = formatHexRange(gaps[0]?.first, gaps[0]?.last);
   const where =
     gaps.length === 1
       ? l10n.t('sequence {0}', numbers)
