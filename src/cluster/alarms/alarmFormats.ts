@@ -4,7 +4,6 @@ import { awsCli } from './awsCli';
 import { cloudFormation } from './cloudFormation';
 import { terraform } from './terraform';
 
-/** An output format for alarms. */
 export interface AlarmFormat {
   readonly title: string;
   readonly detail: string;

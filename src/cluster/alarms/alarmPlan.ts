@@ -75,7 +75,6 @@ export interface AlarmPlace {
   readonly profile: string | undefined;
 }
 
-/** Alarms with the filters that their metrics come from. */
 export interface AlarmPlan {
   readonly title: string;
   /** Caveats for the top of the document. */
@@ -88,7 +87,6 @@ export interface AlarmPlan {
   readonly alarms: readonly Alarm[];
 }
 
-/** The period of one data point. */
 export const periodSeconds = 300;
 
 /** CloudWatch's limit on metrics in an alarm's expression. */
@@ -148,7 +146,7 @@ export function scheduledQuery({ logGroup }: AlarmPlan, { watched }: LogAlarm) {
   };
 }
 
-/** Dimensions as the API, the AWS CLI and CloudFormation take them. */
+/** Lists dimensions in the form of the API, the AWS CLI and CloudFormation. */
 export function dimensionList({
   dimensions,
 }: WatchedMetric): readonly { readonly Name: string; readonly Value: string }[] {

@@ -50,7 +50,7 @@ export function auditAlarms(cluster: string): readonly AuditAlarm[] {
     act('UserDeleted', ['CN_DELETE_USER'], 'Maximum', 1, l10n.t('Someone deleted a user.')),
     act(
       'LoginOfUnknownUser',
-      // 206 as captured, 157 as AWS documents it.
+      // Response 206 as real logs print it, and 157 as AWS documents it.
       ['"Error: This user doesn\'t exist"', '"user with this name doesn\'t exist"'],
       'Sum',
       2,

@@ -23,7 +23,6 @@ type Published = Pick<PublishedMetric, 'hsm' | 'dimensions'>;
 /** Keys and users reach the HSMs one by one, so a difference must last 15 minutes. */
 const pointsToDiffer = 3;
 
-/** The alarms on CloudHSM's own metrics. */
 export function metricAlarms(cluster: MetricsOfCluster): readonly Alarm[] {
   return [
     ...metricNames.flatMap((name) => [

@@ -129,7 +129,7 @@ function withQuery(watched: WatchedSearch, search: Search): AlarmPlan | string {
   };
 }
 
-/** What the search knows and a query does not. */
+/** Yields a note for each way in which the alarm's query finds less than the explorer's search. */
 function* queryLimits(search: Search): Generator<string> {
   if (asksFor(search, 'user') && !isOfLogins(search.terms)) {
     yield l10n.t(
@@ -143,7 +143,7 @@ function* queryLimits(search: Search): Generator<string> {
   }
 }
 
-/** What both kinds of alarm have in common. */
+/** Builds the parts of a plan that metric alarms and log alarms share. */
 function outline({ logGroup, place, query: { pattern } }: WatchedSearch, where: Search) {
   const cluster = logGroup.slice(logGroup.lastIndexOf('/') + 1);
   const words = formatSearchQuery({ filter: where, ...(pattern !== undefined && { pattern }) });

@@ -1,4 +1,4 @@
-/** The three groups of open incidents, in the words of every front end. */
+/** The three groups of open incidents, with the titles and notes that every front end displays. */
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../log/text/quantities';
 import type { Fault, FaultKind } from './activity/faults';
@@ -37,7 +37,7 @@ export function inGroups<Item extends { readonly group: Group }>(
   });
 }
 
-/** These have no time, but affect the latest events too. */
+/** Faults that have no time, but affect the latest events too. */
 const lasting: readonly FaultKind[] = ['masked', 'unknown-opcodes', 'next-page'];
 
 function atEnd(verdict: Verdict, clock: (usecs: number) => string): string | undefined {

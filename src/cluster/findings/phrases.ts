@@ -26,7 +26,7 @@ export function joinNames(names: readonly string[]): string {
   return names.length > maxNamed ? formatNames(names) : formatList(names.map(formatName));
 }
 
-/** Like `formatNames`, for anything. */
+/** Formats the first few items, and counts the rest. */
 export function formatSome<Item>(items: readonly Item[], format: (item: Item) => string): string {
   const some = items.slice(0, maxNamed).map(format).join(', ');
   return items.length > maxNamed

@@ -25,7 +25,7 @@ export interface VerdictScope {
   readonly to?: number | undefined;
   /** True if only some of the cluster's logs, or only some of their time, were loaded. */
   readonly isPart?: boolean | undefined;
-  /** Those that the readers have found. */
+  /** The faults that were found while reading the input. */
   readonly faults?: readonly Fault[] | undefined;
   /** For a log group: when it was read, Unix µs. Silences are measured up to then. */
   readonly readAt?: number | undefined;
@@ -65,7 +65,7 @@ export interface Verdict {
   readonly isNews?: boolean;
   /** Whether findings that a search did not match are left out. */
   readonly isNarrowed?: boolean;
-  /** Whether that search matched no event, so that an empty list says nothing. */
+  /** Whether the search matched no event, so that an empty list of findings proves nothing. */
   readonly isUnmatched?: boolean;
   /** What it was derived from. Only the reports and baselines read these. */
   readonly facts: RecordFacts;
@@ -149,7 +149,7 @@ export function gate(verdict: Verdict, level: Level): 'pass' | 'fail' | 'unteste
   return verdict.findings.some(fails) || failsAsExcerpt(verdict, level) ? 'fail' : 'pass';
 }
 
-/** An excerpt is shown quietly, but does not pass: a log from which events were removed looks the same. */
+/** Whether an excerpt fails `--fail-on` despite its low level: a log from which events were removed looks the same. */
 export function failsAsExcerpt({ findings }: Verdict, level: Level): boolean {
   return findings.some(
     ({ plain, rule }) =>

@@ -49,7 +49,7 @@ export function familyProposalFor(
   const strangers = distinct(context.facts.record.users.map(({ name }) => name)).filter(
     (name) => testOf(label)(name) && !isOfFamily(family, name, context),
   );
-  // Each account has its own keys.
+  // Drop the conditions on keys, because each account has its own.
   const { key: _key, wrappingKey: _wrappingKey, ...anyKey } = where;
   const wide = Object.fromEntries(columns.map((column) => [column, label]));
   return {

@@ -9,7 +9,7 @@ const widest = 60;
 
 const gap = '  ';
 
-/** A row would mislead without these: a failure would look like a success, or a guess like a fact. */
+/** Columns that are dropped last. Without them a failure would look like a success, or a guess like a fact. */
 const essential = new Set([
   'success',
   'by',

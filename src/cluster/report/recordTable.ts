@@ -38,7 +38,7 @@ export interface RecordTable {
   readonly rows: readonly RecordRow[];
 }
 
-/** A table that may be too long to make all its rows for one screen. */
+/** A table whose rows are built on demand, because one screen needs only a few. */
 export type LazyTable = Omit<RecordTable, 'rows'> & { readonly rows: LazyList<RecordRow> };
 
 /** Formats a value for text and CSV; undefined if it is unknown. */
@@ -62,7 +62,6 @@ export function rowJson(columns: Forms, row: RecordRow): string {
   return `{${members.join()}}`;
 }
 
-/** The rows as a JSON array. */
 export function tableJson({ columns, rows }: Pick<RecordTable, 'columns' | 'rows'>): string {
   return `[${rows.map((row) => rowJson(columns, row)).join()}]`;
 }

@@ -3,7 +3,6 @@ import type { LoadedRules } from '../findings/rules/rule';
 import type { Verdict } from '../findings/verdict';
 import type { EventRefs, Place } from '../record/recordLog';
 
-/** An input of a report. */
 export interface ReportFile {
   /** As given. Untrusted. */
   readonly name: string;
@@ -26,7 +25,6 @@ export interface ReportSubject {
   readonly region: string | undefined;
 }
 
-/** All that a report is made from. */
 export interface ReportRequest extends Pick<LoadedRules, 'rulesFile'> {
   readonly verdict: Verdict;
   readonly subject: ReportSubject;
@@ -66,7 +64,7 @@ export interface EvidenceEvent {
 
 /** Renders a report. Cited events are streamed one by one because there may be very many. */
 export interface ReportWriter {
-  /** The places of the events to pass to `event`. Their numbers start at 1. */
+  /** The refs of the events to pass to `event`. Their numbers start at 1. */
   readonly evidence: readonly Place[] | EventRefs;
   /** Everything before the events, in chunks. */
   head(): Iterable<string>;

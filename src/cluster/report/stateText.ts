@@ -73,7 +73,7 @@ export function stateHead(
         : l10n.t('Events are missing from the log, so this state may be incomplete.'),
     );
   }
-  // Only the executing HSM records a logout, and a gap at the time of the login hides which one that is.
+  // Only the executing HSM records a logout, and a gap at the time of the login hides which HSM that is.
   const doubtful = logins.filter(
     ({ since, hsm }) =>
       since !== null &&

@@ -94,7 +94,7 @@ export function sendersOf(rows: readonly Action[]): Doer {
     : formatUsers(distinct(names), true);
 }
 
-/** `sendersOf` in the middle of a sentence. */
+/** Formats the senders for the middle of a sentence. */
 export function formatSenders(rows: readonly Action[]): string {
   return formatDoer(sendersOf(rows));
 }
@@ -105,7 +105,7 @@ function subjectOf(rows: readonly Action[]): Doer {
   return command === 'zeroize' || command === 'initialise' ? formatHsms(rows) : sendersOf(rows);
 }
 
-/** Whether each command made a key pair. Those are counted as pairs; among other keys, a pair counts as two. */
+/** Whether each command created a key pair. Those are counted as pairs; among other keys, a pair counts as two. */
 export function arePairs(rows: readonly Action[]): boolean {
   return rows.length > 0 && rows.every(({ handles }) => handles.length === 2);
 }

@@ -24,7 +24,7 @@ export type ObjectClass =
   | 'quorum'
   | 'cluster';
 
-/** What all acts of an activity have in common. */
+/** A kind of command, such as the export of a persistent key. All acts of an activity are of one kind. */
 export interface Act {
   /** `copy` extracts a key for another HSM, `run` is any other command, and `fail` is a failure. */
   readonly verb: Verb | 'login' | 'backup' | 'copy' | 'run' | 'fail';
@@ -55,10 +55,7 @@ export interface Range {
   readonly to: number;
 }
 
-/**
- * One subject's acts of one kind, in time order. It holds times and places, and makes a row only for
- * an act that a finding needs.
- */
+/** One subject's acts of one kind, in time order. It stores times and event refs, and builds rows on demand. */
 export class Activity implements Act {
   readonly verb: Act['verb'];
   readonly object: ObjectClass;
@@ -149,7 +146,7 @@ export class Activity implements Act {
     return kept;
   }
 
-  /** The account, unless the subject is something else. */
+  /** The user name; undefined for a family, an unnamed sender or the service. */
   get user(): string | undefined {
     return typeof this.subject === 'string' ? this.subject : undefined;
   }
@@ -230,7 +227,7 @@ export class Activity implements Act {
     let previous: ExactNumber | undefined;
     yield* eachInSteps(this.count, (at) => {
       const [first] = facts.keysOf(this.places.at(at));
-      // Of two keys that may be meant, the one that stays the same is the wrapping key.
+      // If an event names two keys, the one that the previous event also named is the wrapping key.
       const handle = first === previous ? (facts.otherKeyOf(this.places.at(at)) ?? first) : first;
       previous = first;
       keys[at] = handle === undefined ? none : facts.record.keys.indexAt(handle, this.timeAt(at));

@@ -85,7 +85,7 @@ export function describeActs(activity: Activity, rows: readonly ActionRow[]): Wo
   return { ...wordingOf(formatCounted(activity, rows, commandIn(activity))), sentence };
 }
 
-/** The words that a headline has in place of an activity's opcode, if it has one. */
+/** The phrase that replaces an activity's opcode in a headline; undefined unless its verb is `run`. */
 export function commandIn({ verb, detail = '' }: Act): string | undefined {
   return verb === 'run' ? formatCommand(detail) : undefined;
 }
@@ -95,7 +95,7 @@ function formatCounted(activity: Activity, rows: readonly ActionRow[], command?:
   const { verb, object } = activity;
   if (object !== 'session keys' && verb !== 'copy')
     return `${formatActivity(activity, 'past', command)} ${formatTimes(rows.length)}`;
-  // A handle is given out again once its key is gone.
+  // Count keys by their creation, because handles are reused.
   const count = distinct(rows.map((row) => row.key?.made?.event ?? row.handles[0] ?? row)).length;
   if (verb === 'copy' && count > 1 && rows.every(({ keyAge = Infinity }) => keyAge < copyDelay))
     return l10n.t('created {0} persistent keys', formatInteger(count));

@@ -15,7 +15,6 @@ import type { RecordFacts } from './recordFacts';
 import { ActionRow } from './tables/actionTable';
 import type { FactRow } from './tables/factRow';
 
-/** What an audit is given. */
 export interface AuditInput {
   readonly facts: RecordFacts;
   readonly history: History;
@@ -26,7 +25,7 @@ export interface AuditInput {
   readonly readAt: number | undefined;
 }
 
-/** The members of a finding that `setApart` reads. */
+/** The members of a finding that `markIncidentActs` reads. */
 interface ReportedActs {
   readonly activity?: Activity | undefined;
   readonly rows: readonly FactRow[];
@@ -142,10 +141,7 @@ export class AuditContext {
       }
   }
 
-  /**
-   * An activity without the acts that belong to incidents. Detectors cannot use this: they run before
-   * `setApart`.
-   */
+  /** Leaves out the acts that belong to incidents. Detectors cannot use this: they run before `markIncidentActs`. */
   usualOf(activity: Activity): Activity {
     return getOrAdd(this.usual, activity, () => {
       const { subject, kind, places } = activity;
@@ -155,7 +151,7 @@ export class AuditContext {
     });
   }
 
-  /** The usual work without whatever else was done in the logins of incidents. Rates and routines show this. */
+  /** Leaves out incidents, and whatever else was done in their logins. Displayed rates and routines use this. */
   shownOf(activity: Activity): Activity {
     const own = this.usualOf(activity);
     const isApart = new Uint8Array(own.count);
@@ -164,7 +160,7 @@ export class AuditContext {
     return isApart.includes(1) ? own.filtered((at) => isApart[at] === 0) : own;
   }
 
-  /** On how many days a subject had been at work before a time, going by its most regular activity. */
+  /** Counts the days on which a subject had worked before a time, going by its most regular activity. */
   pastOf(subject: ActivitySubject, time: number, most = Infinity): number {
     const days = this.workOf(subject).map((own) =>
       daysOf(own.times.subarray(0, own.indexAt(time)), most),

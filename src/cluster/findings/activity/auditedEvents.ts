@@ -58,7 +58,7 @@ export class AuditedEvents {
     return concatenatedAs(Float64Array, lists) as EventRefs;
   }
 
-  /** The successful commands whose opcode is wanted, given its documented name. */
+  /** Lists the successful commands whose opcode, by its documented name, passes a test. */
   commands(isWanted: (opcode: string) => boolean): Steps<TimedEvents> {
     return this.originals(...[...this.opcodes.keys()].filter(isWanted));
   }

@@ -1,4 +1,4 @@
-/** How far the streams of a log group have arrived. Files are taken as they are. */
+/** How far the streams of a log group have been delivered. Files are assumed to be complete. */
 import { partitionPoint } from '../../../log/ordering/binarySearch';
 import type { ClusterRecord } from '../../record/clusterRecord';
 import { copyDelay } from '../../record/tables/copies';

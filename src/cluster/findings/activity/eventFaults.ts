@@ -15,7 +15,7 @@ import type { Fault } from './faults';
 
 type Defect = Pick<Fault, 'kind' | 'label'>;
 
-/** An HSM records its clock by itself, if the opcode agrees. No HSM writes certificate events. */
+/** Whether events are commands: neither certificates, which no HSM writes, nor an HSM's own record of its clock. */
 function isCommand({ isCertificate, logType, commandType, opcode = '' }: ShapeFacts): boolean {
   const isClock = logType === 'TIME_INFO_LOG' || commandType === 'TIME_INFO_CMD';
   return !isCertificate && !(isClock && /\w/.test(opcode) && verbOf(opcode) === undefined);
@@ -37,7 +37,7 @@ function defectOf(facts: ShapeFacts): Defect | undefined {
   return label === undefined ? undefined : { kind: 'no-name', label };
 }
 
-/** The line that should name the user or key of a login, or of a successful command on one. */
+/** Returns the label of the missing line, if a login or a successful command does not name its user or key. */
 function lackedName({ opcode = '', logType = '', has, ended }: ShapeFacts): string | undefined {
   const hasUser = (has & (Has.user | Has.target)) !== 0;
   if (commandOf({ opcode }) === 'login') return hasUser ? undefined : 'User Name';
@@ -110,7 +110,7 @@ function isCutHarmless(log: RecordLog, { hsms, logs }: ClusterRecord): boolean {
   return hsms.some(({ name, first }) => name === hsm && time <= first) || logs.some(spans);
 }
 
-/** A real log may have many unknown opcodes. With nothing else, no rule has anything to judge. */
+/** Finds the HSMs with only unknown opcodes, to which no rule applies. Unknown ones among known ones are normal. */
 function hsmsWithoutKnownOpcodes({ logs, events }: ClusterRecord): ReadonlySet<string> {
   const hsms = new Set<string>();
   function* hsmsWith(isUnknown: boolean): Iterable<string> {

@@ -9,7 +9,7 @@ import type { AuditContext } from './auditContext';
 import type { History } from './history';
 import type { RecordFacts } from './recordFacts';
 
-/** Whether an account is a member, or is named like one and is no admin, as one that is older than the log. */
+/** Whether an account is in a family. Non-admins with a matching name count too, as they may predate the log. */
 export function isOfFamily(family: Family, name: unknown, context: AuditContext): boolean {
   if (typeof name !== 'string' || !name.startsWith(family.label.slice(0, -1))) return false;
   const isAdmin = context.facts.usersNamed(name).some(({ type }) => type === 'CN_CRYPTO_OFFICER');

@@ -29,9 +29,9 @@ export interface Fault {
   /** Where it is: the name of an HSM or its log, or else a file as it was given. */
   readonly hsm?: string | undefined;
   readonly file?: string | undefined;
-  /** Of a file that was not read in full. A review covers only that content. */
+  /** The checksum of a file that was not read in full. A review covers only that content. */
   readonly sha256?: string | undefined;
-  /** How many events or places it has; 1 by default. */
+  /** How many events or locations are affected; 1 by default. */
   readonly count?: number | undefined;
   /** When the first of them was, Unix µs. All are on that day. Without a time, it is in every period. */
   readonly time?: number | undefined;
@@ -39,6 +39,6 @@ export interface Fault {
   readonly opcode?: string | undefined;
   /** The line that the events lack, or that cannot be read. */
   readonly label?: string | undefined;
-  /** What its reader has to say about it. It may quote the log. */
+  /** The message of the reader that found it. It may quote the log. */
   readonly sentence?: string | undefined;
 }

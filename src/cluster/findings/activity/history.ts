@@ -111,7 +111,7 @@ export function* readOtherActivities(facts: RecordFacts): Steps<readonly Activit
   return activities.flat();
 }
 
-/** Equal acts must be the same object. Undefined for a command that is not counted. */
+/** Classifies a command; undefined if it is not counted. Equal acts must be the same object, as they are map keys. */
 type ActOf = (event: EventReader, place: Place) => Act | undefined;
 
 /** Groups commands into activities, without their copies and up to the end of the audited period. */

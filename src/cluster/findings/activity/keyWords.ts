@@ -16,13 +16,13 @@ export interface MentionedKey {
   readonly handle: string;
   /** Untrusted. */
   readonly label: string | undefined;
-  /** Tells apart the keys that have had the handle. */
+  /** The key's index in the record, which tells apart the keys that have had this handle. */
   readonly life?: number;
-  /** The event names this one too, and does not show which of the two is meant. */
+  /** A second key in the event, if the event does not show which of the two is meant. */
   readonly or?: MentionedKey;
 }
 
-/** Equal for two mentions of the same key. */
+/** Identifies a key, so that sentences can count keys. A handle alone would not, because HSMs reuse handles. */
 export function idOf({ handle, life, or }: MentionedKey): string {
   return [handle, life, or?.handle, or?.life].join('/');
 }
@@ -53,7 +53,7 @@ function formatKey(key: MentionedKey): string {
   return isKmsKey(key) ? nameOf(key) : l10n.t('key {0}', nameOf(key));
 }
 
-/** Whether a short phrase names these distinct keys. It only counts more than two, or two with one handle. */
+/** Whether a short phrase names these keys. It gives only a count for more than two, or for two with one handle. */
 export function areNamed(keys: readonly MentionedKey[]): boolean {
   return keys.length <= 2 && new Set(keys.map(nameOf)).size === keys.length;
 }

@@ -60,7 +60,7 @@ export function formatRoutineRate({ times, count }: Activity, total: number): st
   return l10n.t('{0}, plus {1} in incidents', rate, formatInteger(apart));
 }
 
-/** The rate of an activity before a time, without incidents. If too little is left, the count of all its acts. */
+/** Formats an activity's rate before a time, without incidents. If too few acts remain, gives its total count. */
 export function formatUsualRate(
   activity: Activity,
   context: AuditContext,

@@ -153,7 +153,7 @@ export class RecordFacts {
     return !this.record.isMixed && !this.record.hasGuessedHsms;
   }
 
-  /** The faults in the audited period, or from a later time on. */
+  /** Lists the faults in the audited period, optionally only those from a given time on. */
   faultsSince(later = -Infinity): readonly Fault[] {
     const since = Math.max(this.from, later);
     return this.faults.filter(
@@ -325,7 +325,7 @@ export class RecordFacts {
     return ended !== undefined && ended.time < time ? ended : undefined;
   }
 
-  /** Whether the user of a name is lost at the end of the period. */
+  /** Whether, at the end of the period, no HSM has this user although the log shows no deletion. */
   isLost(name: string): boolean {
     const user = this.userAt(name, this.end);
     return user !== undefined && lossOf(this.record, user, this.end) !== undefined;
@@ -387,7 +387,7 @@ export class RecordFacts {
     return this.isPart || hasForeignCopies || this.newKeysOut.length > 0;
   }
 
-  /** Whether the only HSM of the logs shows that there are others. */
+  /** Whether the logs have only one HSM, although the cluster may have others. */
   get isOneOfSeveral(): boolean {
     return this.record.hsms.length === 1 && this.lacksOtherHsms(this.end);
   }
@@ -398,7 +398,7 @@ export class RecordFacts {
     return { handle: String(handle), label: this.record.names.label(handle, time), life };
   }
 
-  /** The first key that a command was run on. Of two that may be meant, the one that has lasted longer. */
+  /** Finds the first key that a command was run on. If the event names two candidates, returns the older one. */
   keyOf(event: Place): KeyLife | undefined {
     const { keys, names } = this.record;
     const time = this.record.timeOf(event);

@@ -15,7 +15,7 @@ const maxEvents = 20;
 
 /** The wrong passwords before one login. */
 export interface Failures {
-  /** Counts them, back from the login. */
+  /** Counts those within a duration before the login, or else all. */
   readonly count: EarlierEvents;
   /** Unix µs; undefined if there are none. */
   readonly first: number | undefined;
@@ -83,7 +83,7 @@ export class RefusedLogins {
     return { attempts, nextLogin: logins?.find((time) => time > at) ?? Infinity };
   }
 
-  /** A user's refusals of any cause that no login has followed up to a time, Unix µs. */
+  /** Lists a user's refusals of any cause between its last login and a time, Unix µs. */
   unanswered(user: string, at: number): readonly TimedEvent[] {
     const { all, from, to } = this.during(user, this.loginBefore(user, at + 1) + 1, at);
     return all.slice(from, to);

@@ -11,7 +11,7 @@ export interface Routine {
   readonly user: string | undefined;
   /** Whether it is the routine of an account, or of the family that the account belongs to. */
   isOf(user: string | undefined): boolean;
-  /** The user's name made printable, or what stands for it. */
+  /** The printable user name, or a substitute such as `ci_*` or `AWS`. */
   readonly who: string;
   /** `who` in the middle of a sentence, if that may differ. */
   readonly laterWho?: string;
@@ -28,7 +28,7 @@ export interface Routine {
   readonly last: number;
   /** The UTC days on which it happened, each by its start in Unix µs. */
   readonly perDay: readonly { readonly day: number; readonly count: number }[];
-  /** The places of the commands, in time order. */
+  /** The refs of the commands, in time order. */
   readonly events: EventRefs;
 }
 

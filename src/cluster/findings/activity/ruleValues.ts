@@ -19,7 +19,7 @@ import {
 import { distinct } from '../series';
 import type { RecordFacts } from './recordFacts';
 
-/** Conditions with their values as the tables have them, and a sentence for each value that cannot occur. */
+/** Conditions with their values spelt as in the tables, and a message for each value that can never match. */
 export interface ResolvedWhere {
   readonly where: Where;
   readonly mistakes: readonly string[];
@@ -51,7 +51,7 @@ export function resolveWhere(written: Where, table: string, facts: RecordFacts):
   return { where, mistakes };
 }
 
-/** What the tables call a value; undefined where it is compared as it is written. */
+/** Converts a value from a rules file to its spellings in the tables; undefined if it is compared as written. */
 function spellings(
   text: string,
   kind: ColumnKind | undefined,

@@ -1,4 +1,4 @@
-/** Clients log in to every HSM of their cluster, so HSMs that share no logins may be of two. */
+/** Warns of logs from two clusters. Clients log in to every HSM of a cluster, so its HSMs share their logins. */
 import * as l10n from '@vscode/l10n';
 import { groupedBy } from '../../../log/maps';
 import { partitionPoint } from '../../../log/ordering/binarySearch';

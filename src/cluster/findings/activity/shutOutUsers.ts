@@ -8,7 +8,7 @@ import { endOf, longestPause, timesOf, week } from '../series';
 import type { AuditContext } from './auditContext';
 import type { RecordFacts } from './recordFacts';
 
-/** Those whom the state shows as locked. */
+/** Lists the users who are locked, or probably locked, at the end of the period. */
 export function lockedAtEnd(facts: RecordFacts): readonly InventoryUser[] {
   return atOnce(facts.shared(readLocked, facts));
 }

@@ -69,7 +69,7 @@ export function weightOf({ verb, object }: Act): number {
   return place < 0 ? verbOrder.length : place;
 }
 
-/** Whether the sender made each key so recently that little can depend on them yet. */
+/** Whether the sender created each key so recently that little can depend on it yet. */
 export function isOnOwnNewKeys(
   rows: readonly ActionRow[],
   { facts, thresholds }: AuditContext,
@@ -85,7 +85,7 @@ export function isOnOwnNewKeys(
 /** Exports of this many keys from earlier logins matter even as a routine. */
 export const manyKeys = 3;
 
-/** The first of some commands on each key. */
+/** Keeps the first command on each key. */
 export function furtherKeys(rows: readonly ActionRow[]): readonly ActionRow[] {
   return firstOfEach(rows, ({ labelledKeys }) => labelledKeys.map(idOf)[0]);
 }

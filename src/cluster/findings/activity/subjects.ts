@@ -1,4 +1,4 @@
-/** Joins what each account did into what each subject did, and builds the context of an audit from that. */
+/** Builds the context of an audit, merging activities by subject: an account, a family or an unnamed sender. */
 import { groupedBy } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
 import { thresholdsOf, type RuleSet } from '../rules/rule';

@@ -26,12 +26,12 @@ export interface Wording {
   /** Without a full stop. */
   readonly headline: string;
   readonly sentence: string;
-  /** The subject of the headline, and the rest of it: `alice` and `exported key 7`. */
+  /** The subject and the predicate of the headline: `alice` and `exported key 7`. */
   readonly who?: string;
   readonly did?: string;
   /** `who` in the middle of a sentence, if that differs: `someone`. */
   readonly laterWho?: string;
-  /** A shorter `did`, for a headline that also gives the change to the user. */
+  /** A shorter `action`, for a headline that also gives the change to the user. */
   readonly didAfterChange?: string;
   /** What follows “after” in a headline about the same user: `4 refused logins`. */
   readonly asCause?: string;
@@ -53,7 +53,7 @@ export function formatDoer(doer: Doer, isFirst = false): string {
   return typeof doer === 'string' ? doer : isFirst ? capitalised(doer.phrase) : doer.phrase;
 }
 
-/** Words a finding whose sentence is its headline. */
+/** Builds the wording of a finding whose sentence is the same as its headline. */
 export function describeClause(doer: Doer, did: string): Wording {
   const [who, laterWho] = [formatDoer(doer, true), formatDoer(doer)];
   return { who, laterWho, did, headline: `${who} ${did}`, sentence: `${who} ${did}.` };

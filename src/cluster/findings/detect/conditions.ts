@@ -36,7 +36,7 @@ const factTables: Readonly<Record<string, (facts: RecordFacts, where: Where) => 
 
 const rowsPerStep = 256;
 
-/** Applies the rules that are a `where`, and says which rules of any kind the log cannot decide. */
+/** Applies the rules that have a `where`, and lists the rules of any kind that the log cannot decide. */
 export function* applyConditions(
   rules: readonly Rule[],
   context: AuditContext,
@@ -127,7 +127,7 @@ function* matchingRows({ table, where }: Rule, { facts }: AuditContext): Steps<r
   return rows;
 }
 
-/** Rows with the same subject can be one occasion. */
+/** The key by which rows are grouped before they are split into occasions. */
 function subjectOf(row: FactRow): string {
   if (!(row instanceof ActionRow)) return row.involved.users?.[0] ?? '';
   return JSON.stringify([row.sender?.toString(), kindOf(row), row.verb ?? row.hsm]);

@@ -25,6 +25,6 @@ export interface Detector<Row extends FactRow = FactRow> {
   /** See `Finding.isCircumstantial`. */
   readonly isCircumstantial?: boolean;
   find(context: AuditContext): Search<Detection<Row>>;
-  /** Says what it had to leave open although it ran, so that its rules count as not fully tested. */
+  /** Describes the cases that it could not decide, so that its rules count as not fully tested. */
   undecided?(context: AuditContext): Steps<string | undefined>;
 }

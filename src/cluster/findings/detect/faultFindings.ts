@@ -102,7 +102,7 @@ function hsmOf({ hsm, file = '' }: Fault): string | undefined {
   return hsmIdIn(hsm ?? nameInPath(file));
 }
 
-/** Without its folder, which differs between the editor and the command line. */
+/** The file's name without its folder, which differs between the editor and the command line. */
 function fileOf({ hsm, file = hsm }: Fault): string | undefined {
   return file && nameInPath(file);
 }
@@ -114,11 +114,11 @@ function rowOf(fault: Fault, { first, end }: AuditContext['facts']): FaultRow {
   const events = distinct([event]);
   const involved = { hsms: distinct([hsm]) };
   const row = { fault, time, event, events, involved, sure: 'recorded' } as const;
-  // Once all that a review has seen has expired, its count covers nothing else.
+  // `since` makes a review lapse once all events that it saw have expired, so its count cannot cover new faults.
   return { ...row, since: Math.min(fault.time ?? 0, first), value: (name) => values[name] };
 }
 
-/** A review or a baseline counts the days with faults, so that one that keeps growing is new once a day. */
+/** Counts one fault for each day, so that a growing fault reopens a review or a baseline only once a day. */
 function counted(rows: readonly FaultRow[]): readonly FaultRow[] {
   return rows.map((row, at) => {
     const { time, count = 1 } = row.fault;

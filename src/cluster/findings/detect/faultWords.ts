@@ -8,7 +8,7 @@ import type { Wording } from '../activity/wording';
 import { formatNames, formatSome, joinSentences } from '../phrases';
 import { distinct } from '../series';
 
-/** The cause is a clause. All but the faults of single events have advice of their own. */
+/** The cause of a fault, as a clause. Faults of single events have no advice, and use that of the rule. */
 type Words = readonly [cause: string, advice?: string, innocent?: string];
 
 const words: Readonly<Record<FaultKind, Words>> = {

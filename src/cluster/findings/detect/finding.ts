@@ -53,9 +53,9 @@ export interface Finding<Row extends FactRow = FactRow> extends Grade {
   readonly rows: readonly Row[];
   /** Further rows that its sentences count. */
   readonly evidence?: readonly FactRow[] | undefined;
-  /** Whose acts the rows are. */
+  /** The activity that the rows come from. */
   readonly activity?: Activity | undefined;
-  /** Undefined for a rule that states a fact. */
+  /** How it departs from the past; undefined for a rule that states a fact. */
   readonly question?: Question | undefined;
   readonly measure?: Measure | undefined;
   /** When it began, if that is not the time of the first row. Unix µs. */
@@ -102,7 +102,7 @@ export interface Finding<Row extends FactRow = FactRow> extends Grade {
     | undefined;
   /** The checksums of its unread files. They are part of its id and identity, except up to version 0.4.0. */
   readonly content?: string | undefined;
-  /** How earlier versions may have reported its faults. It is known if all findings of one list are. */
+  /** How earlier versions may have reported its faults. It counts as reviewed or reported if one whole list is. */
   readonly formerFindings?: readonly (readonly Finding[])[] | undefined;
   /** The findings of an incident that have the same key are described as one. */
   readonly mergeKey?: string | undefined;
@@ -177,7 +177,7 @@ export function isNotable({ level, lowered }: Finding): boolean {
   return isSerious(level) || lowered.includes('same-login');
 }
 
-/** See `Rule.weight`. Deleting a key that is less than a day old counts as harmless. */
+/** Weighs a finding as `Rule.weight` describes. Deleting a key that is less than a day old counts as harmless. */
 export function harmOf(finding: Finding): number {
   const { rule, lowered, activity } = finding;
   const isNew = ({ key, time }: ActionRow): boolean => time - (key?.made?.time ?? -Infinity) < day;
@@ -202,7 +202,7 @@ export function endsOf({ rows }: Finding): readonly FactRow[] {
   return distinct([rows[0], rows.at(-1)]);
 }
 
-/** The evidence for those rows, in time order. */
+/** The evidence for a finding's first and last row, in time order. */
 export function evidenceOf(finding: Finding): readonly Place[] {
   return distinct(endsOf(finding).flatMap(({ events }) => events));
 }

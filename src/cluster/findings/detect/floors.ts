@@ -1,4 +1,4 @@
-/** Learning may fold harm into one finding, but never dismiss it. */
+/** Minimum levels for harmful activity. Learning what is routine may fold it into one finding, but never hide it. */
 import * as l10n from '@vscode/l10n';
 import { groupedBy } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
@@ -24,7 +24,7 @@ type Found<Row extends FactRow> = Steps<readonly Omit<Detection<Row>, 'rule'>[]>
 /** Whether no other finding reports a row at the level of the floor. */
 type IsUntold = (row: FactRow) => boolean;
 
-/** A habit is medium, and stands for its later occasions. The rest has its rule's level each time. */
+/** A habit gets one medium finding for all its occasions. Other floors give each occasion the rule's level. */
 const floors = [
   { id: 'key-exported', isHabit: false, find: exportsAfterGuesses },
   { id: 'key-exported', isHabit: true, find: exportsOfOlderKeys },
@@ -37,7 +37,7 @@ const sprayWindow = 30 * day;
 const eventsOf = (rows: readonly FactRow[]) => new Set(rows.map(({ event }) => event));
 const describe = (rows: readonly FactRow[]) => describeActions(actionsIn(rows));
 
-/** Adds a finding for what the others leave below a floor. It replaces those whose first row it takes. */
+/** Adds findings for the rows that are reported below their floor, replacing those that begin with such a row. */
 export function* applyFloors(
   given: readonly Finding[],
   context: AuditContext,
@@ -150,7 +150,7 @@ function* strangeNames(
     if (names.size < limit) return;
     for (const one of all.slice(Math.max(start, taken), (taken = at + 1))) sprayed.push(one);
   });
-  // A slow spray that was found by its surge goes on in these refusals, or in the next surge.
+  // Merge these refusals with the surges that already report parts of the same slow spray.
   const surges = sprays.flatMap(({ question, rows }) => (question === 'more' ? [rows] : []));
   const slow = surges.flat().filter((row) => row instanceof Refusal);
   const starts = new Set(surges.map(([first]) => first));

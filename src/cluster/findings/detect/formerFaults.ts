@@ -1,4 +1,4 @@
-/** Faults as earlier versions reported them, by which their reviews and baselines know them. */
+/** Rebuilds faults as earlier versions reported them, so that their reviews and baselines still match. */
 import { formerNamings } from '../../../log/search/formerNames';
 import type { ClusterRecord } from '../../record/clusterRecord';
 import { logOf } from '../../record/recordLog';
@@ -7,7 +7,7 @@ import type { Fault } from '../activity/faults';
 export interface ArchiveFault extends Fault {
   /** The damaged archive in a folder that the file is, or is in. */
   readonly archive?: string;
-  /** The sound archives that were read with it. */
+  /** The undamaged archives that were read with it. */
   readonly soundArchives?: readonly string[];
 }
 
@@ -45,12 +45,12 @@ export function listRenamedFaults(
   if (!faults.some(sourceOf)) return [];
   const ownFile = ({ event, file }: Fault) =>
     event === undefined ? file : record.logs[logOf(event)]?.fileName;
-  // A file that no other continued went by its own name.
+  // `undefined` stands for a file that no other file continued: its HSM was named after the file.
   return [...formerNamings, undefined].map((naming) =>
     faults.map((present) => {
       const source = sourceOf(present);
       if (source === undefined) return present;
-      // What the reader of a file reports had no HSM, because only the replay guessed.
+      // Faults from the reader of a file had no HSM, because only the replay guessed names.
       const hsm =
         present.file === undefined
           ? (naming?.(source, present.hsm ?? '') ?? ownFile(present))

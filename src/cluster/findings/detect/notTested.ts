@@ -85,7 +85,7 @@ function undecidedColumn(
   }
 }
 
-/** What limits the verdict as a whole. */
+/** Lists the notes on what limits the verdict as a whole. */
 export function notesOn(context: AuditContext): readonly string[] {
   const { facts, thresholds } = context;
   const expired = facts.record.hsms

@@ -14,8 +14,8 @@ import type { NotTested } from './needs';
 /** One of the things that an observation is about, such as a key or a user. */
 export interface Member extends Pick<FactRow, 'since' | 'amounts'> {
   /**
-   * Names it in the same words on every run. Observations with the same rule and subjects are one
-   * incident, whose id follows from them. An exception can name it as `subject`.
+   * A name that is the same on every run, which an exception can give as `subject`. Observations with the same
+   * rule and subjects are one incident, whose id follows from them.
    */
   readonly subject: string;
   /** When it happened, Unix µs. Without a time it is a state, and belongs to every period. */
@@ -42,7 +42,7 @@ export interface ObservationGroup<Item extends Member = Member> {
   describe(members: readonly Item[]): Wording;
 }
 
-/** A group with one member, and its printable words. */
+/** A group with one member, and its printable text. */
 export type Observation = Member &
   Pick<ObservationGroup, 'rule' | 'why' | 'level'> &
   Pick<Wording, 'headline' | 'sentence'>;

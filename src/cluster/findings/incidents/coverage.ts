@@ -98,7 +98,7 @@ export function eventTimesOf(finding: Finding): readonly number[] {
   return rows.map(({ time, last = time }) => last);
 }
 
-/** What a row adds to the sums. A command that failed counts as a refusal. */
+/** What a row adds to the counts of a review. A command that failed counts as a refusal. */
 export function amountsOf({ question }: Finding, row: FactRow): NonNullable<FactRow['amounts']> {
   return row.amounts ?? (question === 'failing' && row instanceof ActionRow ? { refusals: 1 } : {});
 }
@@ -128,7 +128,7 @@ export function coversOf(findings: readonly Finding[], context: AuditContext): C
     }
   }
   const { keys, users, hsms } = marksOf(findings, context);
-  // Reviews count handles, whichever keys had them.
+  // Reviews count handles rather than keys, because released versions wrote them that way.
   const handles = new Set([...keys].map(handleOfId));
   const all = { keys: handles.size, users: users.size, hsms: hsms.size, ...covers };
   return Object.fromEntries(Object.entries(all).filter(([, count]) => count > 0));

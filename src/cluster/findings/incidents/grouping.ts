@@ -24,7 +24,7 @@ export interface IncidentRecord extends ReviewState {
   readonly id: string;
   /** The ids that it may have had in an earlier audit. */
   readonly possibleIds: () => readonly string[];
-  /** Those of them that a review names, other than its id. */
+  /** The possible ids that a review names, other than `id`. */
   readonly formerIds: readonly string[];
   readonly extent: () => Extent;
 }
@@ -48,13 +48,13 @@ export function* groupFindings(
 
   const singly = parts.map((part) => [part]);
   const own = yield* recordsOf(singly, reviews, context);
-  // Only a review that saw more than the part that it names can be about its repeats or its neighbours.
+  // A review applies to repeats or neighbours only if it counts more findings or time than the part that it names.
   const named = new Map([...own.values()].flatMap((one) => one.formerIds.map((id) => [id, one])));
   const wide = reviews.filter(({ incident, findings: count = 0, through = 0 }) => {
     const extent = named.get(incident)?.extent();
     return extent === undefined || count > extent.findings || through > extent.through + 1e6;
   });
-  // A time or a number alone could close repeats that nobody has seen.
+  // For repeats it needs both limits: a time or a count alone could close repeats that nobody has seen.
   const exact = wide.filter((one) => one.findings !== undefined && one.through !== undefined);
   const layers = [own, yield* recordsOf(nearby, wide, context)];
   layers.push(yield* recordsOf(recurring, exact, context));
@@ -123,7 +123,7 @@ function* recordsOf(
     const seen = parts.filter(([one], at) => at === 0 || given.length === 0 || timeOf(one) < end);
     const state = reviewStateOf(seen.flat().sort(byStart), given, context);
     const extent = once(() => extentOf(members, context));
-    // The next review of a file must not take an id that covers only its name.
+    // An open incident about a file keeps the id with the checksum, so that its next review covers only that content.
     const id = members[0]?.content && !state.review ? own : (formerIds[0] ?? own);
     const older = state.review
       ? []

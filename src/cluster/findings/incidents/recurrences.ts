@@ -1,4 +1,4 @@
-/** Finds the incidents that are the same thing again. Whatever could be someone else's doing stays apart. */
+/** Groups the repeats of one incident. Anything that could be someone else's doing stays separate. */
 import { getOrAdd } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
 import type { AuditContext } from '../activity/auditContext';
@@ -29,7 +29,7 @@ export function* recurrencesOf(parts: readonly Part[], context: AuditContext): S
   const add = (part: Part): unknown => {
     const told = part.filter((one) => isNotable(one) || one.rule.isBackground === true);
     if (told.some(isUnique)) return all.push([part]);
-    // A job that fails at each run has only one silence.
+    // Compare parts without their silences: a job that fails at each run has a silence in only one part.
     const deeds = told.filter(({ joins }) => joins !== 'start');
     const core = deeds.some(isNotable) ? deeds : told;
     const size = core.reduce((sum, one) => sum + (one.size ?? one.rows.length), 0);
@@ -43,7 +43,7 @@ export function* recurrencesOf(parts: readonly Part[], context: AuditContext): S
   return all;
 }
 
-/** Whether a team asks for each such finding, it counts its own repeats, or each may be another intruder. */
+/** Whether a finding stays apart: a team asks for each, it counts its own repeats, or each may be a new intruder. */
 function isUnique(finding: Finding): boolean {
   const { rule, anchor, joins, rows, level, occasions } = finding;
   const isHabit = isNotable(finding) && (occasions?.() ?? 1) > 1;
@@ -59,7 +59,7 @@ function kindOf(finding: Finding, context: AuditContext): string {
   const { users } = involvedIn(finding);
   const who = distinct(users.map((name) => familyOf(name, context)?.label ?? name));
   const { keys, wrappingKeys, hsms, quorum } = marksOf([finding], context);
-  // Each member of a family has keys of its own, but each key that leaves is another loss.
+  // Ignore the keys of a family, as each member has its own. Exported keys still count: each is another loss.
   const isExport = (rule.amountsTo ?? activity?.verb) === 'export' && keys.size > 0;
   const isOwn = !isExport && users.some((name) => !who.includes(name));
   const sets = [who, quorum, repeatKey === '' ? [] : hsms, ...(isOwn ? [] : [keys, wrappingKeys])];
@@ -70,7 +70,7 @@ function kindOf(finding: Finding, context: AuditContext): string {
   return JSON.stringify([rule.id, how, sets.map((set) => [...set].sort())]);
 }
 
-/** Whoever creates an account can choose its name, so the name alone counts only if it is older than the log. */
+/** Finds an account's family. Anyone can choose a name, so a name alone counts only if the account predates the log. */
 function familyOf(name: string, context: AuditContext): Family | undefined {
   const subject = context.subjectOf(name);
   if (typeof subject === 'object') return subject;

@@ -97,7 +97,7 @@ export function findFormerReviews(
   return distinct(formerFindings.find((all) => all.every(findReview))?.map(findReview) ?? []);
 }
 
-/** The most further findings that are named. */
+/** How many new findings are named at most. */
 const maxNews = 3;
 
 /** What an incident has gained since its reviews, in phrases; undefined if they still close it. */
@@ -113,7 +113,7 @@ function newsFor(
       timeOfId(incident) < context.facts.expiredUntil &&
       !possibleIdsOf(members, context).includes(incident),
   );
-  // The counts of a review say nothing about a merged incident, or about what is left of one.
+  // The counts of a review do not apply to a merged incident, or to one whose first events have expired.
   const covers = reviews.length === 1 && expired.length === 0 ? reviews[0]?.covers : undefined;
   const isStart =
     reviews.some((one) => one.covers === undefined) &&
@@ -155,8 +155,8 @@ function skippedFindings(
     // The review of a habit does not cover whatever else happened during one of its repeats.
     if (expired.includes(review) && laterRowsOf(one).length === 0)
       if (members.every(({ rows }) => endOf(rows) < end - 1e6)) return false;
-    // `newsSince` judges what came after the latest review. A review without `covers` is from version 0.1.0,
-    // and gives only the start of what it saw.
+    // `listNews` judges what came after the latest review. A review without `covers` is from version 0.1.0, and gives
+    // only the start of what it saw.
     const hasEnded = end === through || (covers && !isOfRefusals(one) ? last : timeOf(one)) < end;
     return hasEnded && !(last < timeOfId(incident));
   };

@@ -3,7 +3,7 @@ import { ActionRow } from '../activity/tables/actionTable';
 import type { FactRow } from '../activity/tables/factRow';
 import { timeOf, withRows, type Finding } from '../detect/finding';
 
-/** Holds back what the events of a late HSM may yet explain. A later audit reports what they did not. */
+/** Drops findings that the undelivered events of an HSM may explain. A later audit reports those that remain. */
 export function dropWaiting(
   findings: readonly Finding[],
   context: AuditContext,

@@ -47,7 +47,7 @@ export function withoutReviews(
   );
 }
 
-/** Does not use `modify`, which drops comments, and corrupts a one-line list when it removes the last item. */
+/** Removes an item. jsonc-parser's `modify` drops comments, and corrupts a one-line list when the last item goes. */
 function withoutItem(text: string, list: string, at: number): string {
   const root = parseTree(text);
   const items = root && findNodeAtLocation(root, [list]);

@@ -69,7 +69,7 @@ export interface Rule {
   readonly method?: 'condition' | 'detector' | 'both' | 'observation' | undefined;
   /** Whether the rules file sets the level, which then applies to every finding. */
   readonly isLevelSet?: boolean | undefined;
-  /** The group that its findings call for; `attention` by default. See `groupOf`. */
+  /** The group that its findings call for; `attention` by default. See `chooseGroup`. */
   readonly group?: Group;
   /**
    * How much harm its findings show, among those of one level: 2 for a loss of keys, control or HSMs,
@@ -142,7 +142,7 @@ export function timeOfId(id: string): number {
   return stamp.test(id) ? Date.parse(id.replace(stamp, '$1-$2-$3T$4:$5:$6Z')) * 1000 : NaN;
 }
 
-/** A review is another cluster's only if both name a cluster, or both name HSMs, and no id is shared. */
+/** Whether a review applies here. It does unless both name a cluster, or both name HSMs, and no id is shared. */
 export function isOfCluster({ cluster = [] }: Review, ids: readonly string[]): boolean {
   const kinds = new Set(ids.map((id) => id.startsWith('hsm-')));
   const comparable = cluster.filter((id) => kinds.has(id.startsWith('hsm-')));
@@ -167,7 +167,7 @@ export interface RuleSet {
   readonly rules: readonly Rule[];
   readonly exceptions: readonly Exception[];
   readonly reviews?: readonly Review[] | undefined;
-  /** Those that differ from the built-in ones. */
+  /** The thresholds that the rules file sets. */
   readonly thresholds?: Partial<Thresholds> | undefined;
 }
 
@@ -180,7 +180,6 @@ export interface LoadedRules {
 /** A rule in `rules.json`. It names verbs instead of opcodes, so that a new opcode needs no change there. */
 type BundledRule = Omit<Rule, 'id'> & { readonly verbs?: readonly Verb[] };
 
-/** The built-in rules. */
 export const bundledRules = Object.entries(rules as unknown as Record<RuleId, BundledRule>).map(
   ([id, { verbs, ...rule }]): Rule => ({
     id,
@@ -200,7 +199,6 @@ export const defaultRules: LoadedRules = {
   rulesFile: undefined,
 };
 
-/** The thresholds in effect. */
 export function thresholdsOf({ thresholds: own }: RuleSet): Thresholds {
   const defaults = Object.entries(bundledThresholds).map(([name, one]) => [
     name,

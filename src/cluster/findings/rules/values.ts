@@ -65,7 +65,7 @@ export function testOf(condition: Condition): Test {
   };
 }
 
-/** Like `testOf`, but a value matches if it could meet the condition. */
+/** Like `compileCondition`, but an unknown value or a range matches if it could meet the condition. */
 export function mayTest(condition: Condition): Test {
   const test = testOf(condition);
   return (value) =>

@@ -17,10 +17,10 @@ import { byTime, distinct, firstOfEach, startOf } from '../series';
 import type { DescribedFinding } from './describedFinding';
 import type { Topic } from './topics';
 
-/** What can be put right, in the order in which to do it. */
+/** The remedy for each kind of harm, in the order in which to apply them. */
 const remedies = {
   reset: () => undefined,
-  // Admins own no keys. They come back first, because the intruder may be the only admin left.
+  // Admins own no keys to restore. Recreate them first, because the intruder may be the only admin left.
   deleteAdmin: (rows) => l10n.t('create {0} again', usersOf(rows)),
   admin(rows, _, facts) {
     const left = rows.filter(({ user = '' }) => exists(user, facts));
@@ -59,7 +59,7 @@ function kindOfHarm(
   return objectOf(first, verb, facts) === 'admins' ? 'deleteAdmin' : verb;
 }
 
-/** A team's own rule keeps its own advice. */
+/** Builds the advice for an incident. If a team's rule leads it, that rule's advice is used unchanged. */
 export function adviceOn(topics: readonly Topic[], facts: RecordFacts): string {
   const lead = topics[0]?.merged;
   if (lead?.rule.method === undefined) return lead?.advice ?? '';
@@ -171,7 +171,7 @@ function passwordSteps(users: readonly string[]): readonly (string | undefined)[
   ];
 }
 
-/** The most that advice names. */
+/** Advice names at most this many users, and otherwise counts them. */
 const maxNamed = 4;
 
 function formatAll(names: readonly string[]): string {

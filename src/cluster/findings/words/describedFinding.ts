@@ -75,7 +75,7 @@ export class DescribedFinding implements IncidentStep {
     const finding = this.plain.whole ?? this.plain;
     const { anchor, rows, rule } = finding;
     const own = isState(finding) ? subjectOf(finding) : undefined;
-    // A group may have too many members for `subjectOf`, so the hash of its members is added.
+    // A group may have too many members for `buildSubjectWhere`, so the hash of its members is added.
     const subject = anchor?.isGroup === true ? [anchor.subject, own] : own;
     const isDated = anchor?.isDated ?? !isState(finding);
     return JSON.stringify([rule.id, isDated ? rows[0]?.time : undefined, subject]);

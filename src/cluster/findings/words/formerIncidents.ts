@@ -14,7 +14,7 @@ interface Audit {
   readonly notTested: readonly NotTested[];
 }
 
-/** @param ids of earlier incidents; those that it still has, or that are outside its time, are skipped */
+/** @param ids of earlier incidents; those that this audit still has, or that are outside its period, are skipped */
 export function formerIncidentNotes(
   { incidents, context, notTested }: Audit,
   ids: readonly string[],

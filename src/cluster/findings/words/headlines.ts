@@ -32,7 +32,7 @@ export function headlineOf(
     repeats > 1 ? isSerious(level) : level === lead.level;
   const alike = topics.filter((one) => isAlike(one, lead) && isPeer(one));
   const main = alike.find(({ wording }) => wording.isOfAll) ?? lead;
-  // What went with one of several occasions need not have gone with the others.
+  // Name no second topic for a repeated incident: it may belong to only one of the occasions.
   const other = repeats > 1 ? undefined : companionOf(main, topics, areLinked);
   if (alike.length > 1 && (repeats > 1 || main.wording.isOfAll !== true))
     return alike.every((one) => one.headline === main.headline)
@@ -50,7 +50,7 @@ export function headlineOf(
     : joinHeadlines(main, other);
 }
 
-/** If a change to several accounts locked most of them out, or ended that: the refusals, and their cause. */
+/** Builds the headline for a change to several accounts, if most of them were then refused or locked out. */
 export function lockoutOf(topics: readonly DescribedFinding[], facts: RecordFacts) {
   const all = topics.map(({ plain }) => plain);
   const changes = all[0]?.rows[0] instanceof Refusal ? all : all.slice(0, 1);
@@ -72,7 +72,7 @@ export function lockoutOf(topics: readonly DescribedFinding[], facts: RecordFact
   return did && l10n.t('{0}, after {1}', refused, `${laterWho ?? ''} ${did}`);
 }
 
-/** One built-in rule may cover several things, such as creating an admin and resetting its password. */
+/** Whether two findings share a rule and a verb. One built-in rule may cover both a new admin and a password reset. */
 function isAlike(one: DescribedFinding, other: DescribedFinding): boolean {
   const kindOf = ({ plain: { rows, question } }: DescribedFinding): unknown =>
     actionsIn(rows)[0]?.verb ?? question;
@@ -128,7 +128,7 @@ function joinHeadlines(main: DescribedFinding, other: DescribedFinding | undefin
     : l10n.t('{0}, then {1}', first, clause);
 }
 
-/** What a headline may name of a topic: what led up to the main one, such as its user's reset, or the rest. */
+/** Splits a topic for a headline: first the commands that led up to the main topic, such as a reset, then the rest. */
 function partsOf(main: DescribedFinding, topic: DescribedFinding): DescribedFinding[] {
   const { plain, count } = topic;
   const rows = actsOf(plain).filter(({ time }) => time <= main.time);

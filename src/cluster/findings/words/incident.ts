@@ -40,7 +40,7 @@ export class Incident implements ReviewState {
     readonly record: IncidentRecord,
     findings: readonly DescribedFinding[],
     private readonly context: AuditContext,
-    /** What a period or a search has selected of it, unless that is all. */
+    /** The part of it that a period or a search has selected; undefined if that is all of it. */
     readonly part?: Incident,
   ) {
     [this.id, this.formerIds] = [record.id, record.formerIds];

@@ -29,7 +29,7 @@ export interface IncidentChart {
   readonly to: number;
   /** Whether a bar is an hour, so that the ends need a time of day. */
   readonly isHourly: boolean;
-  /** The chart in words. */
+  /** A text alternative to the chart. */
   readonly text: string;
 }
 

@@ -20,10 +20,10 @@ export interface Proposal {
   readonly family?: { readonly label: string; readonly strangers: readonly string[] };
 }
 
-/** An exception for a deletion must not excuse a new password, nor one for an export another wrapping key. */
+/** Columns that narrow an exception, so that it does not excuse another command or another wrapping key. */
 const circumstances = ['opcode', 'keyKind', 'role', 'wrappingKey'];
 
-/** Without a subject, an exception would silence its rule for everyone. A damaged log is never normal. */
+/** Lists what can be excepted. Not log damage, nor a finding without a subject: that would silence its whole rule. */
 export function exceptableFindings({ findings }: Incident): readonly DescribedFinding[] {
   const some = findings
     .filter(({ rule }) => !isRule(rule, 'events-missing', 'log-changed', 'log-deleted'))

@@ -22,7 +22,7 @@ export function topicOf(parts: readonly DescribedFinding[]): Topic | [] {
   );
   const rows = [...byEvent.values()].sort(byTime);
   const isOngoing = parts.some((one) => one.isOngoing);
-  // A habit whose repeats are all here is no longer just its first occasion.
+  // If the topic includes all repeats of a habit, its headline must not call it the first occasion.
   const isWhole =
     parts.filter(({ plain }) => plain.repeatOf).length + 1 === first.plain.occasions?.();
   const occasions = isWhole ? undefined : first.plain.occasions;

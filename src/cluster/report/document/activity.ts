@@ -117,7 +117,7 @@ function latestOf(
   return [{ time: latest.time, isDated: isDated(latest, facts), text, events: latest.events }];
 }
 
-/** Restarts and restores are findings. */
+/** Lists the HSMs that replaced another or left. Restarts and restores are left out, because they are findings. */
 function hsmChanges({ facts }: DocumentFacts): readonly Change[] {
   const change = (time: number, text: string): Change[] =>
     facts.isInTime(time) ? [{ time, isDated: true, text, events: [] }] : [];

@@ -15,14 +15,13 @@ import type { Section, Stretch, Text, Timeline } from './document';
 import type { DocumentFacts } from './documentFacts';
 import { column, note } from './wording';
 
-/** So many fit on the page beside all else. */
+/** How many rows of HSMs fit on the first page. */
 const maxHsms = 5;
 
 export function hsmLines({ facts }: DocumentFacts): number {
   return Math.min(hsmsOf(facts).length, maxHsms);
 }
 
-/** The number of events in the period. */
 export function eventsInPeriod({ facts, eventCounts }: DocumentFacts): number {
   return hsmsOf(facts).reduce((sum, { name }) => sum + (eventCounts.get(name) ?? 0), 0);
 }
@@ -105,7 +104,7 @@ function timeline(hsms: readonly Hsm[], known: DocumentFacts): Timeline {
         : l10n.t('{0} more HSMs', group.length),
       first <= last ? calendar.days(first, last) : '–',
       formatInteger(group.reduce((sum, name) => sum + (eventCounts.get(name) ?? 0), 0)),
-      // What is gone from the middle is a gap too, and must not count twice.
+      // Take the larger count: events removed since the checkpoint may also leave a gap, and must not count twice.
       facts.record.isMixed
         ? l10n.t('unknown')
         : formatInteger(Math.max(Number(missingEvents(gaps)), gone)),
@@ -148,7 +147,7 @@ function timeline(hsms: readonly Hsm[], known: DocumentFacts): Timeline {
   };
 }
 
-/** The bar of some HSMs, in Unix µs. */
+/** Builds the segments of the bar for some HSMs, with their ends in Unix µs. */
 function stretches(
   names: readonly string[],
   hsms: ReadonlyMap<string, Hsm>,
@@ -162,7 +161,7 @@ function stretches(
     runs
       .filter(({ first }) => first.verdict === wanted)
       .map(({ first, last }) => {
-        // A range is known only by its days.
+        // A checkpoint gives only the days of a range, so limit it to the HSM's first and last event.
         const hsm = wanted === 'missing' ? undefined : hsms.get(first.boot.hsm ?? '');
         const to = Math.min(
           (last.day + 1) * day,

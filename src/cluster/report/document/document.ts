@@ -29,7 +29,7 @@ export type Inline =
   | { readonly kind: 'link'; readonly target: SectionId; readonly text: string }
   /** The numbers of cited events, ascending. */
   | { readonly kind: 'evidence'; readonly numbers: readonly number[] }
-  /** Counts over equal stretches of the period, and what stands for them without a picture. */
+  /** A sparkline: counts over equal parts of the period, and a text alternative. */
   | { readonly kind: 'spark'; readonly counts: readonly number[]; readonly text: string };
 
 export type Text = Inline | readonly Inline[];
@@ -87,7 +87,7 @@ export type Block =
   | Timeline;
 
 export interface Section {
-  /** Those of the first page have none. */
+  /** The sections of the first page have no id. */
   readonly id?: SectionId;
   readonly title: string;
   readonly aside?: Text;
@@ -115,6 +115,6 @@ export interface ReportDocument {
   readonly sections: readonly Section[];
   /** The cited events follow the last of these. */
   readonly appendices: readonly Section[];
-  /** The places of the cited events, in the order of their numbers. */
+  /** The refs of the cited events, in the order of their numbers. */
   readonly evidence: readonly Place[];
 }

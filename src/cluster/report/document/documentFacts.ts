@@ -36,7 +36,7 @@ export class Evidence {
     return [...this.numbers.keys()];
   }
 
-  /** Of many events, only the first and last few. */
+  /** Cites events by number. Of a long list, only the first and last few are cited. */
   cite(events: readonly (Place | undefined)[]): Inline {
     const all = distinct(events);
     const cited = all.toSpliced(maxCited / 2, Math.max(0, all.length - maxCited));
@@ -45,7 +45,7 @@ export class Evidence {
   }
 }
 
-/** What was observed outside the events may have no time of its own. */
+/** Whether a step has a time of its own. An undated observation has the end of the period instead. */
 export function isDated(
   { event, time }: Pick<IncidentStep, 'event' | 'time'>,
   { end }: RecordFacts,

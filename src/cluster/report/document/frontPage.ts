@@ -42,7 +42,7 @@ export function frontPage(known: DocumentFacts): FrontPage {
   const lacking = formatList(daysWithoutLog(known));
   const leading = [incidentSentence(known), ...logSentences(known)];
   const verdict = [
-    // All else rests on the log.
+    // A changed log comes first, because every other statement depends on the log.
     ...(known.checkpoint?.result === 'changed' ? leading.toReversed() : leading),
     inventorySentence(known),
     ...lostUsers(known),
@@ -141,7 +141,7 @@ function inventorySentence(known: DocumentFacts): Text {
   };
   const [made, ended] = [changed('made'), changed('ended', unseen)];
   const keys = keyCount(state.keys.map(({ kind }) => kind));
-  // What is older than the log or was created in a gap, and has done nothing since, is in no event.
+  // The log may lack idle users and keys that are older than it, or were created in a gap.
   const isAll =
     facts.isWhole &&
     facts.gapsBetween(-Infinity, facts.end).length === 0 &&
@@ -225,7 +225,7 @@ function unknownCommands({ verdict }: DocumentFacts): readonly Text[] {
   return [statement(lead, `${formatNames(distinct(all.map(({ detail }) => detail)))}.`)];
 }
 
-/** A user's exports say more than its other work on keys, and that more than its logins. */
+/** Ranks routines for the first page: exports count more than other work, and logins less. */
 function weightOf({ verb, count }: Routine): number {
   return count * (verb === 'export' ? 4 : verb === 'login' ? 0.25 : 1);
 }

@@ -95,7 +95,7 @@ function commands(activities: readonly Activity[], known: DocumentFacts): readon
   return shown.length === 0 ? [rest] : [...table, rest];
 }
 
-/** A client deletes a persistent key with two commands. */
+/** Lists the commands from a time on. A client deletes a persistent key with two commands, of which one is kept. */
 function eachOnce(activity: Activity, from: number): readonly ActionRow[] {
   const { verb } = activity;
   const rows = activity.rows({ from: activity.indexAt(from), to: activity.count });

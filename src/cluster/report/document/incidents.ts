@@ -9,7 +9,7 @@ import { type Block, inlinesOf, type Section, type Story, type Text } from './do
 import { type DocumentFacts, hsmsNamed, isDated, sentenceOf } from './documentFacts';
 import { clockOf, column, evidenceColumn, heading, levelOf, muted, note, tableOf } from './wording';
 
-/** How many incidents are told step by step, and how many more get a line. */
+/** How many incidents are described step by step, and how many more get a line. */
 const maxTold = 15;
 const maxListed = 100;
 

@@ -21,12 +21,12 @@ import type { DocumentFacts } from './documentFacts';
 import { isPartlyRead } from './logSentence';
 import { column, heading, muted, note, tableOf } from './wording';
 
-/** In rows. Further ones are in an appendix. */
+/** The most rows in the tables of users and keys. Further rows go in an appendix. */
 const maxUsers = 60;
 const maxKeys = 40;
-/** Of those, rows of handles without a label, which tell a reviewer little. */
+/** The most rows of keys without a label, which tell a reviewer little. */
 const maxBareKeys = 8;
-/** In one row. */
+/** The most ranges of handles in one row. */
 const maxRuns = 12;
 
 export function usersSection(known: DocumentFacts): Section {
@@ -71,7 +71,7 @@ export function usersSection(known: DocumentFacts): Section {
 /** A column, and its cell for an item; undefined if that is unknown. */
 type Field<Item> = readonly [Column, (item: Item) => Text | undefined];
 
-/** Leaves out the columns that nothing fills, as those of a listing if there is none. */
+/** Builds a table without its empty columns, such as those that need a listing. */
 function knownTable<Item>(
   items: readonly Item[],
   fields: readonly Field<Item>[],
@@ -81,7 +81,7 @@ function knownTable<Item>(
   return tableOf(columns, items, (item) => filled.map(([, cellOf]) => cellOf(item) ?? '–'));
 }
 
-/** Undefined if it is unknown. */
+/** Renders a cell; undefined if its value is unknown. */
 function textOf(
   { value, text, look }: InventoryCell,
   { calendar }: DocumentFacts,
@@ -171,11 +171,11 @@ function keysCreated({ facts }: DocumentFacts): readonly string[] {
 
 /** A key, with others that differ from it only in their handles. */
 interface KeyRow extends InventoryKey {
-  /** Of consecutive handles. */
+  /** The ranges of consecutive handles. */
   readonly runs: { readonly first: bigint; last: bigint }[];
 }
 
-/** Those in open incidents by rank, then by label, then the newest. */
+/** Builds the rows of keys: those in open incidents first, by rank, then by label, then the newest first. */
 function keyRows({ state, verdict }: DocumentFacts): readonly KeyRow[] {
   const open = openIncidents(verdict);
   const ranks = new Map(
@@ -240,7 +240,7 @@ function keyTable(known: DocumentFacts, keys: readonly KeyRow[]): readonly Block
     field('type'),
     [column(all.owner.title), owners],
     field('extractable', 'short'),
-    // With a listing, the page has no room for it.
+    // With the columns of a listing, the page has no room for the origin.
     ...(keys.some(({ type }) => type !== null) ? [] : [field('origin', 'short')]),
     [column(all.made.title), (row) => creation(cell('made', row), maker(row))],
     field('lastExport', 'short'),

@@ -14,7 +14,7 @@ import { missingEvents } from '../../record/tables/hsms';
 import type { Text } from './document';
 import type { DocumentFacts } from './documentFacts';
 
-/** The lead of a sentence, and the rest without its full stop. A fault unless it is marked sound. */
+/** A sentence as its bold lead and the rest, without a full stop. It is styled as a warning unless `isSound`. */
 type Claim = readonly [lead: string, clause: string, isSound?: boolean];
 
 type VerifiedFacts = Pick<DocumentFacts, 'checkpoint' | 'facts' | 'calendar'>;
@@ -50,7 +50,7 @@ function lackedByCheckpoint(
   );
 }
 
-/** An event without a command may have been anything, so it counts in every period. Mixed HSMs have their own sentence. */
+/** Lists the period's faults. An unreadable command counts in every period, and mixed HSMs have their own sentence. */
 function faultsOf(facts: RecordFacts): readonly Fault[] {
   const commandless = facts.faults.filter(({ kind }) => kind === 'no-command');
   return distinct([...facts.faultsSince(), ...commandless]).filter(
@@ -65,7 +65,7 @@ export function isPartlyRead({ facts, files }: DocumentFacts): boolean {
   );
 }
 
-/** Also if they are reviewed or excepted, because that does not make them readable. */
+/** Reports the faults, even reviewed or excepted ones, because a review does not make events readable. */
 function notAudited({ facts }: DocumentFacts): Claim | undefined {
   const faults = faultsOf(facts);
   if (faults.length === 0) return undefined;
@@ -123,7 +123,7 @@ export function daysWithoutLog({ facts, begin, calendar }: DocumentFacts): reado
   ].flat();
 }
 
-/** What leaves no gap. */
+/** Reports missing logs that leave no gap in the sequence numbers, such as a whole HSM or the start of the period. */
 function lackingLogs(known: DocumentFacts): Claim | undefined {
   const { facts, begin, calendar } = known;
   const doubt = l10n.t('The log may be incomplete:');
@@ -171,7 +171,7 @@ export function verification(known: VerifiedFacts): Claim {
       ? [unverified, l10n.t('nothing could be compared with {0}', checkpoint)]
       : [unverified, l10n.t('the log could not be fully compared with {0}', checkpoint)];
   }
-  // The page does not count certificate events elsewhere.
+  // Leave out certificate events, as the other counts on the page do.
   const same = own.filter(
     ({ verdict, boot }) => verdict === 'same' && boot.kind !== 'certificates',
   );
@@ -197,7 +197,7 @@ function difference(ranges: readonly Range[], checkpoint: string): string {
   return counted(missing, '1 event in {1} is gone', '{0} events in {1} are gone', checkpoint);
 }
 
-/** A checkpoint counts whole days, so there is no number if the period cuts one. */
+/** Formats the verified events. A checkpoint counts whole days, so there is no count if the period cuts a day. */
 function eventsOf(same: readonly Range[], { facts, calendar }: VerifiedFacts): string {
   const starts = same.map((one) => one.day * day).sort((one, other) => one - other);
   const first = starts[0] ?? 0;

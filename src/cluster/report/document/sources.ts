@@ -1,4 +1,4 @@
-/** The appendix on what the report was made from. */
+/** The appendix on the report's inputs. */
 import * as l10n from '@vscode/l10n';
 import { capitalised, printable } from '../../../log/text/printable';
 import { formatHex } from '../../../log/text/exactNumber';
@@ -14,7 +14,7 @@ import type { DocumentFacts } from './documentFacts';
 import { hsmCallBlocks } from './hsmCalls';
 import { column, evidenceColumn, heading, muted, note, tableOf } from './wording';
 
-/** More than the objects of most archives, because each has a checksum. */
+/** High enough to list every file of most archives, because each has its own checksum. */
 const maxFiles = 2000;
 const maxGaps = 100;
 

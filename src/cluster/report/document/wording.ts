@@ -1,4 +1,4 @@
-/** Dates, counts and tables as the report words them. Times are Unix µs, and shown in UTC. */
+/** Formats the report's dates, counts and tables. Times are Unix µs, and displayed in UTC. */
 import * as l10n from '@vscode/l10n';
 import { capitalised } from '../../../log/text/printable';
 import { formatInteger } from '../../../log/text/quantities';
@@ -13,7 +13,7 @@ const months = [
   ...['September', 'October', 'November', 'December'],
 ];
 
-/** Leaves out the year where the period makes it plain. */
+/** Formats dates, without the year if the whole period is in that year. */
 export class Calendar {
   private readonly year: number | undefined;
 

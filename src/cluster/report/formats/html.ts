@@ -149,7 +149,7 @@ const markMargin = 0.3;
 function timelineHtml({ table, bars, ends, mark, legend }: Timeline): string {
   const line = mark === undefined ? '' : `<i class="mark" style="left:${percent(mark.at)}"></i>`;
   const rows = table.rows.map((row, at) => {
-    // Thousands of gaps look the same as one for each pixel.
+    // The set drops segments that round to the same position, because there may be thousands of gaps.
     const stretches = new Set(
       bars[at]?.map(
         ({ kind, from, to }) =>

@@ -68,7 +68,6 @@ function releasedPart({ columns: all, added = [] }: ReportTable): Pick<ReportTab
   return { columns: Object.fromEntries(Object.entries(all).filter(isReleased)) };
 }
 
-/** The evidence table for JSON and CSV. */
 function evidenceTable(): Pick<ReportTable, 'name' | 'columns'> {
   return {
     name: 'evidence',

@@ -30,7 +30,7 @@ class Markdown {
     yield `# ${prose(cluster === undefined ? title : `${title}: ${cluster}`)}\n\n`;
     yield `${front.scope.map(([term, text]) => `- ${prose(term)}: ${this.text(text)}\n`).join('')}\n`;
     yield* front.verdict.map((text) => `${this.text(text)}\n\n`);
-    // Bold lines, so that a link to a section never leads to its summary here.
+    // Use bold lines instead of headings, so that a link to a section never leads to its summary here.
     for (const { title: own, aside = '', blocks } of front.sections)
       yield `${`**${prose(own)}.** ${this.text(aside)}`.trimEnd()}\n\n${this.blocks(blocks)}`;
     yield `${prose(front.attestation)}\n\n`;

@@ -135,7 +135,7 @@ export function pageMargins({ title, cluster, period, footer }: ReportDocument):
   return `@page {\n  size: A4;\n  margin: 22mm 18mm 20mm;\n${rules.join('')}}\n`;
 }
 
-/** Nothing in it can end the string or the style element. */
+/** Quotes text for CSS, so that nothing in it can end the string or the style element. */
 function cssString(text: string): string {
   const escape = (character: string): string =>
     `\\${(character.codePointAt(0) ?? 0).toString(16).padStart(6, '0')} `;

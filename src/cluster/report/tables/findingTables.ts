@@ -71,7 +71,7 @@ function reviewTable({ verdict: { rules, incidents } }: TableFacts): ReportTable
   };
 }
 
-/** Per finding. Further gaps are only counted. */
+/** How many gaps of a finding are listed. Further ones are only counted. */
 const maxGaps = 5;
 
 function findingTable({ citations }: TableFacts, found: readonly DescribedFinding[]): ReportTable {

@@ -27,7 +27,7 @@ export interface ReportTables extends Pick<ReportRequest, 'subject' | 'version' 
   readonly to: number;
   /** Several may share a name. Their order decides that of the CSV columns. */
   readonly tables: readonly ReportTable[];
-  /** The places of all cited events, ascending. */
+  /** The refs of all cited events, ascending. */
   readonly evidence: EventRefs;
 }
 

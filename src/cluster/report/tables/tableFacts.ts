@@ -33,7 +33,7 @@ export interface TableFacts extends ReportRequest {
 
 const times = new Set(['time', 'last', 'since', 'until', 'through', 'made']);
 
-/** Columns in the given order. */
+/** Builds columns from their keys, in order. Those named in `timeColumns` are formatted as times. */
 export function forms(...keys: readonly string[]): Forms {
   return Object.fromEntries(keys.map((key) => [key, times.has(key) ? { form: 'time' } : {}]));
 }
@@ -42,14 +42,14 @@ export function forms(...keys: readonly string[]): Forms {
 export class Citations {
   private readonly rows: { evidence: readonly number[] }[] = [];
 
-  /** Attaches evidence to a row. `number` later replaces the places with citation numbers. */
+  /** Attaches evidence to a row. `assignNumbers` later replaces the event refs with citation numbers. */
   cite(row: object, events: readonly (Place | undefined)[]): RecordRow {
     const cited = { ...row, evidence: events.filter((event) => event !== undefined) };
     this.rows.push(cited);
     return cited;
   }
 
-  /** Numbers the citations and returns their distinct places. Call once, after the last `cite`. */
+  /** Numbers the citations and returns their distinct event refs. Call once, after the last `cite`. */
   number(): EventRefs {
     const places = Float64Array.from(new Set(this.rows.flatMap(({ evidence }) => evidence))).sort();
     for (const row of this.rows) {
@@ -81,7 +81,6 @@ export function endTables(
   return [table(before, 'Before'), table(after, 'After')];
 }
 
-/** A table of changes, each with its evidence. */
 export function changeTable(
   { facts, citations }: TableFacts,
   of: 'users' | 'keys' | 'quorum',

@@ -26,7 +26,6 @@ export function* actionRows(facts: RecordFacts, { opcode = '*' }: Where): TableR
   for (const [at, event] of places.entries()) yield new ActionRow(facts, event, times[at] ?? NaN);
 }
 
-/** One command. */
 export class ActionRow implements FactRow<Columns> {
   private knownSender: Sender | null = null;
   private life: KeyLife | undefined | null = null;
@@ -51,7 +50,7 @@ export class ActionRow implements FactRow<Columns> {
     return this.facts.record.fieldsOf(this.event).createdType === 'CN_CRYPTO_OFFICER';
   }
 
-  /** Whether its login created its target, a crypto user. Such an account opens no key that existed. */
+  /** Whether its target is a crypto user created in the same login. Such an account has access to no older key. */
   get isOnUserOfLogin(): boolean {
     const { made } = this.facts.userAt(this.user ?? '', this.time) ?? {};
     const making = made && new ActionRow(this.facts, made.event, made.time);
@@ -107,7 +106,7 @@ export class ActionRow implements FactRow<Columns> {
     return facts.keysOf(event).map((handle) => ({ ...facts.labelled(handle, time), ...or }));
   }
 
-  /** With the handle that may be meant instead. */
+  /** Its handles, plus the second candidate if the event does not show which key is meant. */
   get possibleHandles(): readonly string[] {
     return distinct([...this.handles, this.facts.otherKeyOf(this.event)?.toString()]);
   }

@@ -121,7 +121,7 @@ export class CurrentKeyRow implements FactRow<CurrentKeyColumn> {
     return Math.min(seen, facts.gapsBetween(-Infinity, seen).at(-1)?.to ?? facts.first);
   }
 
-  /** Missing events may hide a later export. */
+  /** The time since the last export. It is a range, because missing events may hide a later export. */
   private get sinceExport(): Bounds {
     const { key, time, table } = this;
     const most = key.lastExport === null ? Infinity : time - key.lastExport;

@@ -48,7 +48,7 @@ export interface FactRow<Column extends string = string> {
   readonly sentence?: string;
   /** The sentence in parts, if it is short enough for a headline. */
   readonly clause?: { readonly who: string; readonly did: string };
-  /** Replaces that of a built-in rule. */
+  /** Replaces the guidance of a built-in rule. */
   readonly guidance?: Guidance | undefined;
   /** Adapts the sentence and evidence to a rule's conditions. */
   shownFor?(where: Where): FactRow<Column>;

@@ -30,7 +30,7 @@ export function* userRows(facts: RecordFacts, where: Where = {}): TableRows {
   const held = lastMomentWithHsm(record.hsms, end);
   const ends = record.hsms.flatMap(({ ended = Infinity }) => (ended <= end ? ended - 1 : []));
   ends.sort((one, other) => other - one);
-  // What was wrong when the HSMs began to go stays found.
+  // If all HSMs were deleted, compare them just before each of the last deletions, so that findings do not vanish.
   const moments = held < end ? ends.filter((time) => held - time < hour) : [end];
   for (const user of record.users) {
     const rowAt = (time: number): UserRow => new UserRow(facts, user, time);
@@ -81,7 +81,7 @@ class UserRow implements FactRow<Columns> {
     return new UserRow(this.facts, this.user, this.at, where.missingOn !== undefined);
   }
 
-  /** Ignores a later deletion. */
+  /** The user's deletion, unless it came after the HSMs are compared. */
   get deletion(): Change | undefined {
     const { ended } = this.user;
     return ended !== undefined && ended.time <= this.at ? ended : undefined;

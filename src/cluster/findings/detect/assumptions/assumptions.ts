@@ -18,14 +18,14 @@ import * as measures from './measures';
 interface Definition {
   /** What is assumed, as a clause. */
   readonly claim: string;
-  /** What the occasions are. */
+  /** What is counted, as a plural noun: `logins`. */
   readonly unit: string;
   /** If it fails: a headline, and a sentence with the harmless and the harmful explanation. */
   readonly failure: string;
   readonly readings: string;
   /** The rules whose findings its failure would explain. */
   readonly rules: readonly RuleId[];
-  /** Which findings of those rules. Without it, all. */
+  /** Selects the findings of those rules that its failure explains; by default all. */
   readonly explains?: explained.Test;
   /** Whether its failure alone leaves the verdict sound. */
   readonly isMild?: boolean;
@@ -172,7 +172,7 @@ export function* assumptionsOf(context: AuditContext): Steps<readonly Assumption
 /** The number of further assumptions, which docs/assumptions.md lists under “What no log can test”. */
 const untestable = 12;
 
-/** What the log says about all assumptions. */
+/** Summarises how many assumptions the log confirms, contradicts and cannot test. */
 export function formatAssumptions(all: readonly Assumption[]): string {
   const of = (result: Assumption['result']) => all.filter((one) => one.result === result);
   const holding = of('holds');

@@ -17,7 +17,7 @@ import { silencesOf } from '../events/silentHsms';
 /** Of each opcode, at most this many events are counted, evenly spread. */
 const maxSample = 2000;
 
-/** Successful events, with their copies on other HSMs. */
+/** Samples the successful events of some commands, including their copies on other HSMs. */
 export function sampleOf(
   { events }: RecordFacts,
   ...commands: readonly Command[]
@@ -61,10 +61,7 @@ export function* knownOpcodes({ facts }: AuditContext): Steps<Occasions> {
   return occasions;
 }
 
-/**
- * Counts the logins whose session handle has the same first byte as the previous login since the HSM
- * last started.
- */
+/** Counts the logins whose session handle has the same first byte as the previous login of the same boot. */
 export function onePartition({ facts }: AuditContext): Steps<Occasions> {
   const last = new Map<string, number>();
   return counted(sampleOf(facts, 'login'), 0.9, facts, (event) => {

@@ -96,7 +96,7 @@ function unreadRegions(facts: RecordFacts, { all, sources }: ClusterCalls): stri
   );
 }
 
-/** The sessions of a role are one identity. */
+/** Names the caller. All sessions of an assumed role count as one identity. */
 function callerOf({ event: { identity, who } }: RuledCall): string | undefined {
   return /:assumed-role\/([^/]+)/.exec(identity.arn ?? '')?.[1] ?? who;
 }

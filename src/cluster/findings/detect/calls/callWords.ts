@@ -33,7 +33,7 @@ export function describeCalls(calls: readonly ClusterCall[], isLastHsm: boolean)
   return { headline, sentence: `${headline} (${formatSome(distinct(details), String)}).${doubt}` };
 }
 
-/** What was done, and the same after “tried to”. */
+/** Returns the action in the past tense, and as an infinitive to follow “tried to”. */
 function phrasesOf(
   { name, recipients, cluster, retentionDays: days }: ClusterCall,
   calls: readonly ClusterCall[],

@@ -58,7 +58,7 @@ function* returnsOf(logins: Activity, context: AuditContext): Search<Detection<L
     (yield* context.shared(olderLogins)).get(logins.subject) ?? {};
   let days = 0;
   let longest = 0;
-  /** An account that was still logged in, or at work, was not silent. */
+  /** Measures the silence before a login. An account that was still logged in, or at work, was not silent. */
   const silenceBefore = (at: number, time: number): number => {
     const made = facts.userAt(user ?? logins.loginOf(at).user, time)?.made?.time ?? -Infinity;
     const left = at === 0 ? facts.first : (logins.loginOf(at - 1).until ?? times[at - 1] ?? 0);

@@ -22,7 +22,7 @@ import type { Detector } from '../detector';
 import { formatRefusers } from '../events/refusalWords';
 import { isStillGoing } from '../events/refusals';
 
-/** Routine failures are news at this many times their earlier peak. */
+/** Routine failures count as new at this many times their earlier peak. */
 const worseFactor = 3;
 /** An hourly job may start a little late, which must not split its failures. In µs. */
 const jitter = 60e6;
@@ -158,7 +158,7 @@ function describeFailures(rows: readonly ActionRow[], facts: RecordFacts): Wordi
   };
 }
 
-/** The advice comes from the response. For a refused attempt, what matters is who sent it. */
+/** Builds advice from the response. For a refused attempt, it advises asking who sent the commands. */
 function failureGuidance(rows: readonly ActionRow[], facts: RecordFacts): Guidance {
   const { usualCause, whatToDo } = knownResponse(responseOf(rows[0], facts)) ?? {};
   const [cause, remedy] = [usualCause, whatToDo].map((text) => text && l10n.t(text));

@@ -205,7 +205,7 @@ function* beyondPast(
   for (const surge of yield* surgesOf(times, undefined, { ...limits, pastFrom }, context)) {
     const time = times[surge.from] ?? 0;
     if (context.isSetUp(time) || (surge.laterDays > 0 && time - born < learningPeriod)) continue;
-    // The first days of an account that is as old as the log are compared with those after them.
+    // An account that is as old as the log has no history at first, so its first days are compared with later ones.
     const hasPast =
       time < pastFrom
         ? context.isEarly(born) &&

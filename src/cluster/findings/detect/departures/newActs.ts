@@ -37,7 +37,7 @@ function* workOf(context: AuditContext): Generator<readonly [RuleId, Activity]> 
   }
 }
 
-/** One occasion of an activity, as rare work. */
+/** Reports one occasion of an activity as rare work. */
 function newAct(rule: RuleId, activity: Activity, range: Range, context: AuditContext): NewAct {
   const rows = activity.rows(range);
   const days = context.pastOf(activity.subject, startOf(rows));
@@ -52,10 +52,7 @@ function newAct(rule: RuleId, activity: Activity, range: Range, context: AuditCo
   };
 }
 
-/**
- * The first occasion of such work. That it later becomes routine lowers its level only if it began early
- * in the log.
- */
+/** Finds the first occasion of work on persistent keys or users. It is low if a routine began early in the log. */
 export const firstOccasions: Detector<ActionRow> = {
   rules,
   needs: ['whole log'],
@@ -108,7 +105,7 @@ function startOfRoutine(found: NewAct, activity: Activity, context: AuditContext
   };
 }
 
-/** The further occasions of such work, as long as it is not routine. */
+/** Finds the later occasions of work on persistent keys or users, unless that work is routine. */
 export const laterOccasions: Detector<ActionRow> = {
   rules,
   needs: ['whole log'],
@@ -119,7 +116,7 @@ export const laterOccasions: Detector<ActionRow> = {
       if (context.isRoutine(activity)) continue;
       for (const run of activity.runs(runPause)) {
         const occasions = [...activity.runs(occasionPause, run)];
-        // The rest of a long run is one finding. Stored reviews and baselines count it so.
+        // The rest of a long run is one finding, because stored reviews and baselines count it as one.
         const [next] = occasions.splice(toldOccasions);
         if (next !== undefined) occasions.push({ from: next.from, to: run.to });
         for (const [at, range] of occasions.entries()) {

@@ -6,14 +6,14 @@ import { day, dayOf, daysOf, eachInSteps, runsOf } from '../../series';
 
 /** An occasion on which a routine used a new key, or one that it had not used for a long time. */
 export interface NewValue {
-  /** Its acts in the activity. */
+  /** The indexes of its acts in the activity. */
   readonly indexes: readonly number[];
   /** The first act of each value that was used before. */
   usual(): readonly number[];
   /** How many acts came before it, and on how many days. */
   readonly earlier: number;
   readonly days: number;
-  /** For a value that is back: how long it was not used, in µs. */
+  /** For a value that is used again: how long it had been unused, in µs. */
   readonly pause: number | undefined;
   /** Whether it went on to be used on enough days to be part of the routine. */
   readonly isAdopted: boolean;

@@ -78,7 +78,7 @@ export class UsualHours {
   }
 }
 
-/** An hour stays unusual until it has come back often enough to be a habit. */
+/** Finds the runs of logins at unusual hours. An hour stays unusual until it has recurred enough to be a habit. */
 function* unusualOccasions(
   logins: Activity,
   context: AuditContext,

@@ -18,7 +18,7 @@ import { newValuesOf, type NewValue } from './newValues';
 
 /** A wrapping key that is first used this soon after it was generated is a rotation. */
 const rotationAge = week;
-/** Fewer exports than this with another wrapping key may be a seldom used one. */
+/** With fewer exports than this, a different wrapping key may just be one that is seldom used. */
 const fewExports = 10;
 
 type Odd = Detection<ActionRow>;
@@ -93,7 +93,7 @@ function* wrappingKeys(activity: Activity, context: AuditContext): Search<Odd> {
   };
   const read = (at: number): void => {
     values[at] = wrappingValueOf(places.at(at), activity.timeAt(at), facts);
-    // Each account of a family makes its own keys.
+    // Each account of a family generates its own keys.
     if (isOfFamily && isJustGenerated(at, thresholds.newKeyAge)) values[at] = generated;
   };
   yield* eachInSteps(count, read, 512);

@@ -9,10 +9,10 @@ import { day, distinct } from '../../series';
 import type { Finding } from '../finding';
 import { sameStop, stopped } from './stopped';
 
-/** Puts it into words, with a clock that formats Unix µs. */
+/** Formats the notice of a silence, given a function that formats Unix µs. */
 export type Quiet = (clock: (usecs: number) => string) => string;
 
-/** For a log group that is audited up to the present. Silences among `found` are left out. */
+/** Finds overdue work in a log group that is audited up to the present. Silences among `found` are left out. */
 export function* quietOf(
   context: AuditContext,
   found: readonly Finding[],

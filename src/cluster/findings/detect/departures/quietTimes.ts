@@ -10,7 +10,7 @@ import { day, dayOf, endOf, hour, isMost, startOf, week } from '../../series';
 import { silencesOf } from '../events/silentHsms';
 import { overdueAfter, usualWork, type Stretch } from './usualWork';
 
-/** How much time on either side of a handover is compared, and the acts that show work in it. */
+/** How much time on either side of a handover is compared, and how many acts in it count as work. */
 const handover = { span: week, acts: 3 };
 /** Work winds down within this time of a holiday, to less than its usual pace divided by `factor`. */
 const holidayEdge = { length: 4 * hour, factor: 3 };

@@ -34,7 +34,7 @@ const comparedLength = 7 * day;
 
 /** A pause that may be a silence. */
 interface Pause extends Stretch {
-  /** The act before it. */
+  /** The index of the last act before it. */
   readonly index: number;
 }
 
@@ -57,7 +57,7 @@ export const stopped: Detector = {
   },
 };
 
-/** In µs. Only a pause up to the horizon is a silence, but one that has not ended runs to now. */
+/** The length of a pause, in µs. One that reaches the horizon has not ended, and is measured up to now. */
 function lengthOf({ from, to }: Stretch, { horizon, now }: AuditContext): number {
   return (to >= horizon ? Math.max(to, now) : to) - from;
 }
@@ -143,7 +143,7 @@ function refusalsIn({ from, to }: Stretch, context: AuditContext): readonly Refu
   return series.flatMap(({ rows }) => rows.filter(({ time }) => time > from && time <= to));
 }
 
-/** A refusal has reached an HSM, so the network is not at fault. */
+/** Advises on the refusals during a silence. They have reached an HSM, so the network is not at fault. */
 function guidanceOn(refusals: readonly Refusal[], { facts }: AuditContext) {
   if (refusals.length === 0) return undefined;
   const advice = l10n.t(

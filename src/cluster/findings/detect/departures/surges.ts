@@ -6,9 +6,9 @@ import type { AuditContext } from '../../activity/auditContext';
 import { day, dayOf, daysOf, once } from '../../series';
 import type { Measure } from '../finding';
 
-/** Far more within a window of time than in any earlier one. */
+/** A range of acts with far more in one window of time than in any earlier window. */
 export interface Surge extends Range {
-  /** The most within one window, during the surge and before it. */
+  /** The largest count in one window: `size` during the surge, and `peak` before it. */
   readonly size: number;
   readonly peak: number;
   readonly limit: number;
@@ -20,7 +20,7 @@ export interface SurgeLimits {
   /** In µs. */
   readonly window: number;
   readonly least: number;
-  /** How many times the earlier peak it takes. */
+  /** A surge needs this many times the earlier peak. */
   readonly factor: number;
   /** Until this time there is no past, so a window is compared with those after it. Unix µs. */
   readonly pastFrom?: number | undefined;

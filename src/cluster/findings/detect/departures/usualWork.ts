@@ -13,7 +13,7 @@ export interface Stretch {
   readonly to: number;
 }
 
-/** What the same stretch of other days had. All are medians. */
+/** The median work in the same hours of other days. */
 export interface UsualWork {
   readonly count: number;
   /** When the first act would have come, Unix µs. */

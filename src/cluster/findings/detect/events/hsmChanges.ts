@@ -13,7 +13,7 @@ import { absence } from './missing';
 
 /** How long it takes to replace an HSM. The new one may restart in that time. */
 const replacementTime = hour;
-/** An HSM that was added for less than this is not missed. */
+/** Removing an HSM that was in the cluster for less than this is not a shortage. */
 const temporaryLife = week;
 
 export type TurnRow = FactRow & { readonly turn: Turn };
@@ -65,7 +65,7 @@ export const hsmTurns: Detector<TurnRow> = {
             rows,
             describe: (own) => describeTurns(name, l10n.t('was restored from a backup'), own),
           };
-        // All new HSMs are one habit.
+        // All new HSMs share one `repeatKey`, so that regular replacements are folded together.
         else
           yield {
             rule: 'hsm-restored',
@@ -186,7 +186,7 @@ function changesOf(facts: RecordFacts): readonly { hsm: Hsm; time: number; turn?
     .sort(byTime);
 }
 
-/** The end of an HSM that CloudTrail shows and its log does not, at its last event. */
+/** Builds the end of an HSM whose deletion is only in CloudTrail. It cites the HSM's last event. */
 function unmarkedEnd(facts: RecordFacts, hsm: Hsm): Turn | undefined {
   const time = facts.endOf(hsm);
   return time > facts.end ? undefined : { what: 'end', time, place: hsm.lastEvent };

@@ -16,7 +16,7 @@ interface Absence extends Required<Timed> {
   readonly by?: string | undefined;
 }
 
-/** A stretch of time in which something is missing, with the events on either side. */
+/** Builds the row for a time in which something is missing. It cites the events on either side. */
 export function absence(
   { time, last, hsm, hsms = distinct([hsm]), by }: Absence,
   around: readonly (Place | undefined)[],
@@ -98,7 +98,7 @@ function countOf(rows: readonly GapRow[]): number {
   return Number(missingEvents(rows.map(({ gap }) => gap)));
 }
 
-/** Up to version 0.3.0, a gap of a guessed HSM was an incident. It stays one if it has a review, which closes it. */
+/** Whether a review may cover a guessed HSM's gap. Up to version 0.3.0 that was an incident, and so it stays one. */
 function mayCover({ incident, through = Infinity, covers }: Review, { from, to }: Gap): boolean {
   const [began, time] = [timeOfId(incident), Math.min(from, to)];
   const isNamedAfterGap = began <= time && time < began + 1e6;

@@ -19,7 +19,7 @@ export function changeBefore(
   return change === activated ? undefined : change;
 }
 
-/** Up to version 0.3.0 a finding began with the first failed login of any cause. Reviews name that time. */
+/** Lists aliases for old reviews: up to version 0.3.0, a finding began with the first failed login of any cause. */
 export function formerStarts(own: Alias, { user, time }: Series, context: AuditContext): Alias[] {
   const all = context.facts.refusedLogins.secondLogins.get(user) ?? [];
   const run = context.occasionsOf([...all.filter((one) => one.time < time), { time }]).at(-1) ?? [];

@@ -110,7 +110,7 @@ export function describeSpray(rows: readonly Refusal[], facts: RecordFacts): Wor
   return { headline, sentence: `${headline}: ${formatNames(names)}.` };
 }
 
-/** Says so if the one refused account had been deleted or never existed. */
+/** Returns a sentence if all refusals are of one account that had been deleted or never existed. */
 export function formatAbsence(rows: readonly Refusal[], facts: RecordFacts): string | undefined {
   const [{ user, time } = { user: '', time: 0 }] = rows;
   if (rows.some((row) => row.user !== user)) return undefined;

@@ -21,7 +21,7 @@ import {
   type Timed,
 } from '../../series';
 
-/** Why a login was refused. `other` is any response that is not known to spare the password. */
+/** Why a login was refused. With `other`, the HSM may or may not have tested the password. */
 export type RefusalCause = 'wrong password' | 'wrong role' | 'no such user' | 'other';
 
 /** A refused login, with the columns of the `logins` table that exceptions can test. */

@@ -26,7 +26,7 @@ import { refusalSeries, type Refusal, type Series } from './refusals';
 
 /** An application that is refused for longer than this has lost work. */
 const longOutage = hour;
-/** Only this much of a name's refusals can link it to a spray. */
+/** Only the refusals within this time of the start of a series can link it to a spray. */
 const sprayReach = hour;
 
 type Refusals = Detection<Refusal | LoginRow>;

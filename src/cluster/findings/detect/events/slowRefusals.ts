@@ -40,7 +40,7 @@ export const slowRefusals: Detector<Refusal> = {
         yield {
           ...slowOf('refused-logins', rows, surge, context),
           ...linksOf('refused-logins', rows, context),
-          // They are too spread out to coincide with those of another admin.
+          // Slow refusals are too spread out to share a cause with those of another admin.
           cause: undefined,
           isOngoing: !hasSucceeded && isStillGoing(rows, false, context),
           alsoExcusedBy: 'login-after-failures',
@@ -78,7 +78,7 @@ function slowOf(
   };
 }
 
-/** A series that is a finding of its own is not among a user's slow refusals, even if it lies between them. */
+/** Counts the user's other refusals in the same time. They belong to series that are findings of their own. */
 function formatOthers(rows: readonly Refusal[], { refusedLogins }: RecordFacts): string | false {
   const { from, to } = refusedLogins.during(rows[0]?.user, startOf(rows), endOf(rows));
   const others = to - from - rows.length;

@@ -30,7 +30,7 @@ function isInsertion(opcode: string | undefined): boolean {
   return commandOf({ opcode }) === 'insert-key';
 }
 
-/** Medium when it is new for its sender, and low as a routine. */
+/** Reports each occasion of an activity, or only the first if it is routine. */
 function* occasionsOf(
   rule: RuleId,
   activity: Activity,
@@ -65,7 +65,7 @@ function* occasionsOf(
       };
 }
 
-/** AWS publishes no opcode for changes to mTLS or MFA, for example. */
+/** Finds commands with unknown opcodes. AWS publishes none for changes to mTLS or MFA, for example. */
 export const unknownCommands: Detector<ActionRow> = {
   rules: ['unknown-command'],
   needs: [],
@@ -89,7 +89,7 @@ export const insertedKeys: Detector<ActionRow> = {
       for (const found of occasionsOf('key-inserted', foreign, context)) {
         const { rows, lowered = [] } = found;
         const isCopy = rows.every(({ time }) => explained.has(time));
-        // Handles are given out again, so another user's key need not be the same.
+        // Handles are reused, so a key that another user inserts may be a different key.
         const isRepair = rows.every(
           ({ keyDeletion, time, by }) =>
             keyDeletion !== undefined &&
@@ -122,7 +122,7 @@ export const insertedKeys: Detector<ActionRow> = {
 function* unexplainedInsertions(context: AuditContext): Steps<readonly Activity[]> {
   const extractions = yield* context.shared(extractionTimes);
   const isUnexplained = ({ time, key, hsm: own }: ActionRow): boolean => {
-    // An HSM's first copy of a key that another HSM made is not from outside, whatever the clocks say.
+    // An HSM's first copy of a key that another HSM created is not from outside, whatever the clocks say.
     const received = key?.made && key.marks.find(({ hsm }) => hsm.name === own)?.time;
     const isKnown =
       key === undefined ? isNear(extractions, time) : time - (received ?? -Infinity) < copyDelay;

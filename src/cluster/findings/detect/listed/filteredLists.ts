@@ -1,4 +1,4 @@
-/** `--filter` leaves no trace in a list, but the keys that it lets through are alike. */
+/** Detects key lists saved with `--filter`. It leaves no trace, but the keys that it lets through are alike. */
 import type { ListedKey } from '../../../../log/listings/listing';
 import type { KeyList } from '../../../names/comparedListings';
 import type { ClusterRecord } from '../../../record/clusterRecord';

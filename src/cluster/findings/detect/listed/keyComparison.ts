@@ -119,7 +119,7 @@ export function gone(
   return [...reasons, ...differences];
 }
 
-/** A key that is exported or changed after a list was made cannot have been gone. */
+/** Finds the keys that were exported, shared or changed after a list was saved, and so still existed. */
 function keysUsedAfter(time: number, facts: RecordFacts): ReadonlySet<ExactNumber> {
   const uses = opcodesWith(['export', 'share', 'modify']).flatMap((opcode) =>
     Array.from(facts.events.withCopies(opcode)).filter(
@@ -146,7 +146,7 @@ export function inconsistent(
   });
 }
 
-/** A session key ends without an event. */
+/** A session key ends without an event, so its absence from a list proves nothing. */
 function unknownKindReason(): string {
   return l10n.t('Some keys of unknown kind are not listed. They may have been session keys.');
 }
@@ -194,7 +194,7 @@ function persistent({ keys }: ComparedListing): readonly ComparedKey[] {
   return keys.filter(({ source, facts }) => source === 'list' && facts.isToken !== false);
 }
 
-/** The log shows how such a key arrived, as from a cloned cluster. */
+/** Whether the log shows a key being inserted, as from a cloned cluster. */
 function wasCopiedIn({ record }: RecordFacts, { appeared }: KeyLife): boolean {
   const opcode = appeared && record.tableOf(appeared.event).opcode(rowOf(appeared.event));
   return commandOf({ opcode }) === 'insert-key';

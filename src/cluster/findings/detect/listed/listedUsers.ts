@@ -165,7 +165,7 @@ function describer(clause: (who: string, members: readonly UserMember[]) => stri
   };
 }
 
-/** The users of the newest list, without those who were deleted after it was made. */
+/** The users of the newest list, without those who were deleted after it was saved. */
 function newestUsers(
   facts: RecordFacts,
   listings: readonly ComparedListing[],
