@@ -90,7 +90,7 @@ export function objectOf(row: ActionRow, verb: Verb, facts: RecordFacts): Object
 }
 
 /**
- * The activities that are not in `History`: copies of keys, failures, and all other commands, known or
+ * The activities that are not in `ActivityHistory`: copies of keys, failures, and all other commands, known or
  * not. Commands that are only a part of another act, such as a logout, are left out.
  */
 export function* readOtherActivities(facts: RecordFacts): Steps<readonly Activity[]> {

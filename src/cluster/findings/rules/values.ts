@@ -2,7 +2,7 @@ import { wildcardTest, type TextTest } from '../../../log/text/wildcard';
 import { parseDuration } from '../../../log/time/duration';
 
 /**
- * A column's type. `length` is a duration in µs, `age` is one within `Bounds`, and `times` counts
+ * A column's type. `length` is a duration in µs, `age` is a `DurationBounds`, and `times` counts
  * earlier events. A rule may write a `TextKind` in several ways: see `ruleValues.ts`.
  */
 export type ColumnKind = 'number' | 'flag' | 'length' | 'age' | 'times' | 'text' | TextKind;

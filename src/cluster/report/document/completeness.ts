@@ -26,7 +26,7 @@ export function eventsInPeriod({ facts, eventCounts }: DocumentFacts): number {
   return hsmsOf(facts).reduce((sum, { name }) => sum + (eventCounts.get(name) ?? 0), 0);
 }
 
-/** Why the files, or another view, have more events than `eventsInPeriod`. */
+/** Why the files, or another view, have more events than `countPeriodEvents`. */
 function uncountedEvents({ facts, eventCounts, uncounted }: DocumentFacts): string | false {
   const hsms = new Set(facts.record.hsms.map(({ name }) => name));
   const others = [...eventCounts].reduce(

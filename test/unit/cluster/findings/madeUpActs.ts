@@ -1,4 +1,4 @@
-import { describeClause } from '../../../../src/cluster/findings/activity/wording';
+import { describeClause, type Wording } from '../../../../src/cluster/findings/activity/wording';
 import type { Finding } from '../../../../src/cluster/findings/detect/finding';
 import { once } from '../../../../src/cluster/findings/series';
 import { commandsIn, scripted } from './scriptedAudit';
@@ -26,6 +26,6 @@ export const acts = once(() => {
 });
 
 /** The wording of a finding in which a user did something. */
-export function saying(user: string, did: string, more: object = {}): Partial<Finding> {
+export function saying(user: string, did: string, more: Partial<Wording> = {}): Partial<Finding> {
   return { describe: () => ({ ...describeClause(user, did), ...more }) };
 }

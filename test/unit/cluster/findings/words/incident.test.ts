@@ -204,6 +204,7 @@ describe('a described finding', () => {
   });
 
   it('cites the events that its wording chooses', () => {
-    assert.deepEqual(described('burst', [1], saying('ann', 'acted', { events: [5] })).events, [5]);
+    const events = [placeOf(0, 5)];
+    assert.deepEqual(described('burst', [1], saying('ann', 'acted', { events })).events, [5]);
   });
 });
