@@ -5,6 +5,8 @@ export interface ArchiveEntry {
   readonly size: number;
   /** Folders and devices are `empty`. */
   readonly kind: 'file' | 'link' | 'empty' | 'encrypted' | 'unsupported';
+  /** Whether `size` and `chunks` leave out the file's holes. */
+  readonly isSparse?: boolean;
   /**
    * Its content; for a link, its target relative to its folder.
    * @throws if it is damaged

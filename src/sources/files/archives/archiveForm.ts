@@ -7,6 +7,9 @@ import { isGzip } from '../gunzip';
 /** Enough to unpack the first header of a tar file. */
 const sample = 768;
 
+/** How Info-ZIP, WinZip and 7-Zip name the parts of a split zip. */
+export const splitZipName = /(?:^|[\\/])(?!\._)[^\\/]*\.(?:z\d{2,3}|zip\.\d{3})$/i;
+
 /** Tells an archive by its beginning, or by its name if it is nothing else that we read. */
 export function archiveForm(path: string, bytes: SizedBytes): 'zip' | 'tar' | undefined {
   const head = bytesAt(bytes, 0, sample);
@@ -14,7 +17,7 @@ export function archiveForm(path: string, bytes: SizedBytes): 'zip' | 'tar' | un
   // The magic word, or the checksum of a header without it. No text in a log can spell the zero.
   if (/^(?:.{257}ustar {0,2}\0|.{148}[0-7]{6}\0 )/s.test(text)) return 'tar';
   if (isGzip(head)) return undefined;
-  if (text.startsWith('PK\x03\x04')) return 'zip';
+  if (text.startsWith('PK\x03\x04') || splitZipName.test(path)) return 'zip';
   const extension = /^(?!\._).*\.(zip|tar|tgz|tar\.gz)$/i.exec(basename(path))?.[1];
   if (extension === undefined) return undefined;
   // A misnamed log, unless it ends as a part of an archive does.

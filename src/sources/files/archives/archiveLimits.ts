@@ -6,7 +6,18 @@ import { defaultLimits } from '../gunzip';
 const archiveLimits = { members: 250_000, bytes: 32e9, depth: 3 };
 
 /** What an archive holds, together with the archives in it. */
-type ArchiveSize = typeof archiveLimits;
+type ArchiveSize = typeof archiveLimits & {
+  /** `bytes` without the runs of zeros that were skipped, which fill files such as `lastlog`. */
+  writtenBytes: number;
+};
+
+/** Deflate packs even zeros only 1,032 times, so anything beyond was made to do harm. */
+const zerosRatio = 1100;
+
+/** The most that an archive of `packed` bytes may unpack to. */
+export function maxUnpackedBytes(packed: number, ratio = defaultLimits.ratio): number {
+  return Math.max(defaultLimits.ratioFrom, ratio * packed);
+}
 
 export class RefusedArchive extends Error {
   constructor(reason: string) {
@@ -20,13 +31,16 @@ export class RefusedArchive extends Error {
  */
 export function assertWithinLimits(size: Partial<ArchiveSize>, packed: number): void {
   const { members, bytes, depth } = archiveLimits;
-  const { ratio, ratioFrom } = defaultLimits;
+  const { ratio } = defaultLimits;
   if ((size.members ?? 0) > members)
     throw new RefusedArchive(l10n.t('it has more than {0} members', formatInteger(members)));
   if ((size.depth ?? 0) > depth)
     throw new RefusedArchive(l10n.t('it has more than {0} levels of archives', depth));
   if ((size.bytes ?? 0) > bytes)
     throw new RefusedArchive(l10n.t('it unpacks to more than {0}', formatBytes(bytes)));
-  if ((size.bytes ?? 0) > Math.max(ratioFrom, ratio * packed))
+  if (
+    (size.writtenBytes ?? 0) > maxUnpackedBytes(packed) ||
+    (size.bytes ?? 0) > maxUnpackedBytes(packed, zerosRatio)
+  )
     throw new RefusedArchive(l10n.t('it unpacks to more than {0} times its size', ratio));
 }

@@ -1,53 +1,42 @@
 import { posix } from 'node:path';
 import { pipeline, type Writable } from 'node:stream';
 import { extract } from 'tar-stream';
-import { bytesAt, chunksAt, type SizedBytes } from '../byteChunks';
-import { ByteQueue } from '../byteQueue';
-import { defaultLimits, gunzipped, isGzip } from '../gunzip';
+import type { SizedBytes } from '../byteChunks';
 import type { ArchiveEntry } from './archiveEntry';
-
-const block = 512;
+import { tarBlocks } from './tarBlocks';
 
 /**
  * Reads a tar file, plain or in gzip. An entry can be read only until the next one is asked for.
  * @throws if it is damaged, after the entries before the damage
  */
 export async function* tarEntries(bytes: SizedBytes): AsyncGenerator<ArchiveEntry> {
-  const read = { length: 0, tail: Buffer.alloc(0), isDamaged: false };
+  const sparseOffsets = new Set<number>();
+  let failure: Error | undefined;
   async function* blocks(): AsyncGenerator<Uint8Array> {
-    const chunks = isGzip(bytesAt(bytes, 0, 4))
-      ? gunzipped(
-          new ByteQueue(chunksAt(bytes)),
-          defaultLimits,
-          () => (read.isDamaged = true),
-          (offset) => chunksAt(bytes, offset),
-        )
-      : chunksAt(bytes);
-    for await (const chunk of chunks) {
-      if (read.isDamaged) return;
-      read.length += chunk.length;
-      read.tail = Buffer.concat([read.tail, chunk.subarray(-block)]).subarray(-block);
-      yield chunk;
+    try {
+      yield* tarBlocks(bytes, (offset) => sparseOffsets.add(offset));
+    } catch (error) {
+      failure = error as Error; // in the stream, it would discard the entries that are buffered
     }
   }
   const tar = extract({ allowUnknownFormat: true } as object);
   // Iterating the stream throws its error.
   pipeline(blocks(), tar as unknown as Writable, () => undefined);
-  let end = 0;
   for await (const entry of tar) {
     const { name, size, type, linkname } = entry.header;
-    if (type === 'link' || type === 'symlink') {
+    const pax = (entry.header.pax ?? {}) as Partial<Record<string, string>>;
+    const chunks = () => entry as AsyncIterable<Uint8Array>;
+    if (sparseOffsets.has(entry.offset) || 'GNU.sparse.size' in pax || 'GNU.sparse.major' in pax) {
+      yield { name: pax['GNU.sparse.name'] ?? name, size, kind: 'file', isSparse: true, chunks };
+    } else if (type === 'link' || type === 'symlink') {
       const target = type === 'link' ? posix.relative(`/${name}/..`, `/${linkname}`) : linkname;
       yield { name, size, kind: 'link', chunks: () => [Buffer.from(target)] };
     } else {
       const other = size === 0 || name.endsWith('/') ? 'empty' : 'unsupported';
       const kind = type === 'file' || type === 'contiguous-file' ? 'file' : other;
-      yield { name, size, kind, chunks: () => entry as AsyncIterable<Uint8Array> };
+      yield { name, size, kind, chunks };
     }
     entry.resume();
-    end = entry.offset + block + size;
   }
-  // Only the closing block of zeros shows that it was not cut between two members.
-  if (read.isDamaged || read.length < end + block || read.tail.some(Boolean))
-    throw new Error('incomplete');
+  if (failure !== undefined) throw failure;
 }

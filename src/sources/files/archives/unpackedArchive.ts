@@ -2,16 +2,18 @@ import * as path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { Readable } from 'node:stream';
 import * as l10n from '@vscode/l10n';
+import { looksLikeClientLog } from '../../../log/client/lines/looksLikeClientLog';
+import { eventClue } from '../../../log/embedded/eventClue';
 import { getOrAdd } from '../../../log/maps';
 import { hostSlicing } from '../../../log/slices';
 import { printable } from '../../../log/text/printable';
 import { HumanError } from '../../humanError';
-import type { SizedBytes } from '../byteChunks';
+import { chunksAt, type SizedBytes } from '../byteChunks';
 import { type Member, openBytes } from '../fileBytes';
 import type { ScratchFile } from '../scratchFile';
 import type { ArchiveEntry } from './archiveEntry';
-import { archiveForm } from './archiveForm';
-import { assertWithinLimits, RefusedArchive } from './archiveLimits';
+import { archiveForm, splitZipName } from './archiveForm';
+import { assertWithinLimits, maxUnpackedBytes, RefusedArchive } from './archiveLimits';
 import { tarEntries } from './tarEntries';
 import { zipEntries } from './zipEntries';
 
@@ -28,7 +30,7 @@ export class UnpackedArchive {
   /** For each archive: why parts of it are unread, and which members. */
   private readonly faults = new Map<string, Map<string, string[]>>();
   private readonly clashes = new Map<string, number>();
-  private readonly total = { members: 0, bytes: 0 };
+  private readonly total = { members: 0, bytes: 0, writtenBytes: 0 };
 
   constructor(
     private readonly scratch: ScratchFile,
@@ -79,7 +81,7 @@ export class UnpackedArchive {
       }
     } catch (error) {
       this.assertIsDamage(error);
-      this.addFault(archive, reasons().damaged);
+      this.addFault(archive, damageReason(archive, error));
     }
     for (const [link, target] of links) {
       // The target is read under its own name. Emacs's lock is a link that leads nowhere.
@@ -128,15 +130,31 @@ export class UnpackedArchive {
     const { scratch } = this;
     const start = scratch.size;
     const names = namesOf(entry);
+    // Zeros must leave room for the members that follow.
+    const hasRoom = this.total.writtenBytes + entry.size <= maxUnpackedBytes(this.packedSize) / 2;
+    let lacksZeros = entry.isSparse === true;
     try {
       for await (const chunk of entry.chunks()) {
         this.signal?.throwIfAborted();
+        if (!hasRoom && isAllZeros(chunk)) {
+          lacksZeros = true;
+          continue;
+        }
+        this.total.writtenBytes += chunk.length;
+        assertWithinLimits(this.total, this.packedSize);
         scratch.append(chunk);
       }
     } catch (error) {
       this.assertIsDamage(error);
-      if (!isCutOnly) this.addFault(archive, reasons().damaged, path.join(archive, ...names));
+      if (!isCutOnly)
+        this.addFault(archive, damageReason(archive, error), path.join(archive, ...names));
       if (!isCutOnly || scratch.size === start) return;
+    }
+    const place = { file: scratch.bytes, start, size: scratch.size - start };
+    // A log without its zeros would have other offsets and another checksum than the real file.
+    if (lacksZeros && (await mayBeLog({ path: entry.name, archive, ...place }))) {
+      this.addFault(archive, reasons().sparse, path.join(archive, ...names));
+      return;
     }
     const version = this.versionFolder(archive, names);
     let file = archive;
@@ -144,7 +162,6 @@ export class UnpackedArchive {
       getOrAdd(this.folders, file, () => new Set()).add(name);
       file += path.sep + name;
     }
-    const place = { file: scratch.bytes, start, size: scratch.size - start };
     const member = { path: file, archive: path.join(archive, ...version), ...place };
     this.members.set(file, member);
     await this.addArchive(file, openBytes(member), depth + 1);
@@ -190,9 +207,29 @@ function namesOf({ name }: ArchiveEntry): readonly string[] {
   return names.length > 0 ? names : ['-'];
 }
 
+function isAllZeros(chunk: Uint8Array): boolean {
+  return chunk[0] === 0 && Buffer.compare(chunk.subarray(1), chunk.subarray(0, -1)) === 0;
+}
+
+async function mayBeLog(member: Member): Promise<boolean> {
+  const bytes = openBytes(member);
+  for await (const chunk of chunksAt(bytes)) {
+    const text = chunk.toString('latin1');
+    if (eventClue.test(text) || looksLikeClientLog(text.replaceAll('\0', ''))) return true;
+  }
+  return archiveForm(member.path, bytes) !== undefined;
+}
+
+function damageReason(archive: string, error: unknown): string {
+  const isSplit = splitZipName.test(archive) || String(error).endsWith('Split zip file');
+  return isSplit ? reasons().split : reasons().damaged;
+}
+
 const reasons = () => ({
   damaged: l10n.t('the archive is damaged or incomplete. Fetch or copy it again.'),
   encrypted: l10n.t('the archive is encrypted. Unpack it with its password first.'),
   unsupported: l10n.t('the archive uses an unsupported compression method. Unpack it first.'),
+  split: l10n.t('this is one part of a split zip archive. Join or unpack the parts first.'),
+  sparse: l10n.t('it is a sparse file, or mostly zeros. Unpack the archive first.'),
   link: l10n.t('the archive has only a link, without its target. Pack the target too.'),
 });

@@ -23,14 +23,20 @@ export async function* zipEntries(bytes: SizedBytes): AsyncGenerator<ArchiveEntr
   const zip = new ZipReader(reader, { useWebWorkers: false, filenameValidation: 'tolerant' });
   const declared = { members: 0, bytes: 0 };
   const onprogress = (_done: number, total: number) => void (declared.members = total);
+  let listBytes = 0;
   for await (const entry of zip.getEntriesGenerator({ onprogress })) {
     const { filename: name, uncompressedSize: size } = entry;
+    listBytes +=
+      46 + entry.rawFilename.length + entry.rawExtraField.length + entry.rawComment.length;
     declared.bytes += size;
     assertWithinLimits(declared, bytes.size);
     const chunks = () => (entry.directory ? [] : verified(bytes, entry));
     yield { name, size, kind: kindOf(entry), chunks };
   }
-  const unlisted: string[] = [WARNING_PREPENDED_DATA, WARNING_TRAILING_CENTRAL_DIRECTORY_DATA];
+  const unlisted: string[] = [WARNING_PREPENDED_DATA];
+  // The library takes the end record of zip64 for stray data if the archive could do without it.
+  const afterList = bytesAt(bytes, (zip.directoryOffset ?? 0) + listBytes, 4).toString();
+  if (afterList !== 'PK\x06\x06') unlisted.push(WARNING_TRAILING_CENTRAL_DIRECTORY_DATA);
   if (zip.warnings?.some(({ reason }) => unlisted.includes(reason)))
     throw new Error('unlisted members');
 }

@@ -128,6 +128,7 @@ describe('An archive', () => {
     '7zip-deflate64.zip',
     'infozip-zip64.zip',
     'infozip-link.zip',
+    'bsdtar-zip64.zip',
     'bsdtar-cp437.zip',
     'gnutar-v7.tgz',
     'gnutar-incremental.tgz',
@@ -138,6 +139,56 @@ describe('An archive', () => {
       assert.deepEqual(await contents(ofTool(name)), { 'Prüfung/a.log': 'line\n'.repeat(20_000) });
     });
   }
+
+  it('is read as a zip that was made from a pipe', async () => {
+    assert.deepEqual(await contents(ofTool('infozip-pipe.zip')), { '-': 'line\n'.repeat(20_000) });
+  });
+
+  for (const name of ['gnutar-gnu-sparse.tgz', 'gnutar-pax-sparse.tgz']) {
+    it(`refuses only the sparse log in ${name}, and reads on after a lastlog`, async () => {
+      const { complaints } = await runOnDisk(['summary', ofTool(name)]);
+      assert.match(complaints, /cannot read \S+holes\.log: it is a sparse file/);
+      const after = nodeDisk();
+      await after.filesOf(ofTool(name));
+      const member = after.read(path.join(ofTool(name), 'Prüfung/a.log'));
+      assert.equal(await text(member), 'line\n'.repeat(20_000));
+    });
+  }
+
+  for (const form of ['tar', 'tgz'] as const) {
+    it(`ignores bytes after the end of a ${form}, unless they hold events`, async () => {
+      const whole = await packed(form, logs);
+      const exitCode = async (rest: string | Uint8Array) =>
+        (await runOnDisk(['summary', saved(Buffer.concat([whole, Buffer.from(rest)]))])).code;
+      for (const rest of ['\n', 'signed', noiseOf(3000), whole])
+        assert.equal(await exitCode(rest), 0);
+      assert.equal(await exitCode(firstLog), 2);
+    });
+  }
+
+  it('does not take a header that was overwritten with zeros for the end', async () => {
+    const tar = await packed('tar', { a: 'a', b: noiseOf(3000) });
+    const { complaints } = await runOnDisk(['summary', saved(tar.fill(0, 1024, 2048))]);
+    assert.match(complaints, /damaged or incomplete/);
+  });
+
+  for (const form of ['zip', 'tgz'] as const) {
+    it(`lets only zeros exceed the ratio in a ${form} @slow`, async () => {
+      const summaryWith = async (lastlog: Buffer) =>
+        runOnDisk(['summary', saved(await packed(form, { lastlog, ...logs }))]);
+      const { code, output } = await summaryWith(Buffer.alloc(20e6));
+      assert.equal(code, 0);
+      assert.match(output, /^Events +32/);
+      assert.match((await summaryWith(Buffer.alloc(20e6, 'a'))).complaints, /500 times/);
+    });
+  }
+
+  it('calls each part of a split zip by that name', async () => {
+    const last = zipOf(logs);
+    last.writeUInt16LE(1, last.length - 18);
+    for (const part of [saved(last), saved(Buffer.from(firstLog), 'logs.z01')])
+      assert.match((await runOnDisk(['summary', part])).complaints, /part of a split zip/);
+  });
 
   it('passes with what Finder adds, also when named together with its copy', async () => {
     const header = '\0\x05\x16\x07\0\x02\0\0Mac OS X        \0\x01\0\0\0\x09\0\0\0\x26\0\0\0\x20';

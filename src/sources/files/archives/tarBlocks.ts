@@ -1,0 +1,104 @@
+/** Source: GNU tar manual, "Basic Tar Format" and "Storing Sparse Files". */
+import { eventClue } from '../../../log/embedded/eventClue';
+import { bytesAt, chunksAt, type SizedBytes } from '../byteChunks';
+import { ByteQueue } from '../byteQueue';
+import { defaultLimits, gunzipped, isGzip, type OnDamage } from '../gunzip';
+
+const blockBytes = 512;
+/** For an extended header, and for what follows the end marker. */
+const maxExtraBytes = 4 << 20;
+
+/**
+ * The bytes of a tar file, plain or in gzip, without the two things that tar-stream takes for damage:
+ * the rest of a sparse member's map, and what follows the end marker.
+ * @param onSparse receives the offset, in the result, of the header of each sparse member in GNU's format
+ * @throws if it is damaged or has no end marker
+ */
+export async function* tarBlocks(
+  bytes: SizedBytes,
+  onSparse: (offset: number) => void,
+): AsyncGenerator<Uint8Array> {
+  const input = new ByteQueue(isGzip(bytesAt(bytes, 0, 4)) ? gunzipTar(bytes) : chunksAt(bytes));
+  let paxSize: string | undefined;
+  try {
+    for (let header, offset = 0; (header = await readHeader(input)) !== undefined;) {
+      const type = header.toString('latin1', 156, 157);
+      const size = type === '5' ? 0 : Number(paxSize ?? sizeIn(header));
+      const padded = Math.ceil(size / blockBytes) * blockBytes;
+      if (type === 'S') onSparse(offset);
+      let hasMoreMap = type === 'S' && header[482] !== 0;
+      while (hasMoreMap) hasMoreMap = (await readBlock(input))[504] !== 0;
+      const keywords = await input.peek(type === 'x' ? Math.min(size, maxExtraBytes) : 0);
+      paxSize = /^\d+ size=(\d+)$/m.exec(Buffer.from(keywords).toString())?.[1];
+      yield header;
+      yield* readUpTo(input, input.offset + padded);
+      offset += blockBytes + padded;
+    }
+  } finally {
+    await input.close();
+  }
+}
+
+async function* gunzipTar(bytes: SizedBytes): AsyncGenerator<Uint8Array> {
+  let rest: Uint8Array | undefined;
+  const onDamage: OnDamage = (damage, offset) => {
+    if (damage !== 'gzip') throw new Error(damage);
+    rest = bytesAt(bytes, offset, maxExtraBytes);
+  };
+  // The ratio is tested on the members, whose zeros do not count.
+  const limits = { ...defaultLimits, ratio: Infinity };
+  const again = (offset: number) => chunksAt(bytes, offset);
+  for await (const chunk of gunzipped(new ByteQueue(again(0)), limits, onDamage, again)) {
+    if (rest !== undefined) throw new Error('damaged');
+    yield chunk;
+  }
+  if (rest !== undefined) yield rest;
+}
+
+/** Reads the next header, also of a tar file that was appended. Returns undefined at the end. */
+async function readHeader(input: ByteQueue): Promise<Buffer | undefined> {
+  const start = input.offset;
+  let block = await input.peek(blockBytes);
+  for (; block.length === blockBytes && !block.some(Boolean); block = await input.peek(blockBytes))
+    input.take(blockBytes);
+  if (hasValidChecksum(Buffer.from(block))) return readBlock(input);
+  // Only the end marker, which is zeros, shows that it was not cut between two members.
+  if (input.offset === start || mayHideLogs(await input.peek(maxExtraBytes)))
+    throw new Error('incomplete');
+  return undefined;
+}
+
+/** Damage can leave zeros too. Then another end marker follows them, or a part of a member. */
+function mayHideLogs(rest: Uint8Array): boolean {
+  const text = Buffer.from(rest).toString('latin1').replace(/^\0+/, '');
+  const marks = ['\0'.repeat(2 * blockBytes), 'ustar', '\x1f\x8b\b', 'PK\x03\x04'];
+  const hasMark = marks.some((mark) => text.includes(mark));
+  return hasMark || eventClue.test(text) || rest.length === maxExtraBytes;
+}
+
+function hasValidChecksum(header: Buffer): boolean {
+  const sum = header.reduce((all, byte, at) => all + (at >= 148 && at < 156 ? 0x20 : byte), 0);
+  return sum === parseInt(header.toString('latin1', 148, 156), 8);
+}
+
+/** Octal, or binary from 8 GiB on. */
+function sizeIn(header: Buffer): number {
+  if (header[124] === 0x80) return header.readUIntBE(130, 6);
+  return parseInt(header.toString('latin1', 124, 136), 8) || 0;
+}
+
+async function readBlock(input: ByteQueue): Promise<Buffer> {
+  const block = await input.peek(blockBytes);
+  if (block.length < blockBytes) throw new Error('incomplete');
+  input.take(blockBytes);
+  return Buffer.from(block);
+}
+
+async function* readUpTo(input: ByteQueue, end: number): AsyncGenerator<Uint8Array> {
+  while (input.offset < end) {
+    const chunk = await input.some(end - input.offset);
+    if (chunk.length === 0) throw new Error('incomplete');
+    input.take(chunk.length);
+    yield chunk;
+  }
+}
