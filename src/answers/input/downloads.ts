@@ -7,14 +7,17 @@ import { hsmIdIn } from '../../log/event/hsmId';
 import { getOrAdd } from '../../log/maps';
 import { firstAtLeast } from '../../log/ordering/binarySearch';
 import type { Steps } from '../../log/slices';
+import type { EventTable } from '../../log/table/eventTable';
 import { formatInteger } from '../../log/text/quantities';
 import type { NamedLog } from '../namedLog';
 import type { Note } from '../note';
 import { foundRows } from '../timeline';
+import { markFullPages } from './fullPages';
 
 /** A page, or a whole file without pages, with the HSMs and the times of its events. */
 interface Part extends Page {
   readonly file: string;
+  readonly table: EventTable;
   readonly hsms: readonly string[];
   readonly first: number;
   readonly last: number;
@@ -31,12 +34,18 @@ export function* incompleteDownloads(
   logs: readonly NamedLog[],
   record: ClusterRecord,
 ): Steps<readonly Note[]> {
-  const isDoubtful = (page: Page): boolean => !!page.stop || isShort(page) || page.to === 0;
-  if (!logs.some(({ pages }) => pages?.some(isDoubtful))) return [];
+  const pagesByLog: (readonly Page[])[] = [];
+  for (const log of logs) {
+    pagesByLog.push(markFullPages(log));
+    yield;
+  }
+  const isDoubtful = (page: Page): boolean =>
+    !!page.stop || isShort(page) || (page.to === 0 && page.rows !== undefined);
+  if (!pagesByLog.flat().some(isDoubtful)) return [];
   const downloads = new Downloads(record);
   const distinct = yield* foundRows(logs, { duplicates: 'drop' }, undefined);
   for (const [number, log] of logs.entries()) {
-    downloads.add(log, number, distinct[number]);
+    downloads.add(log, number, pagesByLog[number] ?? [], distinct[number]);
     yield;
   }
   const notes = new Map<string, Note>();
@@ -58,16 +67,23 @@ class Downloads {
   private readonly numbered = new Map<string, Part>();
   /** The times of each HSM's events, without duplicates. */
   private readonly times = new Map<string, number[]>();
+  /** The cache of `findOpenPages`. */
+  private openPages: ReadonlySet<Part> | undefined;
 
   constructor(private readonly record: ClusterRecord) {}
 
-  add({ fileName, name, pages }: NamedLog, number: number, distinct: Iterable<number> = []): void {
+  add(
+    { fileName, name, pages }: NamedLog,
+    number: number,
+    marked: readonly Page[],
+    distinct: Iterable<number> = [],
+  ): void {
     const log = this.record.logs[number];
     if (log === undefined) return;
     const { table } = log;
     for (const row of distinct)
       if (table.time(row)) getOrAdd(this.times, hsmOf(log, row), () => []).push(table.time(row));
-    for (const page of pages ?? [{ from: 0, to: table.length }]) {
+    for (const page of marked) {
       const hsms = new Set<string>(page.to === 0 && name && hsmIdIn(name) ? [name] : page.hsms);
       let [first, last, trend] = [Infinity, -Infinity, 0];
       for (let row = page.from; row < Math.min(page.to, table.length); row++) {
@@ -77,7 +93,7 @@ class Downloads {
         if (time > last) [last, trend] = [time, trend + 1];
       }
       const file = fileName ?? name ?? '';
-      const part = { ...page, file, hsms: [...hsms], first, last, isNewestFirst: trend < 0 };
+      const part = { ...page, file, table, hsms: [...hsms], first, last, isNewestFirst: trend < 0 };
       this.parts.push(part);
       if (pages) getOrAdd(this.numbered, pageName(file, 0), () => part);
     }
@@ -107,10 +123,42 @@ class Downloads {
       );
     }
     if (stop === 'token' && !this.isContinued(part)) return tokenMessage();
+    if (stop === 'full' && (this.openPages ??= this.findOpenPages()).has(part))
+      return l10n.t(
+        'it is as large as one page of get-log-events, and no file has the last page. Get all pages, or use filter-log-events.',
+      );
     if (stop === 'error' && !this.isContinued(part))
       return l10n.t('the AWS CLI stopped with an error, and no file continues it. Get it again.');
     if (part.rows !== 0 || hsms.every((hsm) => this.times.has(hsm))) return undefined;
     return l10n.t('it is an empty page, and no file has events of its HSM. Get all pages.');
+  }
+
+  /** The full pages from which no run of adjoining pages leads to one that is not full. */
+  private findOpenPages(): ReadonlySet<Part> {
+    const open = new Set(
+      this.parts.filter((part) => part.stop === 'full' && !this.isLastFullPage(part)),
+    );
+    const settled = this.parts.filter((part) => !open.has(part) && !isEmpty(part));
+    // The loop also visits the pages that it appends.
+    for (const part of settled) {
+      for (const page of open) {
+        if (!leadsInto(page, part) && !leadsInto(part, page)) continue;
+        open.delete(page);
+        settled.push(page);
+      }
+    }
+    return open;
+  }
+
+  /** At the end of a stream, `get-log-events` returns no events, and the token that it was given. */
+  private isLastFullPage(page: Part): boolean {
+    const next = this.next(page);
+    const follows = (one: Part): boolean =>
+      one === next ||
+      sharesHsm(one, page) ||
+      !!one.tokens?.some((own) => page.tokens?.includes(own));
+    const empty = this.parts.filter((one) => one.rows === 0 && !one.stop && mayShareHsm(one, page));
+    return empty.some(follows) || this.isRepeated(page);
   }
 
   /** If pages are missing before the next event, that leaves a gap in the sequence numbers. */
@@ -167,8 +215,8 @@ class Downloads {
     return after?.file === part.file ? after : this.numbered.get(pageName(part.file, 1));
   }
 
-  private sharingHsm({ hsms }: Part): readonly Part[] {
-    return this.parts.filter((one) => one.hsms.some((hsm) => hsms.includes(hsm)));
+  private sharingHsm(part: Part): readonly Part[] {
+    return this.parts.filter((one) => sharesHsm(one, part));
   }
 
   /** The events of some HSMs in a period, both ends included. */
@@ -176,6 +224,31 @@ class Downloads {
     const all = Array.from(hsms, (hsm) => this.times.get(hsm) ?? []);
     return all.reduce((sum, own) => sum + firstAtLeast(own, to + 1) - firstAtLeast(own, from), 0);
   }
+}
+
+function sharesHsm(one: Part, other: Part): boolean {
+  return one.hsms.some((hsm) => other.hsms.includes(hsm));
+}
+
+function mayShareHsm(one: Part, other: Part): boolean {
+  return sharesHsm(one, other) || [one, other].some(({ hsms }) => !hsms.some(hsmIdIn));
+}
+
+/** Whether `later` goes on beyond `earlier`, with no event missing between them. */
+function leadsInto(earlier: Part, later: Part): boolean {
+  if (later.last < earlier.last || !mayShareHsm(earlier, later)) return false;
+  const [last, next] = [earlier.table.sequence(earlier.to - 1), later.table.sequence(later.from)];
+  const isSameBoot =
+    earlier.table.rebootCounter(earlier.to - 1) === later.table.rebootCounter(later.from);
+  if (isSameBoot && last !== undefined && next === last + 1n) return true;
+  if (later.first > earlier.last) {
+    // Certificate events have no numbers.
+    return next === undefined ? last === undefined : next === 0n && sharesHsm(earlier, later);
+  }
+  // Overlapping parts adjoin, unless one is only a copy of events of a full page.
+  const isCopy = (one: Part, page: Part): boolean =>
+    one.stop !== 'full' && one.first >= page.first && one.last <= page.last;
+  return sharesHsm(earlier, later) && !isCopy(earlier, later) && !isCopy(later, earlier);
 }
 
 function isShort({ rows = 0, total = 0 }: Page): boolean {

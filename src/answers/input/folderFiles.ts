@@ -62,7 +62,7 @@ export function skipCheckpoint(head: Uint8Array): void {
 const hiding: readonly Damage[] = ['gzip', 'checksum', 'bomb', 'packed'];
 
 /** Logs in a form that is not read. Other text can resemble them. */
-const otherForms: readonly Damage[] = ['lines', 'output', 'python'];
+const otherForms: readonly Damage[] = ['lines', 'python'];
 
 /**
  * Passes on the batches of a file that has at least one whole event, or is a client log.

@@ -1,4 +1,6 @@
 import { wrappingContainer } from '../../log/containers/containers';
+import { awsCliYaml } from '../../log/containers/text/awsCliYaml';
+import { eventClue } from '../../log/embedded/eventClue';
 import { AuditLog } from '../../log/table/auditLog';
 import { looksLikeAuditLog } from '../../log/text/looksLikeAuditLog';
 import { recordGunzip } from '../../sources/files/gunzip';
@@ -8,7 +10,13 @@ import { unwrappedText } from './unwrappedText';
 const rawHeadLength = 4096;
 
 /** The containers that are documents of another kind, rather than a log with changed lines. */
-const documents: readonly (string | undefined)[] = ['json', 'csv', 'copied-table', 'escaped-lines'];
+const documents: readonly (string | undefined)[] = [
+  'json',
+  'csv',
+  'copied-table',
+  'escaped-lines',
+  awsCliYaml.name,
+];
 
 /** Whether a text starts as a log that the audit language suits. */
 export function isRawLog(text: string): boolean {
@@ -20,6 +28,8 @@ export function isRawLog(text: string): boolean {
 
 /** Whether the explorer would find an event in a text. A note that names an opcode has no event's time. */
 export function holdsEvents(text: string): boolean {
+  // This answer is not worth loading the YAML library.
+  if (wrappingContainer(text) === awsCliYaml) return eventClue.test(text);
   const { table } = unwrappedText(text, { gunzip: recordGunzip })?.log ?? AuditLog.of(text);
   for (let row = 0; row < table.length; row++)
     if (table.opcode(row) !== undefined && Number.isFinite(table.time(row))) return true;

@@ -17,7 +17,7 @@ export interface UnwrappedText extends Pick<LogPart, 'log' | 'placeOf'> {
 /** Unwraps a document in a container such as JSON or CSV; undefined for any other text. */
 export function unwrappedText(
   text: string,
-  options: Pick<UnwrapOptions, 'gunzip'> = {},
+  options: Pick<UnwrapOptions, 'gunzip' | 'yaml'> = {},
   names: FileNames = {},
 ): UnwrappedText | undefined {
   const container = wrappingContainer(text);

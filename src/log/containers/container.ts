@@ -1,5 +1,5 @@
 import type { ContainerHead } from './containerHead';
-import type { ContainerSink, ReaderOptions, Unwrapper } from './unwrapper';
+import type { ContainerSink, ReaderOptions, UnwrapOptions, Unwrapper } from './unwrapper';
 
 /**
  * A container is whatever wraps a log's events: nothing, a tool's line prefix, a JSON response, a
@@ -13,5 +13,7 @@ export interface Container {
    */
   readonly isText: boolean;
   recognises(head: ContainerHead): boolean;
+  /** Loads a library that `unwrap` needs among its options. */
+  readonly load?: () => Promise<Pick<UnwrapOptions, 'yaml'>>;
   readonly unwrap: (sink: ContainerSink, options: ReaderOptions) => Unwrapper;
 }

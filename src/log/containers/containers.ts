@@ -1,10 +1,12 @@
 import { awsCliText, mayGetColumns } from './text/awsCliText';
+import { awsCliTable } from './text/awsCliTable';
+import { awsCliYaml } from './text/awsCliYaml';
 import type { Container } from './container';
 import type { ContainerSink, ReaderOptions, UnwrapOptions, Unwrapper } from './unwrapper';
 import { colouredTexts } from './lines/colouredText';
 import { ContainerHead } from './containerHead';
 import { csvTable } from './csv/csvTable';
-import { escapedLines } from './lines/escapedLines';
+import { escapedAfterCertificate, escapedLines } from './lines/escapedLines';
 import { json } from './json/jsonRecords';
 import { changedLines, minLines, quotedLines } from './lines/changedLines';
 import { bareRows } from './text/bareRows';
@@ -14,7 +16,7 @@ import { namedEvents } from './lines/namedEvents';
 import { packedText } from './text/packedText';
 import { prefixedJson } from './lines/prefixedJson';
 import { ByteText, joined } from './records/byteText';
-import { refusedFiles, awsCliOutput } from './refusedFiles';
+import { refusedFiles } from './refusedFiles';
 import { LineFeeds, withLineFeeds } from './text/bareReturns';
 import { withSpaces } from '../text/blanks';
 import { countLineEnds } from '../text/linePlaces';
@@ -24,12 +26,14 @@ import { certificateText, prefixedText, rawText } from './text/textContainers';
 const containers: readonly Container[] = [
   ...refusedFiles,
   ...colouredTexts, // before any form that can be coloured
+  awsCliYaml,
+  awsCliTable,
   insightsText,
   awsCliText, // before JSON: a row can start with a certificate event
+  escapedAfterCertificate,
   certificateText,
   quotedLines, // before JSON, which can also start with a quote
   json,
-  awsCliOutput,
   copiedTable, // before CSV: the query above it looks like a header
   ...csvTable,
   prefixedJson,

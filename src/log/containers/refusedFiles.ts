@@ -26,16 +26,6 @@ export const refusedFiles: readonly Container[] = [
   refusal('python', ({ text }) => /^\[*\{'/.test(text) && /': '(?:\\n)?Time ?:/.test(text)),
 ];
 
-const yaml =
-  /^(?:(?:-\s+)?events:\s*\n\s*)?-\s+(?:(?:eventId|ingestionTime|logStreamName|message|timestamp): |['"]Time[ \t]*:)/;
-const boxes = /^-{16,}\r?\n\|\s+(?:Get|Filter)LogEvents\s+\|/;
-
-/**
- * AWS CLI `--output yaml` and `table`. Refused because YAML refolds a message's lines and the table
- * draws borders through it.
- */
-export const awsCliOutput = refusal('output', ({ text }) => yaml.test(text) || boxes.test(text));
-
 /** A container that reads nothing and reports the whole file as `damage`. */
 function refusal(damage: Damage, recognises: Container['recognises']): Container {
   return {

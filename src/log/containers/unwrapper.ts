@@ -1,3 +1,4 @@
+import type * as Yaml from 'js-yaml';
 import type { Damage } from './notes/describeDamage';
 import type { PageClaims } from './notes/pages';
 import type { EventRun, EventRecord } from './records/eventRun';
@@ -51,6 +52,8 @@ export interface UnwrapOptions {
   readonly offset?: number;
   /** Decompresses gzip inside a record. Throws a RangeError if the output exceeds the limit. */
   readonly gunzip?: (bytes: Uint8Array) => Uint8Array;
+  /** See `Container.load`. */
+  readonly yaml?: Pick<typeof Yaml, 'EVENT_ID' | 'getScalarValue' | 'parseEvents'>;
 }
 
 /** The options of a reader, as completed by `unwrapperOf`. */

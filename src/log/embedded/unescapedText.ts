@@ -22,6 +22,30 @@ const escaped: Wrapping = {
       : (controls[escape.charAt(1)] ?? escape.charAt(1)),
 };
 
+/** `jq @tsv` escapes line ends and tabs, but not quotes. */
+const tsvCell: Wrapping = { token: /(\\.)|[\t\r\n]/g, plain: escaped.plain };
+
+/** YAML folds a long string at a space, and writes a line end as an empty line. */
+function unfold(lineEnds: string): string {
+  return lineEnds.replace(/[^\n]/g, '').slice(1) || ' ';
+}
+
+const yamlDoubleQuoted: Wrapping = {
+  token: /(\\\r?\n *|\\(?:u[\da-fA-F]{4}|x[\da-fA-F]{2}|.)|(?:\r?\n *)+)|"/g,
+  plain: (escape) => {
+    if (!escape.startsWith('\\')) return unfold(escape);
+    return escape.includes('\n') ? '' : escaped.plain(escape);
+  },
+};
+
+const yamlSingleQuoted: Wrapping = {
+  token: /(''|(?:\r?\n *)+)|'/g,
+  plain: (escape) => (escape === "''" ? "'" : unfold(escape)),
+};
+
+/** A key or a list item of YAML, up to the text of its string. */
+const yamlOpening = /(?:^|\n)[- ]*(?:- | \w+: )(["'])(?:\s|\\[nr])*$/;
+
 const rsyslogLine: Wrapping = {
   token: /(#01[125])|[\r\n]/g,
   plain: (escape) => String.fromCharCode(parseInt(escape.slice(1), 8)),
@@ -61,6 +85,10 @@ export function stripColourCodes(piece: MappedText): MappedText {
  * @returns undefined if it stands in neither
  */
 export function unescapeEnclosed(rest: MappedText, before: string): MappedText | undefined {
+  const [, quote] = yamlOpening.exec(before) ?? [];
+  // A note may quote an event in a list too, but does not indent its lines.
+  if (quote !== undefined && !/^[^'"\n]*\n\S/.test(rest.text))
+    return unwrap(rest, quote === '"' ? yamlDoubleQuoted : yamlSingleQuoted);
   let wrapping = before.endsWith('""') ? csvCell : wrappingOfHead(rest.text);
   wrapping ??= wrappingAround(before, rest.text);
   let inner: MappedText | undefined;
@@ -75,6 +103,7 @@ export function unescapeEnclosed(rest: MappedText, before: string): MappedText |
 function wrappingOfHead(text: string): Wrapping | undefined {
   const [first = ''] =
     /\\+[nrtu"]|#01[125]|^\{\s*""|<br|["\n]|Name\s*:/.exec(text.slice(0, headLength)) ?? [];
+  if (/^\{(?:\\[nrt]| )+"/.test(text) && first.startsWith('\\')) return tsvCell;
   if (first.startsWith('\\')) return escaped;
   if (first.startsWith('#')) return rsyslogLine;
   if (first === '<br') return /^.*<br ?\/?> ?\S/.test(text) ? tableCellOrCode : undefined;

@@ -109,6 +109,7 @@ export async function openLog(
     places: hasPlaces,
     offset: mark,
     gunzip: recordGunzip,
+    ...(await container.load?.()),
   });
   const records = (least = 1) => readRecords(decoded, unwrapper, reading, least);
   return {

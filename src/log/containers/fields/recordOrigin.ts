@@ -108,7 +108,7 @@ export function originOf(values: Iterable<RecordEntry>): Origin {
 
 /** The origin in a row of unnamed columns. Ids, timestamps and the log group are not streams. */
 export function originAmong(words: readonly string[]): Origin {
-  const names = words.filter((word) => !/^\d+$/.test(word) && !word.includes('/'));
+  const names = words.filter((word) => !/^\d+(?:$|-\d\d-\d\dT)/.test(word) && !word.includes('/'));
   const row = words.join();
   const cluster = clusterIn(row);
   const isStream = !hasHsmId(row) || (names.length === 1 && names[0]?.startsWith('hsm-'));

@@ -24,6 +24,7 @@ export type Payload = { readonly value: JsonValue; origin?: Origin } & (
 const jsonForms = [
   subscriptionRecord,
   lambdaEvent,
+  failedRecord,
   logEvent,
   certificateObject,
   fieldMembers,
@@ -84,6 +85,16 @@ function lambdaEvent({ members }: JsonValue): readonly Payload[] {
     const value = holder?.members.get('data') ?? holder?.members.get('Data');
     return value?.type === 'string' ? [{ kind: 'packed', value }] : [];
   });
+}
+
+/**
+ * A record that Firehose could not process or deliver, as it saves it under `processing-failed/`.
+ * Source: Amazon Data Firehose developer guide, "Handle failure in data transformation".
+ */
+function failedRecord({ members }: JsonValue): readonly Payload[] {
+  const value = members.get('rawData');
+  const isFailure = members.has('attemptsMade') || members.has('errorCode');
+  return isFailure && value?.type === 'string' ? [{ kind: 'packed', value }] : [];
 }
 
 /** Members that mark an object with a `message` as a CloudWatch Logs event. */

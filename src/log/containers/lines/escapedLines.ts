@@ -1,4 +1,4 @@
-import { type Origin, originInPrefix } from '../fields/recordOrigin';
+import { type Origin, originAmong, originInPrefix } from '../fields/recordOrigin';
 import { findLine, lineEnd } from '../../text/fieldLine';
 import { surelyBegins } from '../../text/segments';
 import type { Container } from '../container';
@@ -7,22 +7,29 @@ import { escapedEvent } from '../records/escapedEvents';
 import { isoTime } from '../text/prefixForms';
 
 /** The syslog header: time, host and program. A non-ASCII space takes two or three bytes. */
-const header = `(?:[A-Z][a-z]{2} {1,6}\\d{1,2} {1,3}\\d\\d:\\d\\d:\\d\\d|${isoTime}) {1,3}\\S{1,255} {1,3}\\S{1,128}: {1,3}`;
+const header = `(?:[A-Z][a-z]{2} {1,6}\\d{1,2} {1,3}\\d\\d:\\d\\d:\\d\\d|${isoTime}) {1,3}\\S{1,255} {1,3}\\S{1,128}: {0,3}`;
+/** The same in RFC 5424, with a process, a message id and structured data. */
+const newHeader = String.raw`<\d{1,3}>1 (?:\S{1,255} ){5}(?:-|\[[^\n]{0,400}?\]) {1,3}`;
+/** The other columns of `jq @tsv`: times, ids and names. */
+const column = String.raw`(?:[\w/][\w.:/+-]{0,511}(?: \d\d:[\d:.]{5,15})?)?`;
+const columnsAtEnd = new RegExp(`(?<![: \\t])(?:\\t${column}){1,8}(?=\\r?$)`);
+const certificate = '\\{"(?:object_handle|op_code)"';
 
 /**
- * The text before an event on its line. A certificate event may have no escapes, so the header is
- * enough.
+ * The text before an event on its line. A certificate event may have no escapes, and then only a
+ * syslog header shows this form.
  */
-const beforeEvent = `^(?:(?:${header})?(?=${escapedEvent})|${header}(?=\\{"(?:object_handle|op_code)"))`;
+const beforeEvent = `^(?:${header}|${newHeader}|(?:${column}\\t){0,8})(?=${escapedEvent}|${certificate})`;
+const plainCertificate = new RegExp(`^(?:${column}\\t){0,8}${certificate}`);
 const firstOnLine = new RegExp(beforeEvent);
 const onAnyLine = new RegExp(beforeEvent, 'm');
 /** A bare CR ends a line only if an event follows. */
 const endOfLine = new RegExp(`\\n|\\r(?=${beforeEvent})`, 'm');
 
 /**
- * One event per line, with escaped newlines: `\n` in JSON strings copied without their quotes,
- * `#012` in syslog. Only the first event decides, so no value in a normal log can trigger this
- * form.
+ * One event per line, with escaped newlines: `\n` in JSON strings copied without their quotes and
+ * in `jq @tsv`, `#012` in syslog. Only the first event decides, so no value in a normal log can
+ * trigger this form.
  */
 export const escapedLines: Container = {
   name: 'escaped-lines',
@@ -31,9 +38,19 @@ export const escapedLines: Container = {
   unwrap: (sink, options) => new EscapedLines(sink, options),
 };
 
+/** Escaped lines that begin with a certificate event, and would otherwise be taken for JSON. */
+export const escapedAfterCertificate: Container = {
+  ...escapedLines,
+  recognises: ({ text }) => plainCertificate.test(text) && isFirstEscaped(text),
+};
+
 function isFirstEscaped(text: string): boolean {
   const isEscaped = (at: number): boolean => firstOnLine.test(text.slice(at, lineEnd(text, at)));
-  const first = findLine(text, (_, at, end) => isEscaped(at) || surelyBegins(text, at, end));
+  const first = findLine(
+    text,
+    (_, at, end) =>
+      (isEscaped(at) || surelyBegins(text, at, end)) && !plainCertificate.test(text.slice(at, end)),
+  );
   return first !== undefined && isEscaped(first);
 }
 
@@ -49,7 +66,7 @@ class EscapedLines extends RecordReader {
       const start = at + found.index;
       const end = start + (endOfLine.exec(text.slice(start))?.index ?? whole - start);
       this.emit(at, start);
-      this.emit(start + found[0].length, end, originInPrefix(found[0]));
+      this.emitLine(found[0], start + found[0].length, end);
       at = this.emitMatching(this.templates, Math.min(end + 1, whole), start);
     }
     return ended ? this.emit(at, whole) : at;
@@ -59,6 +76,16 @@ class EscapedLines extends RecordReader {
   protected override readOverlong(): number {
     const whole = this.window.text.lastIndexOf('\n') + 1;
     return whole === 0 ? this.read(true) : this.emit(0, whole);
+  }
+
+  private emitLine(before: string, start: number, end: number): void {
+    const after = columnsAtEnd.exec(this.window.text.slice(start, end));
+    const columns = (before + (after?.[0] ?? '')).split('\t');
+    const origin =
+      columns.length > 1
+        ? originAmong(columns.filter((one) => /hsm-|cluster-/.test(one)))
+        : originInPrefix(before);
+    this.emit(start, after === null ? end : start + after.index, origin);
   }
 
   /** @returns `end` */

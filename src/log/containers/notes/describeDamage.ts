@@ -5,6 +5,7 @@ import type { NotePlace } from '../sourcePlace';
 const ofPart = {
   cut: 'the file is cut off here. Everything before it was read. Fetch or copy the file again to get the rest.',
   json: 'this is not valid JSON. It was skipped up to the next record. Compare the file with its source.',
+  yaml: 'this is not valid YAML, or it uses an alias. It was skipped up to the next record. Fetch the events again.',
   csv: 'a quoted cell is not closed. It was read up to the next record. Export the file again, or close the quotes.',
   long: 'the text starting here is longer than any log event. It was read as far as possible. Check that the file is a CloudHSM audit log.',
   deep: 'arrays and objects are nested too deeply here. They were skipped. Check that the file is a CloudHSM audit log.',
@@ -27,8 +28,6 @@ const ofFile = {
   azure:
     'this is an Azure Cloud HSM log, which has the opcodes of AWS CloudHSM but different fields. It is not supported: query it in Azure Monitor.',
   workbook: 'this file is a spreadsheet workbook, which is not supported. Save its sheet as CSV.',
-  output:
-    'this is what the AWS CLI prints with --output yaml or table, which is not supported. Fetch the events again with --output json or text.',
   python:
     'this is a printed Python dictionary, which is not JSON. Write the events with json.dump.',
   table:

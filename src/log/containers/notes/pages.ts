@@ -3,9 +3,11 @@ import type { JsonValue } from '../json/jsonValue';
 
 /** What one answer of an API or a search engine says about its own completeness. */
 export interface PageClaims {
-  /** Why it is not the end: a token for the next page, an unfinished query, or the AWS CLI's error. */
-  readonly stop?: 'token' | 'query' | 'error' | undefined;
+  /** Why it is not the end: a token for the next page, a full page, an unfinished query, or the AWS CLI's error. */
+  readonly stop?: 'token' | 'full' | 'query' | 'error' | undefined;
   readonly rows?: number;
+  /** The tokens of `get-log-events`. Empty if `--query` may have removed them. */
+  readonly tokens?: readonly string[] | undefined;
   /** How many rows there are in all pages. */
   readonly total?: number | undefined;
   /** For rows without messages: their earliest and latest time, Unix µs. */
@@ -22,6 +24,7 @@ export interface Page extends PageClaims {
 
 /** `get-log-events` always has two tokens, with other names. */
 const token = /"next_?token"\s*:\s*"[^"]/i;
+const streamTokens = /"next_?(?:forward|backward)_?token"\s*:\s*"([^"]*)/gi;
 const unfinished =
   /"[sS]tatus"\s*:\s*"(?:Scheduled|Running|Failed|Cancelled|Timeout|Unknown)"|"(?:timed_out|terminated_early)"\s*:\s*true|"_shards"[^}]{0,200}"failed"\s*:\s*[1-9]/;
 const matches =
@@ -36,7 +39,9 @@ export function claimsOf(envelope: string, rows: number): PageClaims {
   // Elasticsearch stops counting at 10,000.
   const total = /"relation"\s*:\s*"gte"/.test(envelope) ? counted + 1 : counted;
   if (unfinished.test(envelope)) return { stop: 'query', rows, total };
-  return { stop: token.test(envelope) ? 'token' : undefined, rows, total };
+  const tokens = Array.from(envelope.matchAll(streamTokens), ([, value = '']) => value);
+  const stop = token.test(envelope) ? 'token' : undefined;
+  return { stop, rows, total, ...(tokens.length > 0 && { tokens }) };
 }
 
 /** The claims of an answer of Elasticsearch, OpenSearch, Solr, Graylog or Athena; undefined for other JSON. */
@@ -69,7 +74,7 @@ function tailOf(text: LogText): string {
 
 /** `get-query-results --output text` begins with the status, and ends with the matched and scanned rows. */
 const statusRow = /^(?:\w+\t)?(?:Running|Failed|Cancelled|Timeout)\r?\nRESULTS\t/;
-const statisticsRow = /^STATISTICS.*\t(\d+)(?:\.0)?\t\d+(?:\.0)?\s*$/m;
+export const statisticsRow = /^STATISTICS.*\t(\d+)(?:\.0)?\t\d+(?:\.0)?\s*$/m;
 
 /** What a plain text says before its first event and after its last. */
 export function textClaims(text: LogText): PageClaims | undefined {

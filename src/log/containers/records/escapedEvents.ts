@@ -2,14 +2,16 @@ import { blankClass } from '../../text/blanks';
 import { segments } from '../../text/segments';
 
 const time = `Time${blankClass}*:${blankClass}*\\d\\d/\\d\\d/\\d\\d${blankClass}{1,3}\\d\\d:\\d\\d:\\d\\d\\.\\d{1,6},${blankClass}*usecs:\\d{1,19}`;
+const lineEnd = String.raw`(?:\\{1,4}[nr]|#01[25])`;
+const firstKey = '"(?:object_handle|op_code)';
 
 /**
  * The start of an event whose newlines are escaped as in JSON (possibly twice) or as `#012` by
- * syslog. Only the escape right after the time or brace decides: user input cannot appear there,
+ * syslog. Only an escape next to the time or brace decides: user input cannot appear there,
  * and a normal event has none.
  * Source: RFC 8259, section 7; rsyslog, `escapeControlCharactersOnReceive`.
  */
-export const escapedEvent = `(?:${time}(?=\\\\{1,4}[nr]|#01[25])|\\{[\\\\#][\\\\nrt#0-5 ]{0,40}"(?:object_handle|op_code))`;
+export const escapedEvent = `(?:${lineEnd}{0,4}(?:${time}(?=${lineEnd})|\\{[\\\\#][\\\\nrt#0-5 ]{0,40}${firstKey})|${lineEnd}{1,4}\\{${firstKey})`;
 
 const escapedStart = new RegExp(`^\\s*${escapedEvent}`);
 

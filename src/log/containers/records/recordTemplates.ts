@@ -212,7 +212,7 @@ export class RecordTemplates {
     let blankBytes = 0;
     const reader = this.begin({
       event: (event) => events.push(event),
-      page: ({ total }) => (notes += total ? 1 : 0),
+      page: ({ total, tokens }) => (notes += total || tokens?.length ? 1 : 0),
       note: (note) => {
         if (this.isOpen && note.kind === 'blank') blankBytes += note.bytes;
         else notes++;

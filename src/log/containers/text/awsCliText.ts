@@ -1,8 +1,9 @@
 import { findLine, isEventStart, knownLabel, lineEnd } from '../../text/fieldLine';
 import type { Container } from '../container';
 import { textOfBytes } from '../records/byteText';
+import { escapedEvent } from '../records/escapedEvents';
 import { RecordReader } from '../records/recordReader';
-import { originAmong, type Origin } from '../fields/recordOrigin';
+import { originAmong, type Origin, withDefault } from '../fields/recordOrigin';
 import { clusterIn } from '../streamNames';
 
 /**
@@ -27,7 +28,10 @@ function beginsWithRecord(text: string): boolean {
   if (!anyColumn.test(text)) return false;
   const isRecord = (at: number): boolean => recordAt(text, at) !== undefined;
   const first = findLine(text, (_, at, end) => isRecord(at) || isEventStart(text, at, end));
-  return first !== undefined && (isRecord(first) || columnsAfter(text, first) > 0);
+  if (first === undefined) return false;
+  // A stream alone before an event is a prefix, and such text is read in place.
+  const message = recordAt(text, first)?.message ?? first;
+  return /\d{12}\t/.test(text.slice(first, message)) || columnsAfter(text, message) > 0;
 }
 
 /** Whether more input could still add columns after the first event. */
@@ -48,6 +52,9 @@ const rowEndCut = /[ \t\r\n]*\t\d{0,13}$/;
 const metadataRows =
   /^(?:(?:SEARCHEDLOGSTREAMS|NEXTTOKEN)\t.*|[bf]\/\d+(?:\/s)?\t[bf]\/\d+(?:\/s)?) {0,512}\r{0,2}(?:\n|$)/gm;
 
+/** `get-log-events` prints its tokens before its events. */
+const pageStart = /^(b\/\S+)\t(f\/\S+)/gm;
+
 /** The AWS CLI ends with this row if it has stopped before the last page. */
 const tokenRow = /^NEXTTOKEN\t(?!None\b)\S/m;
 
@@ -55,6 +62,7 @@ const tokenRow = /^NEXTTOKEN\t(?!None\b)\S/m;
 class CliTextRecords extends RecordReader {
   /** Number of columns after a message that starts its row, taken from the first such row. */
   private trailingColumns: number | undefined;
+  private page: { readonly firstRecord: number; tokens?: readonly string[] } = { firstRecord: 0 };
   private readonly templates = this.newTemplates((sink, options): RecordReader => {
     const records = new CliTextRecords(sink, options);
     records.trailingColumns = this.trailingColumns;
@@ -68,7 +76,7 @@ class CliTextRecords extends RecordReader {
     for (let start = this.emitMatching(this.templates, 0); ;) {
       const record = this.recordAt(text, start);
       const isNext = (_: string, at: number): boolean => !!this.recordAt(text, at, record);
-      const next = findLine(lines, isNext, lineEnd(text, start) + 1);
+      const next = findLine(lines, isNext, lineEnd(text, record?.message ?? start) + 1);
       if (next === undefined && !ended) return start;
       const end = next ?? text.length;
       const isLast = next === undefined && !this.isFull;
@@ -76,10 +84,16 @@ class CliTextRecords extends RecordReader {
       else if (record.isFirst === true) this.emitMessageFirst(start, end, isLast);
       else this.emitRow(record, end, isLast);
       const stop = isLast && tokenRow.test(text.slice(start)) ? 'token' : undefined;
-      if (isLast) this.sink.page?.({ stop, rows: this.output.record });
+      if (isLast && record?.isRow === false) this.page.tokens ??= [];
+      if (isLast) this.endPage(stop);
       if (next === undefined) return end;
       start = this.emitMatching(this.templates, next, start);
     }
+  }
+
+  private endPage(stop?: 'token'): void {
+    const { firstRecord, tokens } = this.page;
+    this.sink.page?.({ stop, rows: this.output.record - firstRecord, tokens });
   }
 
   /** @param open the record that the line may belong to */
@@ -91,9 +105,14 @@ class CliTextRecords extends RecordReader {
 
   /** Emits a row with columns before its message. */
   private emitRow(record: RecordStart, end: number, isLast: boolean): void {
-    const { message: start, stream, isGuess } = record;
+    const start = record.message;
     const row = this.window.text.slice(start, end);
-    const found = [...row.matchAll(rowEnd)].at(-1);
+    const queried = record.isRow ? undefined : findColumnsAfter(row);
+    const found = queried ?? [...row.matchAll(rowEnd)].at(-1);
+    const { stream, isGuess } = withDefault(
+      record,
+      queried && originAmong(queried[0].trim().split('\t')),
+    );
     const isCut = isLast && found === undefined && record.isRow;
     const name = stream && textOfBytes(stream);
     const message = row.slice(0, found?.index ?? lengthOf(row, isCut));
@@ -121,6 +140,10 @@ class CliTextRecords extends RecordReader {
   /** Reports text outside any record. */
   private emitOther(from: number, to: number): void {
     const { text } = this.window;
+    for (const [, ...tokens] of text.slice(from, to).matchAll(pageStart)) {
+      if (this.page.tokens !== undefined || this.output.record > 0) this.endPage();
+      this.page = { firstRecord: this.output.record, tokens };
+    }
     const other = text.slice(from, to).replace(metadataRows, (line) => ' '.repeat(line.length));
     const end = from + other.trimEnd().length;
     const start = to - other.trimStart().length;
@@ -131,7 +154,7 @@ class CliTextRecords extends RecordReader {
 }
 
 function wordsAtLineEnd(least: number, most = least): RegExp {
-  return new RegExp(`(?<![: \\t])(?:\\t[^\\s:]{1,512}){${least},${most}}${lineEndAhead}`, 'g');
+  return new RegExp(`(?<![: \\t])(?:\\t[^\\s:{]{1,512}){${least},${most}}${lineEndAhead}`, 'g');
 }
 
 /** Length of the message in a row that has no timestamp column. */
@@ -148,14 +171,20 @@ function lengthOf(row: string, isCut: boolean): number {
 const rowStart = /EVENTS\t(?:\d{1,64}\t\d{12,13}\t([^\t\r\n]{1,512})\t|\d{12,13}\t)/y;
 
 /** The start of an event in the first column. */
-const messageStart = /Time[ \t]*:[ \t]*\d\d\/|\{\s*"(?:object_handle|op_code)"/y;
+const messageStart = new RegExp(
+  String.raw`Time[ \t]*:[ \t]*\d\d/|\{\s*"(?:object_handle|op_code)"|${escapedEvent}`,
+  'y',
+);
 
 /** Columns after a message. At least one must be a time, an id or a stream. */
 const wordsAtEnd = wordsAtLineEnd(1, 4);
 const wordOfRecord = /\t(?:1\d{12}|\d{50,64}|(?:hsm|cluster)-[0-9a-zA-Z]{6,20})(?=\t|$)/;
 
 /** Columns that `--query` put before a message. */
-const queriedStart = /((?:[^\s]{1,512}\t){1,4})(?=Time[ \t]*:[ \t]*\d\d\/|\{\s{0,16}")/y;
+const queriedStart = new RegExp(
+  String.raw`((?:\S{1,512}\t){1,4})(?:\r?\n)?(?=Time[ \t]*:[ \t]*\d\d/|\{\s{0,16}"|${escapedEvent})`,
+  'y',
+);
 
 /** A CloudWatch Logs timestamp in Unix ms. */
 const milliseconds = /^\d{12,13}$/;
@@ -176,7 +205,8 @@ function recordAt(text: string, start: number): RecordStart | undefined {
   if (row !== null) return { message: rowStart.lastIndex, stream: row[1], isRow: true };
   queriedStart.lastIndex = start;
   const words = queriedStart.exec(text)?.[1]?.split('\t').slice(0, -1) ?? [];
-  if (!words.some((word) => milliseconds.test(word))) return undefined;
+  if (!words.some((word) => milliseconds.test(word) || wordOfRecord.test(`\t${word}`)))
+    return undefined;
   return { message: queriedStart.lastIndex, ...originAmong(words), isRow: false };
 }
 
@@ -196,12 +226,15 @@ export function awsCliRow(
 function columnsAfter(text: string, start: number): number {
   if (!beginsMessage(text, start)) return 0;
   const message = text.slice(start, nextMessage(text, start));
-  for (const { 0: words, index } of message.matchAll(wordsAtEnd)) {
-    if (!wordOfRecord.test(words)) continue;
-    // If another field follows, these are part of a value: a user name can contain anything.
-    if (!isField(message, message.indexOf('\n', index) + 1)) return words.split('\t').length - 1;
-  }
-  return 0;
+  return findColumnsAfter(message)?.[0].match(/\t/g)?.length ?? 0;
+}
+
+function findColumnsAfter(message: string): RegExpExecArray | undefined {
+  // If another field follows, these are part of a value: a user name can contain anything.
+  return [...message.matchAll(wordsAtEnd)].find(
+    ({ 0: words, index }) =>
+      wordOfRecord.test(words) && !isField(message, message.indexOf('\n', index) + 1),
+  );
 }
 
 function isField(text: string, at: number): boolean {

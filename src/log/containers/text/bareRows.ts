@@ -3,7 +3,7 @@ import { RecordReader } from '../records/recordReader';
 
 /** Logs Insights prints `@timestamp` in UTC. */
 const timestamps = /\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3}(?!\d)/g;
-const timeColumn = /"@timestamp"|(?:^|[,;\t]|\| *)@timestamp *(?:[,;\t|]|$)/m;
+const timeColumn = /["']@timestamp["']|(?:^|[,;\t]|\| *)@timestamp *(?:[,;\t|]|$)/m;
 /** The rows name an HSM's stream or group, or have nothing but their time. */
 const ofHsms =
   /\bhsm-[a-z\d]{11}|\/aws\/cloudhsm\/cluster-|^@timestamp\r?\n|\[\s*\{[^{]{1,64}"@timestamp"[^{]{1,200}\{[^{]{1,64}"@ptr"/;

@@ -1,13 +1,13 @@
 import { lineEnd } from '../../text/fieldLine';
 import type { Container } from '../container';
-import { originOf } from '../fields/recordOrigin';
-import { textClaims } from '../notes/pages';
+import { statisticsRow } from '../notes/pages';
 import { RecordReader } from '../records/recordReader';
-import type { SourcePlace } from '../sourcePlace';
+import { AwsCliResponse, eventOpening } from './awsCliResponse';
 
 /** The start of a field, which has no `RESULTS` after `--query results`; or a line about the query. */
 const rowStart =
   /^(?:(?:RESULTS\t|(?=@))([^\t\n]{1,256})\t|STATISTICS\t|(?:\w+\t)?(?:Complete|Running|Failed|Cancelled|Timeout)\r?$)/m;
+const emptyResult = /^(?:\w+\t)?\w+\r?\nSTATISTICS[\t\d.]+\s*$/;
 
 /**
  * `aws logs get-query-results --output text`: a row for each field, in the order of the query.
@@ -18,7 +18,8 @@ export const insightsText: Container = {
   isText: false,
   // Only the first event decides, so no value in a log can trigger this form.
   recognises: ({ text }) => {
-    const event = text.search(/Time ?: \d\d\/|\{\s*"(?:object_handle|op_code)"/);
+    if (emptyResult.test(text)) return true;
+    const event = text.search(eventOpening);
     const before = text.slice(0, Math.max(0, event)).trimEnd();
     return /(?:^|\n)(?:RESULTS\t)?@message$/.test(before) && text[before.length] === '\t';
   },
@@ -26,16 +27,11 @@ export const insightsText: Container = {
 };
 
 class InsightsRows extends RecordReader {
-  /** The fields of the current result. */
-  private readonly fields = new Map<string, string>();
-  private messagePlace: SourcePlace | undefined;
-  /** The status and the number of results of the current answer. */
-  private status = '';
-  private rows = 0;
+  private readonly response = new AwsCliResponse(this.sink, this.output);
 
   override end(): void {
     super.end();
-    this.endPage('');
+    this.response.endPage();
   }
 
   protected override read(ended: boolean): number {
@@ -61,35 +57,18 @@ class InsightsRows extends RecordReader {
     const [before, name] = rowStart.exec(line) ?? [];
     if (before === undefined) return at;
     const end = name === '@message' ? limit : at + line.length;
-    if (name !== undefined) this.addField(name, at + before.length, end);
-    else {
-      this.endPage(line);
-      this.status = line;
+    const { response } = this;
+    if (name !== undefined) {
+      const start = at + before.length;
+      const value = this.window.decode(start, end).trimEnd();
+      response.addField({ name, text: value, place: this.placeOf(start, end) });
+    } else if (line.startsWith('STATISTICS')) {
+      response.members.set('recordsMatched', statisticsRow.exec(line)?.[1] ?? '0');
+      response.endPage();
+    } else {
+      response.endPage();
+      response.members.set('status', line.slice(line.indexOf('\t') + 1).trim());
     }
     return end;
-  }
-
-  /** A result ends with its pointer, or else where a field comes again. */
-  private addField(name: string, start: number, end: number): void {
-    if (this.fields.has(name)) this.emitResult();
-    this.fields.set(name, this.window.decode(start, end).trimEnd());
-    if (name === '@message') this.messagePlace = this.placeOf(start, end);
-    if (name === '@ptr') this.emitResult();
-  }
-
-  private emitResult(): void {
-    const message = this.fields.get('@message');
-    if (message !== undefined) {
-      this.output.message(message, this.messagePlace, originOf(this.fields));
-      this.rows++;
-    }
-    this.fields.clear();
-  }
-
-  private endPage(statistics: string): void {
-    this.emitResult();
-    const claims = textClaims(`${this.status}\nRESULTS\t\n${statistics}`);
-    if (this.rows > 0) this.sink.page?.({ ...claims, rows: this.rows });
-    this.rows = 0;
   }
 }

@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import { AuditLog } from '../../../log/table/auditLog';
 import { unwrappedText, type UnwrappedText } from '../../../answers/input/unwrappedText';
+import { wrappingContainer } from '../../../log/containers/containers';
 import { textClaims } from '../../../log/containers/notes/pages';
 import { clusterInPath } from '../../../log/containers/streamNames';
 import type { NamedLog } from '../../../answers/namedLog';
@@ -56,7 +57,7 @@ export class SourceLogs {
     if (log === undefined) return undefined;
     const name = this.nameOf(source);
     const cluster = clusterInPath(source.path);
-    const unwrapped = this.unwrapped(log, name);
+    const unwrapped = await this.unwrapped(log, name);
     if (unwrapped !== undefined) return { source, name, cluster, ...unwrapped };
     const claims = textClaims(log.content);
     const pages = claims && [{ ...claims, rows: log.length, from: 0, to: log.length }];
@@ -64,9 +65,13 @@ export class SourceLogs {
   }
 
   /** Extracts the events from JSON or CSV; undefined for a plain log. */
-  private unwrapped(log: AuditLog, name: string | undefined): UnwrappedText | undefined {
+  private async unwrapped(
+    log: AuditLog,
+    name: string | undefined,
+  ): Promise<UnwrappedText | undefined> {
+    const options = { gunzip: recordGunzip, ...(await wrappingContainer(log.text)?.load?.()) };
     if (!this.containers.has(log)) {
-      this.containers.set(log, unwrappedText(log.text, { gunzip: recordGunzip }, { known: name }));
+      this.containers.set(log, unwrappedText(log.text, options, { known: name }));
     }
     return this.containers.get(log);
   }

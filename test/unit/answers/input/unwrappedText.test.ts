@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { gunzipSync } from 'node:zlib';
+import * as yaml from 'js-yaml';
 import { unwrappedText } from '../../../../src/answers/input/unwrappedText';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
 import { recordForms } from '../../../fixtures/containers/recordForms';
@@ -13,7 +14,7 @@ describe('a log taken out of its container', () => {
   for (const { title, container, says, write, reread } of recordForms) {
     it(`${title}: has one row per event, with its stream and its original position`, () => {
       const text = write(events) as string;
-      const unwrapped = unwrappedText(text, { gunzip });
+      const unwrapped = unwrappedText(text, { gunzip, yaml });
       assert.ok(unwrapped);
       const { log, rawOffset, placeOf } = unwrapped;
       assert.equal(log.length, events.length);
@@ -27,9 +28,9 @@ describe('a log taken out of its container', () => {
           return;
         }
         // The string that holds the event begins there.
-        const literal = text.slice(start);
+        const literal = text.slice(start).replace(/^#012/, '');
         const first = message.split('\n')[0]?.slice(0, 12) ?? '';
-        const isQuoted = container !== 'aws-cli-text' && container !== 'escaped-lines';
+        const isQuoted = !container.startsWith('aws-cli') && container !== 'escaped-lines';
         if (isQuoted) assert.match(literal, /^"/);
         const inside = message.startsWith('Time') ? literal.slice(isQuoted ? 1 : 0) : first;
         assert.equal(inside.slice(0, 12), first);

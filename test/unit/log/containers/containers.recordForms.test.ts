@@ -66,7 +66,7 @@ describe('record containers', () => {
       const events = sampleEvents(1, 1).slice(0, 2);
       const bytes = Buffer.from(write(events) as string);
       const whole = read(bytes).records.map(({ message }) => message);
-      const isLines = ['csv', 'aws-cli-text', 'escaped-lines'].includes(container);
+      const isLines = ['csv', 'aws-cli-text', 'aws-cli-table', 'escaped-lines'].includes(container);
       for (let length = 0; length < bytes.length; length++) {
         const { records, reading } = read(bytes.subarray(0, length));
         const found = records.map(({ message }) => message);

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { damageNotes } from '../../../../../src/log/containers/notes/readingNotes';
 import { readBytes } from '../../../../fixtures/containers/readBytes';
 import { sampleEvents, type StoredEvent } from '../../../../fixtures/containers/storedEvents';
 
@@ -68,22 +67,6 @@ describe('output of the AWS command line', () => {
       ['cut'],
     );
   });
-
-  const lines = message.split('\n');
-  const unread: Readonly<Record<string, string>> = {
-    'a stream of YAML': `- events:\n  - ingestionTime: 1\n    message: 'Time: x'\n    timestamp: 2\n`,
-    YAML: `events:\n- ingestionTime: 1\n  message: '${lines.join('\n\n    ')}\n\n    '\n  timestamp: 2\n`,
-    'a list of YAML': `- '${lines.join('\n\n  ')}'\n`,
-    'a table': `${'-'.repeat(60)}\n|${' '.repeat(20)}GetLogEvents${' '.repeat(26)}|\n||  message  | ${lines.join('\n')} |\n`,
-  };
-  for (const [name, text] of Object.entries(unread)) {
-    it(`is refused as ${name}`, () => {
-      const { records, reading } = readBytes(text);
-      assert.equal(records.length, 0);
-      assert.match(damageNotes(reading).join(), /^this is what the AWS CLI prints.* --output json/);
-      assert.equal(reading.foreignBytes, Buffer.byteLength(text));
-    });
-  }
 
   it('is not detected because of tabs in a user name', () => {
     for (const word of ['hsm-abcdefghij2', '1773285127140']) {

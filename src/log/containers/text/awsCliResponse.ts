@@ -1,0 +1,74 @@
+import { eventOfFields } from '../fields/eventFields';
+import { originAmong, originOf } from '../fields/recordOrigin';
+import { claimsOf } from '../notes/pages';
+import type { RecordOutput } from '../records/recordOutput';
+import type { SourcePlace } from '../sourcePlace';
+import type { ContainerSink } from '../unwrapper';
+
+/** A value that the AWS CLI has printed. Its name is empty if `--query` has made a list of it. */
+export interface PrintedValue {
+  readonly name: string;
+  readonly text: string;
+  readonly place: SourcePlace | undefined;
+}
+
+/** The start of an audit event or a certificate event, whose line ends and quotes may be escaped. */
+export const eventOpening =
+  /Time(?:[ \t]|\\t)*:[ \t]*\d\d\/|\{(?:\s|\\[nrt ])*\\?"(?:object_handle|op_code)\\?"/;
+
+/** The members of a response. Source: CloudWatch Logs API reference. */
+export const responseMembers =
+  'events|results|[nN]ext(?:Forward|Backward)?Token|searchedLogStreams|queryLanguage|status|statistics|encryptionKey';
+
+/** Turns the values that the AWS CLI prints as YAML, a table or text into events and pages. */
+export class AwsCliResponse {
+  /** The current response's members other than its rows, such as page tokens and totals. */
+  readonly members = new Map<string, string>();
+  /** The row that is being printed one field at a time. */
+  private readonly fields = new Map<string, PrintedValue>();
+  private rows = 0;
+
+  constructor(
+    private readonly sink: ContainerSink,
+    private readonly output: RecordOutput,
+  ) {}
+
+  /** A row ends with the pointer of Logs Insights, or else where a field comes again. */
+  addField(field: PrintedValue): void {
+    if (this.fields.has(field.name)) this.endRow();
+    this.fields.set(field.name, field);
+    if (field.name === '@ptr') this.endRow();
+  }
+
+  endRow(): void {
+    this.addRow([...this.fields.values()]);
+    this.fields.clear();
+  }
+
+  addRow(values: readonly PrintedValue[]): void {
+    const [first] = values;
+    if (first === undefined || values.some(({ name }) => name === 'searchedCompletely')) return;
+    this.rows++;
+    const named = values.find(({ name }) => /^@?message$/.test(name));
+    const messages = named ? [named] : values.filter(({ text }) => eventOpening.test(text));
+    const others = messages.length > 1 ? [] : values.filter((value) => value !== messages[0]);
+    const entries = others.map(({ name, text }) => [name, text] as const);
+    const texts = others.map(({ text }) => text);
+    const origin = first.name === '' ? originAmong(texts) : originOf(entries);
+    // Several messages are a list of them, not a row.
+    for (const { text, place } of messages.length > 1 ? values : messages)
+      this.output.message(text, place, origin);
+    if (messages.length > 0) return;
+    const event = eventOfFields(entries);
+    if (event === undefined) this.output.foreign(texts.join(' '), undefined, first.place);
+    else this.output.event(event.kind, event.text, first.place, event.origin);
+  }
+
+  endPage(): void {
+    this.endRow();
+    const envelope = JSON.stringify(Object.fromEntries(this.members));
+    if (this.members.size > 0) this.sink.page?.(claimsOf(envelope, this.rows));
+    this.members.clear();
+    this.rows = 0;
+  }
+}

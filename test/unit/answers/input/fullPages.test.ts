@@ -1,0 +1,92 @@
+import assert from 'node:assert/strict';
+import { cliTable, cliYaml } from '../../../fixtures/containers/awsCliOutput';
+import { runCommand } from '../../cli/fakeIo';
+
+const hsm = 'hsm-aaaaaaaaaaa';
+
+/** Events of one size, a millisecond apart. */
+function eventsFrom(first: number, length: number) {
+  return Array.from({ length }, (_, index) => {
+    const timestamp = Date.UTC(2026, 2, 2) + first + index;
+    const message = `Time: 03/02/26 ${new Date(timestamp).toISOString().slice(11, -1)}000, usecs:${timestamp}000
+Sequence No : 0x${(0x1000 + first + index).toString(16)}
+Reboot counter : 0x23
+Command Type(hex) : CN_MGMT_CMD (0x0)
+Opcode : CN_LOGOUT (0xe)
+Session Handle : 0x3004001
+Response : 0:HSM Return: SUCCESS
+Log type : MINIMAL_LOG_ENTRY (0)\n`;
+    return { timestamp, message };
+  });
+}
+
+const full = Math.floor(1_048_576 / (eventsFrom(0, 1)[0]!.message.length + 26));
+const response = (first: number, count: number) => ({
+  events: eventsFrom(first, count),
+  nextForwardToken: `f/${first + count}`,
+  nextBackwardToken: `b/${first}`,
+});
+type Page = readonly [first: number, count: number];
+const json = (...page: Page): string => JSON.stringify(response(...page));
+
+async function isReported(files: Record<string, string>): Promise<boolean> {
+  const { output } = await runCommand(['audit', ...Object.keys(files), '--format', 'sarif'], files);
+  assert.match(output, /"runs"/);
+  return output.includes('"fault": "next-page"');
+}
+
+describe('pages of get-log-events @slow', () => {
+  const forms: Record<string, typeof json> = {
+    JSON: json,
+    YAML: (...page) => cliYaml(response(...page)),
+    'a table': (...page) => cliTable('GetLogEvents', response(...page)),
+    'text from Windows': (...page) => {
+      const rows = eventsFrom(...page).map(
+        ({ timestamp, message }) => `EVENTS\t${timestamp}\t${message}\t${timestamp}\n`,
+      );
+      return `b/1\tf/2\n${rows.join('')}`.replaceAll('\n', '\r\n');
+    },
+    'bare messages': (...page) =>
+      eventsFrom(...page)
+        .map(({ message }) => message)
+        .join('\t'),
+  };
+  for (const [form, write] of Object.entries(forms)) {
+    it(`are incomplete as ${form} until one is not full`, async () => {
+      const first = write(0, full);
+      assert.equal(await isReported({ [hsm]: first }), true);
+      assert.equal(await isReported({ [hsm]: first + write(full, 3) }), false);
+      assert.equal(await isReported({ one: first, other: write(full, 3) }), false);
+      assert.equal(
+        await isReported({ [hsm]: first + write(full, full) }),
+        form !== 'bare messages',
+      );
+    });
+  }
+
+  const besideFull: Record<string, [isComplete: boolean, ...Page[]]> = {
+    'an earlier page': [true, [0, 10]],
+    'an empty page': [true, [0, 0]],
+    'a full page and a last one': [true, [10 + 2 * full, 1], [10 + full, full]],
+    'a log that contains it': [true, [0, full + 50]],
+    'a page that does not adjoin': [false, [0, 9]],
+    'a copy of itself': [false, [10, full]],
+    'a copy of its last events': [false, [full, 10]],
+  };
+  for (const [title, [isComplete, ...others]] of Object.entries(besideFull)) {
+    it(`are ${isComplete ? 'complete' : 'incomplete'} if a full one is beside ${title}`, async () => {
+      const pages = [json(10, full), ...others.map((page) => json(...page))];
+      const files = Object.fromEntries(pages.map((text, at) => [`${hsm}-${at}.json`, text]));
+      assert.equal(await isReported(files), !isComplete);
+    });
+  }
+
+  it('are not continued by another HSM', async () => {
+    assert.ok(await isReported({ [hsm]: json(0, full), 'hsm-bbbbbbbbbbb': json(full, 3) }));
+  });
+
+  it('are full with 10,000 events, but not one event below or above the size', async () => {
+    for (const count of [10_000, full - 1, full + 1])
+      assert.equal(await isReported({ [hsm]: json(0, count) }), count === 10_000);
+  });
+});
