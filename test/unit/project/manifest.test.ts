@@ -57,7 +57,9 @@ describe('the commands of the extension', () => {
   it('each have a title and the category CloudHSM', () => {
     for (const { command, title, category } of commands) {
       assert.equal(category, 'CloudHSM', command);
-      const [, key = ''] = /^%(.+)%$/.exec(title) ?? [];
+      // The type `CommandId` is derived from these keys.
+      const key = command.replace('cloudhsm', 'command');
+      assert.equal(title, `%${key}%`);
       assert.match(words[key] ?? '', /^[A-Z]/, command);
     }
   });
