@@ -1,7 +1,7 @@
 /** An id that is found by its form is a guess, since `hsm-investigation` has that form too. */
 import { maxClockSetbackUsecs } from '../../cluster/subjects/hsmStarts';
 import { enterStreams } from '../../log/containers/unwrappedPart';
-import { hsmIdIn } from '../../log/event/hsmId';
+import { hsmIdIn, isUsualHsmId } from '../../log/event/hsmId';
 import { partitionOf } from '../../log/event/sessionHandle';
 import { addTo, getOrAdd } from '../../log/maps';
 import type { EventTable } from '../../log/table/eventTable';
@@ -77,7 +77,11 @@ export class HsmGuesses {
   private *findWrongIds(): Iterable<string> {
     const byId = new Map<string, SampledEvent[]>();
     const firstIds = new Map<string, string>();
-    for (const [file, { events }] of this.files) {
+    for (const [file, { events, guesses }] of this.files) {
+      // The replay would give a file's only remaining id to the events that have lost theirs.
+      const [left, other] = [...guesses].filter((id) => !this.refuted.has(id));
+      const hasUnnamed = guesses.size > 1 && this.defaultName(file) === undefined;
+      if (hasUnnamed && left !== undefined && other === undefined) yield left;
       for (const event of events) {
         const id = hsmIdIn(this.keptStream(file, event.stream) ?? this.defaultName(file) ?? '');
         if (id === undefined) continue;
@@ -86,7 +90,8 @@ export class HsmGuesses {
         if (file.inPath !== undefined && file.inPath !== id) addTo(byId, file.inPath, event);
         const key = [event.boot, event.sequence, event.partition, event.timeUsecs].join();
         const idOfCopy = getOrAdd(firstIds, key, () => id);
-        if (idOfCopy !== id) yield* [id, idOfCopy];
+        // A copy under a word must not cost the original its id. Under two real ids, it is a fault.
+        if (idOfCopy !== id) yield* [id, idOfCopy].filter((one) => !isUsualHsmId(one));
       }
     }
     for (const [id, events] of byId) if (!fitOneHsm(events)) yield id;

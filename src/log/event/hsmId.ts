@@ -16,9 +16,12 @@ export function hasHsmId(text: string): boolean {
   return text.search(hsmIds) >= 0;
 }
 
-/** Whether an id has the length of those in AWS's documentation. A longer one is more likely a word. */
-export function isUsualHsmId(id: string | undefined): boolean {
-  return id?.length === 'hsm-'.length + 11;
+/** Syllables or a year, as in `hsm-maintenance` and `hsm-audit202603`. Few random ids have those. */
+const wordLike = /^hsm-(?:[^aeiouyjqz\d]{0,3}[aeiouy]{1,2}(?![aeiouy])){3,}[^jqz\d]{0,3}$|20\d\d/i;
+
+/** Whether an id looks like those that AWS assigns: 11 random characters. Any other may be a word. */
+export function isUsualHsmId(id = ''): boolean {
+  return id.length === 'hsm-'.length + 11 && !wordLike.test(id);
 }
 
 /** The name of an HSM that is only guessed from the first byte of its session handles. */

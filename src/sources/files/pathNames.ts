@@ -14,8 +14,12 @@ export interface PathNames {
 function namingPart(file: string): string {
   if (!/hsm|cluster/i.test(file)) return '';
   const [base = '', ...folders] = path.normalize(file).split(path.sep).reverse();
-  if (hasHsmId(base) || clusterIn(base) !== undefined) return base;
-  return folders.find((folder) => hasHsmId(folder) || clusterIn(folder) === folder) ?? '';
+  if (hasHsmId(base)) return base;
+  const folder = folders.find((one) => hasHsmId(one) || clusterIn(one) === one) ?? '';
+  const cluster = clusterIn(base);
+  // The certificate stream has exactly its cluster's name. An HSM's files may only mention it.
+  const isOfHsm = isUsualHsmId(hsmIdIn(folder)) && base.split('.')[0] !== cluster;
+  return cluster === undefined || isOfHsm ? folder : base;
 }
 
 /** The HSM id in the name of a file, or else of its nearest folder or archive. `HsmGuesses` tests it. */

@@ -69,6 +69,8 @@ describe('an HSM id that is known by its form', () => {
     'a folder of several HSMs': inFolder(events),
     'a folder of HSMs that only their sequence numbers tell apart': inFolder([...ofFirst, ...twin]),
     'a file of several HSMs': oneFile('logs/hsm-investigation.log', ({ text }) => text)(events),
+    'a word as long as an id': filePerHsm((_, at) => `logs/hsm-maintenance-${at}.log`)(events),
+    'the last of a file, beside one that is refuted': oneFile('logs/all.json', ({ hsm, text }) => ({ from: hsm, text }))([...events, ...twin.map(({ text }) => ({ hsm: first, text }))]),
     'a member that several HSMs share': beside({ index: 'hsm-investigation' })(events),
     'one of two in a record': beside({ from: first, to: second })(ofFirst),
     'one of two in a folder’s name': beside({}, `logs/${first}_${second}/all.json`)(ofFirst),
@@ -94,6 +96,20 @@ describe('an HSM id that is known by its form', () => {
       first,
       null,
     ]));
+
+  for (const form of ['folders', 'csv'] as const) {
+    it(`keeps the ids of the form ${form} beside a copy that is named after a word`, () =>
+      assertStreams({ ...formsWithIds[form](events), ...inFolder(ofFirst) }, [first, second, null]));
+  }
+
+  it('reports one log in the folders of two HSMs', async () => {
+    const twice = [...ofFirst, ...ofFirst.map(({ text }) => ({ hsm: second, text }))];
+    const { output } = await runCommand(['audit', 'logs'], formsWithIds.folders(twice));
+    assert.match(output, /has the same events as/);
+  });
+
+  it('is taken from the folder of a file whose name mentions its cluster', () =>
+    assertStreams(filePerHsm((hsm) => `logs/${hsm}/cluster-abcdefghijk-0302.log`)(events), [first, second]));
 
   for (const name of ['000000.gz.6eA3bF1c', '.000000.gz.Xy12Zq', 'tmp81k.partial']) {
     it(`makes a failed download of an empty ${name}, if that is all of its HSM`, async () => {
