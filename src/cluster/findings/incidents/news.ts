@@ -123,8 +123,15 @@ class Growth {
       return l10n.t('another lockout of {0}', formatUsers(distinct(this.newlyLocked), false));
     if (this.isSlowSpray) return false;
     const names = this.newValues('users');
-    if (names.length === 0) return this.describeLate('users', 'further users ({0})');
+    if (names.length === 0) return !this.hadNoSenders && this.describeLate('users', 'further users ({0})');
     return names.length === 1 ? l10n.t('user {0}', formatNames(names)) : formatUsers(names, false);
+  }
+
+  /** Up to version 0.5.0, HSMs whose ids were missed could hide all senders. Naming those is no news. */
+  private get hadNoSenders(): boolean {
+    const { hsms, formerNames } = this.context.facts.record;
+    const wasUnnamed = hsms.some(({ name }) => formerNames.sourcesOf(name).length > 0);
+    return wasUnnamed && this.seen.covers?.users === undefined;
   }
 
   describeHsms(): string | false {

@@ -144,7 +144,7 @@ describe('what version 0.5.0 stored while HSMs had guessed names @slow', () => {
       assert.match((await run(words)).output, /\[not-audited\]/);
       const reviewed = await run([...words, '--rules', 'rules']);
       assert.match(reviewed.output, /Reviewed findings/);
-      assert.doesNotMatch(reviewed.output, /^high: .*\[not-audited\]/m);
+      assert.doesNotMatch(reviewed.output, /^high: .*\[not-audited\]|New since review/m);
       const compared = [...words, '--baseline', 'baseline'];
       const { code, output } = await run(compared);
       // Where that version could not tell the HSMs apart at all, their gaps are news.
