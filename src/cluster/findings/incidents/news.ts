@@ -123,7 +123,8 @@ class Growth {
       return l10n.t('another lockout of {0}', formatUsers(distinct(this.newlyLocked), false));
     if (this.isSlowSpray) return false;
     const names = this.newValues('users');
-    if (names.length === 0) return !this.hadNoSenders && this.describeLate('users', 'further users ({0})');
+    if (names.length === 0)
+      return !this.hadNoSenders && this.describeLate('users', 'further users ({0})');
     return names.length === 1 ? l10n.t('user {0}', formatNames(names)) : formatUsers(names, false);
   }
 

@@ -1,4 +1,4 @@
-import { hasHsmId, hsmIdIn } from '../../event/hsmId';
+import { hasHsmId, hsmIdIn, isUsualHsmId } from '../../event/hsmId';
 import { terminalCodes } from '../../text/printable';
 import { isNullPlaceholder } from './nullPlaceholders';
 import { clusterIn } from '../streamNames';
@@ -98,9 +98,12 @@ export function originOf(values: Iterable<RecordEntry>): Origin {
     }
   }
   stream ??= hsmIdIn(withIds.filter((text) => groupAndStream.test(text)).join());
+  // A word such as `hsm-investigation` in another field does not contradict the id in a source's name.
+  const likely = withIds.filter((text) => isUsualHsmId(hsmIdIn(text)));
+  const candidates = likely.some((text) => places.includes(text)) ? likely : withIds;
   return {
     stream,
-    ...(stream === undefined && guessOrigin(withIds.join())),
+    ...(stream === undefined && guessOrigin(candidates.join())),
     cluster: group ?? clusterIn(stream) ?? groupOfPlace,
     places: places.join('\n'),
   };

@@ -160,8 +160,9 @@ export class JsonCutter {
     }
     if (code === '[' && (enclosing === undefined || this.damaged)) {
       rowStart.lastIndex = at;
-      const isRow = this.damaged && rowStart.test(text);
-      if (this.damaged && !isRow && !ended && text.length - at < maxStartLength) return undefined;
+      // `jq -c` writes rows without a list around them, and without spaces.
+      const isRow = (this.damaged || /["1]/.test(text.charAt(at + 1))) && rowStart.test(text);
+      if (!isRow && !ended && text.length - at < maxStartLength) return undefined;
       if (!isRow) {
         this.enclosing.push('list');
         return at + 1;

@@ -70,7 +70,10 @@ describe('an HSM id that is known by its form', () => {
     'a folder of HSMs that only their sequence numbers tell apart': inFolder([...ofFirst, ...twin]),
     'a file of several HSMs': oneFile('logs/hsm-investigation.log', ({ text }) => text)(events),
     'a word as long as an id': filePerHsm((_, at) => `logs/hsm-maintenance-${at}.log`)(events),
-    'the last of a file, beside one that is refuted': oneFile('logs/all.json', ({ hsm, text }) => ({ from: hsm, text }))([...events, ...twin.map(({ text }) => ({ hsm: first, text }))]),
+    'the last of a file, beside one that is refuted': oneFile('logs/all.json', ({ hsm, text }) => ({
+      from: hsm,
+      text,
+    }))([...events, ...twin.map(({ text }) => ({ hsm: first, text }))]),
     'a member that several HSMs share': beside({ index: 'hsm-investigation' })(events),
     'one of two in a record': beside({ from: first, to: second })(ofFirst),
     'one of two in a folder’s name': beside({}, `logs/${first}_${second}/all.json`)(ofFirst),
@@ -88,6 +91,16 @@ describe('an HSM id that is known by its form', () => {
     ]);
   });
 
+  it('is kept in the name of a source, beside a word in another member', () =>
+    assertStreams(beside({ source: first, index: 'hsm-investigation' })(ofFirst), [first]));
+
+  it('is read from JSON rows that have no list around them', async () => {
+    for (const time of [[], [1780390620000]]) {
+      const rows = oneFile('logs/all.json', ({ hsm, text }) => [...time, hsm, text]);
+      await assertStreams(rows(events), [first, second]);
+    }
+  });
+
   it('gives way to --stream if it is only that of a folder', () =>
     assertStreams(inFolder(ofFirst), [first], '--stream', first));
 
@@ -99,7 +112,11 @@ describe('an HSM id that is known by its form', () => {
 
   for (const form of ['folders', 'csv'] as const) {
     it(`keeps the ids of the form ${form} beside a copy that is named after a word`, () =>
-      assertStreams({ ...formsWithIds[form](events), ...inFolder(ofFirst) }, [first, second, null]));
+      assertStreams({ ...formsWithIds[form](events), ...inFolder(ofFirst) }, [
+        first,
+        second,
+        null,
+      ]));
   }
 
   it('reports one log in the folders of two HSMs', async () => {
@@ -109,7 +126,10 @@ describe('an HSM id that is known by its form', () => {
   });
 
   it('is taken from the folder of a file whose name mentions its cluster', () =>
-    assertStreams(filePerHsm((hsm) => `logs/${hsm}/cluster-abcdefghijk-0302.log`)(events), [first, second]));
+    assertStreams(filePerHsm((hsm) => `logs/${hsm}/cluster-abcdefghijk-0302.log`)(events), [
+      first,
+      second,
+    ]));
 
   for (const name of ['000000.gz.6eA3bF1c', '.000000.gz.Xy12Zq', 'tmp81k.partial']) {
     it(`makes a failed download of an empty ${name}, if that is all of its HSM`, async () => {
