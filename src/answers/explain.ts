@@ -65,19 +65,19 @@ export async function explainLog(
   return text.explanations(iso);
 }
 
-/** The most that is kept of lines that are no failures. */
+/** The maximum number of descriptions kept for lines that are not failures. */
 const maxOthers = 1000;
 const maxPhraseLength = 256;
 
 class ExplainedText {
   private readonly failures = new ClientFailures();
-  /** Shown if no error names the HSM: whoever asks has a reason. */
+  /** All errors. They are shown if none names the HSM, since the user asked about this text. */
   private readonly errors = new ClientFailures(true);
   /** By title: the opcodes and responses of audit events, and what other harmless lines mean. */
   private readonly audit = new Map<string, Description>();
   private readonly others = new Map<string, Description>();
   private isOtherExplained = false;
-  /** A pattern's sample stands for all its lines. */
+  /** The sample lines already described. One stands for all lines of its pattern. */
   private readonly seen = new WeakSet<ClientLine>();
   /** The beginning of the text, which may be all of it: a code with a few words around it. */
   private phrase = '';
@@ -156,7 +156,7 @@ function codeIn(phrase: string): string {
   return phrase.trim().replace(introduction, '').replace(/[.:]$/, '');
 }
 
-/** The list that a phrase says its number is from. */
+/** The set of codes that a phrase names, as in `PKCS #11 error 5`. */
 function setIn(phrase: string): ClientCode['set'] | undefined {
   if (/^\s*PKCS/i.test(phrase)) return 'pkcs11';
   return /^\s*(?:HSM|response)/i.test(phrase) ? 'hsm' : undefined;

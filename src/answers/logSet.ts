@@ -21,7 +21,7 @@ import type { ClusterNames } from '../cluster/names/clusterNames';
 import { needsLabels, type Search } from '../log/search/search';
 import { withLabels } from './labelSearch';
 
-/** Each user and key is compared with each HSM. A cluster has at most 28 at a time. */
+/** Bounds the replay, which compares each user and key with each HSM. A cluster has at most 28 at a time. */
 const maxHsms = 1000;
 
 /**
@@ -66,7 +66,7 @@ export class LogSet {
     return [...new Set(this.logs.flatMap(({ listings }) => listings ?? []))];
   }
 
-  /** CloudTrail has the events of all clusters in a region. */
+  /** The listings narrowed to this cluster, because CloudTrail covers all clusters in a region. */
   private get ownListings(): readonly NamedListing[] {
     const [cluster] = clustersOf(this.logs);
     return this.listings.map((listing) => ofCluster(listing, cluster));
@@ -143,7 +143,7 @@ export class LogSet {
     return (this.attributed = yield* ClusterRecords.inSteps(logs, attributed));
   }
 
-  /** Like `senders`, as exports name them. */
+  /** Like `senders`, in the form that exports print. */
   *senderLookup(): Steps<SenderLookup> {
     const logs = this.logs.map(({ log, name }) => ({ table: log.table, stream: name }));
     return new SenderLookup(yield* this.senders(), logs);
@@ -219,13 +219,13 @@ export class LogSet {
   }
 }
 
-/** Why parts of a log are in no answer from the record. */
+/** The reasons why parts of a log are missing from the record. */
 export function unreadOf(log: NamedLog): readonly string[] {
   const { input, missing } = log;
   return [input?.unread ?? [], missing ?? [], isUntimed(log) ? untimedMessage() : []].flat();
 }
 
-/** Leaves out logs that were split by partition, of which there are at most 255. */
+/** Counts the HSMs, except those guessed from partitions, of which there are at most 255. */
 function hsmCount(logs: readonly RecordLog[]): number {
   const hsms = logs.flatMap(({ table, name, streamOf }) =>
     streamOf === undefined ? Array.from(streamsOf(table), (stream) => stream ?? name) : [],
@@ -237,7 +237,7 @@ function untimedMessage(): string {
   return l10n.t('its events have no times, so it is left out. Get it again with its Time lines.');
 }
 
-/** A single event may have been cut off from its time. */
+/** Whether no event has a time. A log of one event does not count, since it may just be cut. */
 function isUntimed(named: NamedLog | undefined): boolean {
   return (
     named !== undefined &&

@@ -72,7 +72,7 @@ export interface Checksum {
 
 /** Where a log was read from. */
 export interface LogInput {
-  /** As it was given. */
+  /** The path or log group as the user gave it. */
   readonly name: string;
   /** Whether it is a file or a pipe, not a log group. */
   readonly isFile: boolean;
@@ -80,11 +80,11 @@ export interface LogInput {
   readonly unread: readonly string[];
   /** The faults in all that was read with it. The list grows until the reading ends. */
   readonly faults: readonly Fault[];
-  /** Likewise the files that are not logs. */
+  /** The files read with it that are not logs. This list grows too. */
   readonly skipped: readonly string[];
   /** For a log group that was read: asks AWS how well it keeps its events. */
   readonly safety?: ((hasKeyStore: boolean) => Promise<GroupSafety | undefined>) | undefined;
-  /** Of the bytes that were read; undefined if they cannot be read again. */
+  /** The checksum of the bytes that were read; undefined if they cannot be read again. */
   checksum(): Promise<Checksum | undefined>;
   /** @throws ChangedFile unless it still holds the events that were read */
   assertUnchanged(): Promise<void>;
@@ -138,7 +138,7 @@ export function searchedLog(log: NamedLog, number: number, replayed?: RecordLog)
   };
 }
 
-/** Users and key handles are only meaningful within one cluster. */
+/** The distinct clusters of some logs. Users and key handles are only meaningful within one cluster. */
 export function clustersOf(
   logs: readonly Pick<NamedLog, 'cluster' | 'clusters'>[],
 ): readonly string[] {

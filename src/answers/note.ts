@@ -3,11 +3,11 @@ import type { Fault, FaultKind } from '../cluster/findings/activity/faults';
 import { printable } from '../log/text/printable';
 
 interface NoteKind {
-  /** What every command that reads logs exits with, at least. */
+  /** The minimum exit code of every command that reads logs. */
   readonly exitCode: 0 | 1 | 2;
   /**
    * What it means for an audit. A fault in the data is a finding. A `failure` to read may be gone the
-   * next time, so it is none. Only what cannot hide a command is `harmless`.
+   * next time, so it is not. Only what cannot hide a command is `harmless`.
    */
   readonly effect: FaultKind | 'failure' | 'harmless';
   /** Whether the replay finds the same fault, with its events. */
@@ -28,7 +28,7 @@ export const noteKinds = {
   'partial-calls': { exitCode: 1, effect: 'cut-list' },
   /** A file without events that was given as a log, or is named after an HSM. */
   'unknown-log': { exitCode: 1, effect: 'unknown-file' },
-  /** Any other in a folder, if there is evidence that it holds events, or should. */
+  /** Any other file without events in a folder, if there is evidence that it holds events, or should. */
   'unknown-file': { exitCode: 0, effect: 'unknown-file' },
   /** A file or folder that was given as a log, but is plainly something else. */
   eventless: { exitCode: 1, effect: 'harmless' },

@@ -205,7 +205,7 @@ function linkInterrupted(logs: readonly RecordLog[], same: SameHsms): void {
   }
 }
 
-/** @param edges of one start, by time */
+/** @param edges of one boot, by time */
 function isInterrupted(edges: readonly Edge[]): boolean {
   const lasts = new Map(edges.map((edge) => [edge.name, edge]));
   const begun = new Set<string>();
@@ -225,15 +225,15 @@ interface Split {
   readonly logs: ReadonlyMap<RecordLog, (row: number) => string | undefined>;
   /** By partition. */
   readonly hsms: ReadonlyMap<number, string | undefined>;
-  /** The number of HSM starts. */
+  /** The number of HSM boots. */
   readonly starts: number;
   /** Whether some log has several HSMs. */
   readonly isMixed: boolean;
 }
 
 /**
- * The objects of an archive without stream names may each mix HSMs, and are too short to tell them
- * apart. Together they are one such log.
+ * Assigns the events of all logs to HSMs as if they were one log. The files of an archive without
+ * stream names may each mix HSMs, and are too short to tell them apart.
  * @returns undefined unless the HSMs can be told apart
  */
 function* splitTogether(logs: readonly RecordLog[]): Steps<Split | undefined> {

@@ -29,7 +29,7 @@ interface Match {
   readonly original: string;
 }
 
-/** Enough to reach a time or an id. Less, such as an error or an empty page, can be the same every day. */
+/** Enough to include a time or an id. A shorter file, such as an error or an empty page, can recur unchanged. */
 const headBytes = 512;
 
 /**
@@ -113,7 +113,7 @@ export function copiesMessage(count: number): string {
       );
 }
 
-/** Without the characters that differ between code pages, or that Windows replaces. */
+/** A file's stream and name, without the characters that differ between code pages, or that Windows replaces. */
 function nameOf({ file }: Candidate): string {
   const name = basename(file, '.gz')
     .normalize()
@@ -126,7 +126,7 @@ function isOfSameArchive(one: Candidate, other: Candidate): boolean {
   return one.archive.startsWith(other.archive) || stemOf(one.archive) === stemOf(other.archive);
 }
 
-/** Without the extension, and the number that a browser gives a second download. */
+/** An archive's path without the extension and the number that a browser gives a second download. */
 function stemOf(archive: string): string {
   return archive.replace(/(?: ?\(\d\))?(?:\.[a-z]+)+$/i, '');
 }
@@ -135,7 +135,7 @@ function isPacked({ file }: Candidate): boolean {
   return file.endsWith('.gz');
 }
 
-/** A damaged file stays as it is, so that it is read and reported. */
+/** Presents a gzip file as its content. A damaged one stays as it is, so that it is read and reported. */
 function unpacked(one: Candidate): Promise<Candidate> {
   const read = () => pipeline(one.read(), createGunzip({ chunkSize: 1 << 18 }), () => undefined);
   const most = defaultLimits.ratio * one.size;
@@ -145,7 +145,7 @@ function unpacked(one: Candidate): Promise<Candidate> {
   );
 }
 
-/** Of the first `length` bytes. An unreadable file equals no other. */
+/** Hashes the first `length` bytes. An unreadable file equals no other. */
 async function digest(one: Candidate, length = one.size): Promise<string> {
   return (await checksumOf(one.read(), length).catch(() => undefined))?.sha256 ?? one.file;
 }

@@ -14,7 +14,7 @@ export class ClientFiles {
 
   constructor(private readonly disk: Pick<Disk, 'open' | 'openClient'>) {}
 
-  /** A shortcut before the form is detected: ruling out audit events takes longer than reading a small file. */
+  /** Tries a file as a client log first, because ruling out audit events takes longer than reading a small file. */
   ifLikely(file: string): AsyncIterable<ClientBatch> | undefined {
     return this.isLikely ? this.inPlace(file) : undefined;
   }

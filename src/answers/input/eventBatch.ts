@@ -31,7 +31,7 @@ export interface BatchContext {
 
 /** A part of an audit log, with the file that it belongs to. */
 export class EventBatch implements WritableEvents {
-  /** Tells it from a `ClientBatch`. */
+  /** Distinguishes it from a `ClientBatch`. */
   readonly client = undefined;
   readonly log: AuditLog;
   readonly table: EventTable;

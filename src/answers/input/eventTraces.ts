@@ -23,7 +23,7 @@ const fields = anyOf(
   /usecs[^]{1,9}\d{13}/,
 );
 
-/** Events in rows. Our own tables have aligned columns, whole hours, or microseconds with a zone. */
+/** Four table rows with events. Excludes our own tables: aligned columns, whole hours, or µs with a zone. */
 const rows =
   /^(?:(?![-*|]|.{0,400} {2})(?=.{0,400}\bCN_[A-Z]).{0,400}?\d[ T]\d\d:(?!00:00)\d\d:\d\d(?!\.\d{6}[Z+-]).{0,400}\r?\n){4}/m;
 
@@ -31,7 +31,7 @@ const rows =
 const entries =
   /CN_MGMT_CMD[^]{0,200}\b0x[\da-f]{7}\b|logStream\w*\W{1,9}hsm-\w{11,17}\W{1,32}(?:message|timestamp)\W/;
 
-/** Between events, less is suspect: any parts of one. */
+/** Fragments of an event. In text between events they are enough to raise suspicion. */
 const parts = anyOf(
   /\bop_?code\W{0,3}[:=>]|CN_[A-Z][A-Z_]{3}/,
   /seq(?:uence)?[ _-]?(?:no|num(?:ber)?)?\W{0,3}[:=>]/,
@@ -42,7 +42,7 @@ const parts = anyOf(
   /\d\d:\d\d:\d\d(?=[^\n]{0,200}CN_[A-Z])/,
 );
 
-/** Notes may mention such parts here and there. An event has several within this many characters. */
+/** An event has several traces within this many characters, whereas prose mentions them further apart. */
 const maxApart = 300;
 
 /** A line of a script, a prompt or an alarm that asks for events. */
@@ -96,8 +96,8 @@ export function mayHideEvents(text: LogText, from = 0, to = text.length): boolea
 }
 
 /**
- * The text between events that could be an event. Only HSMs write to their log streams, so there and in
- * their exports that is all but client logs.
+ * Finds stray text that could hide an event. Only HSMs write to their log streams, so there and in
+ * their exports any text but a client log counts.
  */
 export function strayFaults(batch: EventBatch, isOfGroup: boolean): readonly Fault[] {
   const { log, rest, table, context } = batch;

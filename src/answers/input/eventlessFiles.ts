@@ -4,7 +4,7 @@ import { headLength } from '../../log/containers/containers';
 import { looksLikeClientLog } from '../../log/client/lines/looksLikeClientLog';
 import type { EventBatch } from './eventBatch';
 
-/** Looks only at the beginning, which is enough for advice. */
+/** Whether a batch has lines of a client log. Looks only at the beginning, which is enough for advice. */
 export function hasClientText({ log: { content }, rest }: EventBatch): boolean {
   return (
     rest.texts.some(({ text }) => looksLikeClientLog(text)) ||

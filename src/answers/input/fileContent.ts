@@ -25,7 +25,7 @@ function isNoise(bytes: string): boolean {
   return !hasHeader && bytes.length >= 1024 && new Set(bytes.slice(0, 1024)).size > 235;
 }
 
-/** Looks into base64 too. */
+/** Whether a text has a trace of events, also inside base64. */
 function mayHoldEvents(text: string): boolean {
   for (const [run] of text.matchAll(/(?<![\w+/])[\w+/]{40}[\w+/\r\n]*/g)) {
     const bytes = Buffer.from(run, 'base64').toString('latin1');
@@ -35,7 +35,7 @@ function mayHoldEvents(text: string): boolean {
   return hasEventTrace(text);
 }
 
-/** Next to nothing, the start of an answer, a web page, or a few lines about an error. */
+/** What a failed download leaves: almost nothing, the start of a response, a web page, or a short error. */
 const failure =
   /^\W*(?:(?:null|none|timestamp\W+message)\W*)?$|^\{\s*"events":|^\s*<(?:!doctype )?html|^(?![^]{4096})(?:Traceback|\s*(?:.*\n){0,2}.*(?:error|exception|denied|expired|forbidden|invalid|unauthori[sz]ed|unable to|time[d ]*out|not (?:found|recognized)|no such|could not|usage:|enter MFA))/i;
 
@@ -45,7 +45,7 @@ export async function contentOf(file: string, disk: Pick<Disk, 'open' | 'read'>)
     const head = Buffer.from(opened.head).toString('latin1', 0, 4096);
     if (head.startsWith('PK\x03\x04')) return await documentContent(file, disk);
     const decoded = Buffer.from(/^[\w+/\r\n]*/.exec(head)?.[0] ?? '', 'base64').toString('latin1');
-    // Brotli has no mark.
+    // Brotli has no magic number.
     if (file.endsWith('.br') || packed.test(head) || isNoise(head) || isNoise(decoded))
       return 'events';
     let text = '';

@@ -6,7 +6,10 @@ import type { Checksum } from '../namedLog';
 import type { Disk, FileIdentity } from './disk';
 import type { Batch } from './eventBatch';
 
-/** A file as it was when a command began to read it. It may grow; any other change is an error. */
+/**
+ * A file as it was when a command began to read it. It may grow; any other change is an error, so
+ * that a report's findings, checksum and evidence come from the same bytes.
+ */
 export class FileVersion {
   /** The number of bytes that were read; undefined if the file grew while it was streamed. */
   private size: number | undefined;
@@ -73,7 +76,7 @@ export class FileVersion {
     this.verified = now;
   }
 
-  /** Of the bytes that were read, provided that `assertUnchanged` passes afterwards. */
+  /** Hashes the bytes that were read. Valid only if `assertUnchanged` passes afterwards. */
   async checksum(): Promise<Checksum | undefined> {
     const { size } = this;
     if (size === undefined) return undefined;
@@ -88,7 +91,7 @@ export class FileVersion {
   }
 }
 
-/** Of the first `size` bytes. */
+/** Hashes the first `size` bytes. */
 export async function checksumOf(
   chunks: AsyncIterable<Uint8Array>,
   size: number,
@@ -103,7 +106,7 @@ export async function checksumOf(
   return { bytes, sha256: hash.digest('hex') };
 }
 
-/** All that an answer can rest on. */
+/** Joins all fields of an event that an answer can depend on. */
 function factsOf(table: EventTable, row: number): string {
   const keys: unknown[] = [];
   table.visitKeys(row, (key) => keys.push(key));

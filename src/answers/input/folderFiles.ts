@@ -9,7 +9,7 @@ import type { Disk } from './disk';
 import type { Batch } from './eventBatch';
 import { hasClientText } from './eventlessFiles';
 import { contentOf } from './fileContent';
-import { DamagedFile, SkippedClientLog, SkippedFile } from './inputErrors';
+import { DamagedFile, SkippedClientLog, SkippedFile, type SkippedRecords } from './inputErrors';
 import { hsmOf } from './logPlaces';
 
 /** An `unknown` file gives no events, but may hold some. An `other` file holds none. */
@@ -104,6 +104,13 @@ export async function* unlessEventless(
     throw new SkippedClientLog(
       l10n.t('it is a client log. “cloudhsm-logs summary” lists its failures.'),
     );
+  await assertIsDamagedLog(file, disk, damage, records);
+  // What is plainly a log is read as far as possible, and fails like one.
+  yield* read();
+}
+
+/** @throws SkippedFile unless a file without a whole event is plainly a log */
+async function assertIsDamagedLog(file: string, disk: Disk, damage: Error | undefined, records: SkippedRecords): Promise<void> {
   const { kinds = [], notes = [] } = damage instanceof DamagedFile ? damage : {};
   const isKnown = kinds.includes('table') || kinds.includes('azure');
   const content = isKnown ? 'other' : await contentOf(file, disk);
@@ -113,8 +120,6 @@ export async function* unlessEventless(
   const reason = cause || l10n.t('there is no complete audit event in it.');
   if (content !== 'events') throw new SkippedFile(reason, content, records);
   if (!isOtherForm && hsmOf(file) === undefined) throw new SkippedFile(reason, content);
-  // What is plainly a log is read as far as possible, and fails like one.
-  yield* read();
 }
 
 function isHiding({ kinds, isCompressed }: DamagedFile): boolean {

@@ -33,7 +33,7 @@ export function uncachedGroup(
   };
 }
 
-/** Undefined if it is unknown. A failed call is told. */
+/** Asks AWS for a log group's retention. A failed call is reported, and gives undefined. */
 export async function groupRetention(
   source: LogSource,
   cluster: Cluster,

@@ -14,8 +14,8 @@ interface BatchedFile {
 const maxPipedBatches = 64;
 
 /**
- * Names events by the HSM ids in their records and paths, as far as these hold. Once an event
- * depends on such a guess, all files are read ahead to test it.
+ * Names events by the HSM ids in their records and paths, unless the events contradict them. Once an
+ * event depends on such a guess, all files are read ahead to test it.
  * @param given the stream name to use if neither the content nor the file name gives one
  */
 export function withGuessedHsms<File extends BatchedFile>(

@@ -55,7 +55,7 @@ export class HsmGuesses {
     return isOwn ? (id ?? known) : (known ?? id);
   }
 
-  /** Takes the ids that do not hold out of a part. Do not use the given part afterwards. */
+  /** Removes the refuted ids from a part. Do not use the given part afterwards. */
   correct(file: FileNames, part: LogPart): LogPart {
     const { log, guesses = [] } = part;
     if ([...guesses].every((id) => this.keptStream(file, id) === id)) return part;
@@ -65,7 +65,7 @@ export class HsmGuesses {
     };
   }
 
-  /** An id that is the same in every record does not beat the file's name. */
+  /** A record's stream, unless it is a refuted guess, or the same guess throughout a file named after another HSM. */
   private keptStream(file: FileNames, stream: string | undefined): string | undefined {
     const guesses = this.files.get(file)?.guesses;
     if (!guesses?.has(stream)) return stream;

@@ -27,8 +27,8 @@ export interface SkippedRecords {
 }
 
 /**
- * What a file that gave no events holds: their trace or packed bytes, the AWS CLI's error or a pointer of
- * Git LFS, what any other failure leaves, something that is known to be no audit log, or anything else.
+ * What a file without events holds. `events`: their trace, or packed bytes. `stand-in`: the AWS CLI's error or a
+ * Git LFS pointer. `failure`: what any other failed download leaves. `known`: something recognised as no audit log.
  */
 export type Content = 'events' | 'stand-in' | 'failure' | 'known' | 'other';
 

@@ -53,17 +53,17 @@ export class InputNotes {
   private readonly digests = new Map<string | undefined, string>();
   /** The lists of keys and users among the files. */
   readonly listings: NamedListing[] = [];
-  /** Includes those that list nothing. */
+  /** The files that are listings, including empty ones. */
   private readonly listingFiles: string[] = [];
-  /** Those that are read as client logs, because there is no other input. */
+  /** The listings that are read as client logs, because there is no other input. */
   private readonly alone: NamedListing[] = [];
-  /** What each file is that only resembles a listing. */
+  /** For each file that only resembles a listing, a sentence on what it is. */
   private readonly otherOutputs = new Map<string, string>();
   private hasAuditEvents = false;
   private readonly files = new Map<string, FileTally>();
   /** Maps a file to the folder operand in which it was found. */
   private readonly folders = new Map<string, string>();
-  /** Those that were found in a folder, and not given themselves. */
+  /** Only archives found in a folder, not those given as operands. */
   private readonly damagedArchives = new Set<string>();
   readonly skipped = new SkippedFiles();
   /** The `stemOf` each client log that was read. */
@@ -101,7 +101,7 @@ export class InputNotes {
     this.digests.set(file.name, hash.digest('hex'));
   }
 
-  /** Adds what a log group has to say besides its events, unless that is already noted. */
+  /** Adds a log group's own notes, each once. */
   addNotesOf(log: LogFile): void {
     for (const note of log.notes?.() ?? []) this.addOnce(note);
   }
@@ -120,7 +120,7 @@ export class InputNotes {
     else this.clientStems.add(stemOf(file));
   }
 
-  /** For a client log that was read in another way. */
+  /** Counts a client log that the caller read by itself. */
   readClient(file: string, lines: number): void {
     this.tallyOf(file).events += lines;
     this.clientStems.add(stemOf(file));
@@ -320,7 +320,7 @@ export class InputNotes {
     return this.damagedArchives.has(archive) ? archive : undefined;
   }
 
-  /** Adds to the faults of whole files what reviews and baselines know them by. */
+  /** Adds the checksum and the archive by which reviews and baselines identify the fault of a whole file. */
   private identifyFaults(): void {
     const { damagedArchives, faults } = this;
     const files = damagedArchives.size > 0 ? [...this.folders.keys()] : [];
@@ -338,7 +338,7 @@ export class InputNotes {
     }
   }
 
-  /** An object of an archive may hold only records that are skipped. */
+  /** Whether it is normal that a file has no events, as for an empty page or only skipped records. */
   private mayBeEventless(file: string, tally: FileTally, othersHaveEvents: boolean): boolean {
     const isSkipped =
       othersHaveEvents && (tally.isPage || (tally.skipped > 0 && tally.places === 0));

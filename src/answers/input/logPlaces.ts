@@ -1,4 +1,4 @@
-/** Tells by its name whether a file without events stands where a log should. */
+/** Decides by its name whether a file without events should have been a log. */
 import { basename } from 'node:path';
 import { hsmIdIn, isUsualHsmId } from '../../log/event/hsmId';
 import { dayInName } from '../../log/listings/listing';
@@ -13,7 +13,7 @@ const ids = /(?<=hsm-|cluster-)[a-z\d]{11,20}|[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-
 const counters =
   /\d+[tz]?|(?<![a-z])(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec|[a-z]{3,6}day)(?:r?uary|ch|il|e|y|ust|t?ember|ober)?(?![a-z])/g;
 
-/** The name without these. An unfinished download or a placeholder of iCloud has that of its file. */
+/** A file's name with ids and counters masked, and without the suffix of a partial download or iCloud placeholder. */
 function patternOf(file: string): string {
   const name = basename(file)
     .toLowerCase()
@@ -27,11 +27,11 @@ function patternOf(file: string): string {
     .replace(/\.#$/, '');
 }
 
-/** The words of a download's name. An empty `audit-#.json` may be our own output in the making. */
+/** Words usual in a download's name. `audit` needs `log`: an empty `audit-#.json` may be our own pending output. */
 const words =
   /cloudhsm|cloudwatch|hsm(?:audit)?|aws|cluster|audit(?=.*log)|logs?|events|export|insights|viewer|results?|day|page|part/g;
 
-/** Whether a pattern has only such words and a log's ending, or is that of an HSM's log. A sidecar's says more. */
+/** Whether a pattern names an HSM's log, or has only those words and an extension. A sidecar file has others. */
 function isOfDownload(pattern: string): boolean {
   if (/^\.|err|^#\.txt|^(?:log|result)s?\./.test(pattern)) return false;
   const rest = pattern
@@ -102,13 +102,13 @@ export class LogPlaces {
     return ![this.daysIn(name), this.pauseAt(file)].some((one) => one && runsThrough(runs, one));
   }
 
-  /** The id of a folder counts once it has named events. */
+  /** The HSM that a file belongs to. The id of its folder counts only if events carry that id. */
   private ownerOf(file: string): string | undefined {
     const id = hsmInPath(file);
     return this.hsms.has(id) ? id : hsmOf(file);
   }
 
-  /** A date without a year is taken to be in that of the last log. */
+  /** The days that a path names. A date without a year gets that of the last log. */
   private daysIn(name: string): Times | undefined {
     const dates = name.matchAll(/(?<!\d)(?:(20\d\d)\D?|(?=\d\d-))(\d\d)\D?(\d\d)/g);
     const days = [...dates].flatMap(

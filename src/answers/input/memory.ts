@@ -24,7 +24,7 @@ export function assertMemory(): void {
   throw new OutOfMemory(heapLimitMessage());
 }
 
-/** Names the command line, because the editor ignores NODE_OPTIONS. */
+/** Suggests the command line, because the editor ignores NODE_OPTIONS. */
 export function heapLimitMessage(): string {
   const megabytes = Math.round((getHeapStatistics().heap_size_limit - youngBytes) / 2 ** 20);
   return l10n.t(

@@ -17,7 +17,7 @@ export interface Span extends Times {
   readonly hasGap: boolean;
 }
 
-/** Looks only at the ends of each piece, whose events may be in either order. */
+/** The sequence ranges of a batch. Looks only at the ends of each piece, whose events may be in either order. */
 export function* spansOf({ table, context }: EventBatch): Iterable<Span> {
   for (const { piece, rows } of table.parts()) {
     for (const { number, at, events } of tallyOf(piece, rows).starts) {

@@ -9,7 +9,7 @@ import type { SkippedFile, SkippedRecords } from './inputErrors';
 import { hsmOf, LogPlaces, type ReadFile } from './logPlaces';
 
 interface Folder {
-  /** Those of all its files, of which an archive may have thousands. */
+  /** Summed over its files, of which an archive may have thousands. */
   readonly records: SkippedRecords;
   readonly files: Map<string, SkippedFile>;
 }
@@ -34,7 +34,7 @@ export class SkippedFiles {
     known.records.ofOtherGroups += records.ofOtherGroups;
   }
 
-  /** @param read the folders that hold a log. Any other was given in vain. */
+  /** @param read the folders that hold a log. Any other is reported as having no events. */
   *notes(read: ReadonlySet<string | undefined>, logs: readonly ReadFile[]): Iterable<Note> {
     let places: LogPlaces | undefined;
     for (const [folder, { records, files }] of this.folders) {

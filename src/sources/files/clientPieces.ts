@@ -16,9 +16,9 @@ import type { OpenedLog } from './openLog';
 import { ChangedEncoding, textEncoding, utf16Start } from './textEncoding';
 import { VerifiedFile } from './verifiedFile';
 
-/** About 10 ms if no line is like another. */
+/** Bytes per piece: about 10 ms of work if no line repeats a pattern. */
 const pieceBytes = 1 << 18;
-/** More would only wait for the thread that takes their lines. */
+/** More workers would only wait for the main thread to take their lines. */
 const maxWorkers = 3;
 const partsAhead = 6;
 const auditLine = /Opcode\s*: CN_/;

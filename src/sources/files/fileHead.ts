@@ -2,7 +2,7 @@ import { open } from 'node:fs/promises';
 import { constants, gunzipSync } from 'node:zlib';
 
 export interface FileHead {
-  /** Good only for finding ASCII words, in UTF-8 or UTF-16. */
+  /** Suitable only for finding ASCII words, in UTF-8 or UTF-16. */
   readonly text: string;
   readonly isCompressed: boolean;
   readonly fileBytes: number;
@@ -17,7 +17,7 @@ const maxTextLength = 1 << 18;
 const maxDepth = 2;
 
 /**
- * The start of a file, unpacked. It runs on other people's files, so it imports none of the readers.
+ * The start of a file, unpacked. It runs on files unrelated to CloudHSM, so it loads none of the readers.
  * @throws if the file cannot be read
  */
 export async function fileHead(path: string): Promise<FileHead> {

@@ -19,7 +19,7 @@ import { textOf } from './textEncoding';
 export const maxListingBytes = 128_000_000;
 /** A client log of up to this size is searched for a listing beyond its beginning. */
 const maxSearchedBytes = 4_000_000;
-/** Every object of an archive is looked at, so little of each is unpacked. */
+/** Compressed bytes to unpack for detection. Few, because every file of an archive is tested. */
 const packedHeadLength = 512;
 
 /** Reads a regular file if it is a listing, or short `otherOutput`. */
@@ -98,7 +98,7 @@ export function savedText(
   }
 }
 
-/** What begins with a list, not with a log or a prompt. */
+/** Matches text that begins with a list, not with a log or a prompt. */
 const listAlone = /^[\s[]*\{[^{]{0,64}\{?\s*"(?:matched_keys|users|key-reference)"/;
 
 /** @param head the beginning of its text */

@@ -119,14 +119,14 @@ async function isEvidence(
   return (await manifest.catch(() => '')).includes('"cloudhsm-evidence/');
 }
 
-/** Empty for a longer file, and for a pipe. */
+/** Reads a file of at most `most` bytes. Returns nothing for a longer one, or a pipe. */
 async function shortText(file: string, most: number, archives: Archives): Promise<string> {
   const member = archives.at(file)?.member;
   const { size } = member ?? statSync(file);
   return size > 0 && size <= most ? wholeText(storedChunks(member ?? file)) : '';
 }
 
-/** Undefined if the path is neither a readable folder nor an archive. */
+/** Lists a readable folder or an archive; undefined for any other path. */
 async function namesIn(folder: string, archives: Archives): Promise<string[] | undefined> {
   await archives.open(folder);
   const archived = archives.at(folder);

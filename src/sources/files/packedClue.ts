@@ -9,7 +9,7 @@ const maxRecords = 16;
 
 /**
  * Tests a text for `eventClue`, also inside the packed records of Lambda and Kinesis. It runs on
- * other people's documents, so it imports none of the readers.
+ * documents unrelated to CloudHSM, so it loads none of the readers.
  */
 export function hasEventClue(text: string): boolean {
   if (eventClue.test(text)) return true;

@@ -10,7 +10,7 @@ export interface PathNames {
   readonly cluster: string | undefined;
 }
 
-/** The nearest part of a path that names an HSM or a cluster. What holds a whole cluster is no HSM. */
+/** The nearest part of a path that names an HSM or a cluster. An HSM id above a cluster's folder is ignored. */
 function namingPart(file: string): string {
   if (!/hsm|cluster/i.test(file)) return '';
   const [base = '', ...folders] = path.normalize(file).split(path.sep).reverse();

@@ -1,7 +1,7 @@
 import { rename } from 'node:fs/promises';
 import { setTimeout } from 'node:timers/promises';
 
-/** In ms. Together they stay below the age at which `replaceFile` takes over a lock. */
+/** The waits between tries. Together they stay below the age at which `replaceFile` takes over a lock. */
 const pauses = [10, 40, 150, 300, 500, 1000, 1000, 1000];
 const lockedCodes = ['EPERM', 'EACCES', 'EBUSY'];
 

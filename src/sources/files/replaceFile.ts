@@ -12,7 +12,7 @@ import { TemporaryPath } from './temporaryPath';
 /** A lock that has not been written for this many ms was left by a process that was killed. */
 const staleLock = 5000;
 
-/** How a system refuses to change a folder's entries, although a file in it may be writable. */
+/** Error codes for a refusal to change a folder's entries, although a file in it may be writable. */
 const refusals: readonly unknown[] = ['EACCES', 'EPERM', 'EROFS', 'EBUSY', 'EXDEV'];
 
 /**
@@ -83,7 +83,7 @@ function copyAccess({ mode, uid, gid }: fs.Stats, file: string): void {
     fs.chownSync(file, -1, gid);
     fs.chownSync(file, uid, -1);
   } catch {
-    // Only its members may choose a group, and only root an owner.
+    // Only a group's members may assign it, and only root may change the owner.
   }
 }
 

@@ -2,11 +2,11 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-// These belong to the process, like its exit and its signals.
+// Module state, because exit and signals concern the whole process.
 const existing = new Set<TemporaryPath>();
 let onChange: ((hasAny: boolean) => void) | undefined;
 
-/** A file or folder that is removed when the process ends, at the latest. A file that needs no name is a `ScratchFile`. */
+/** A file or folder that is removed on exit or on a signal, at the latest. Prefer the nameless `ScratchFile`. */
 export class TemporaryPath {
   readonly path: string;
 

@@ -22,7 +22,8 @@ const empty: Window = { from: 0, bytes: new Uint8Array(0) };
 
 /**
  * Rereads a client log, and returns only bytes that have not changed. After a rewrite in place
- * (logrotate's copytruncate), a password could be where a harmless line was.
+ * (logrotate's copytruncate), a password could be where a harmless line was. So client text must
+ * never be reread in any other way.
  */
 export class VerifiedFile {
   private readonly windows = new Map<SummedRange, Window>();

@@ -206,11 +206,11 @@ describe('decoding files on the command line', () => {
     );
   });
 
-  it("takes the HSM's name from the file's own name, not from a folder, and else from --stream", async () => {
+  it("takes the HSM's name from the file's own name, then from its folder, and else from --stream", async () => {
     const named = await decoded({ '/logs/hsm-aaaaaaaaaaa/x-hsm-bbbbbbbbbbb.log': event });
     assert.match(named.output, / hsm-bbbbbbbbbbb /);
-    const unnamed = await decoded({ '/logs/hsm-aaaaaaaaaaa/audit.log': event });
-    assert.doesNotMatch(unnamed.output, /hsm-aaaaaaaaaaa/);
+    const inFolder = await decoded({ '/logs/hsm-aaaaaaaaaaa/audit.log': event });
+    assert.match(inFolder.output, / hsm-aaaaaaaaaaa /);
     const files = { 'audit.log': event, 'hsm-bbbbbbbbbbb.log': event };
     const { output } = await decoded(files, '--stream', 'mine', '--format', 'ndjson');
     assert.deepEqual(
