@@ -2,8 +2,8 @@ import * as l10n from '@vscode/l10n';
 import { formatBytes, formatInteger } from '../../../log/text/quantities';
 import { defaultLimits } from '../gunzip';
 
-/** A simulated year of three HSMs is 1 GB. A file every five minutes makes 105,000 a year. */
-const archiveLimits = { members: 250_000, bytes: 32e9, depth: 3 };
+/** A simulated year of three HSMs is 1 GB. A file every five minutes makes 105,000 a year, in 9,000 folders. */
+const archiveLimits = { members: 120_000, bytes: 32e9, depth: 3 };
 
 /** What an archive holds, together with the archives in it. */
 type ArchiveSize = typeof archiveLimits & {

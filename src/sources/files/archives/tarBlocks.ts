@@ -11,12 +11,12 @@ const maxExtraBytes = 4 << 20;
 /**
  * The bytes of a tar file, plain or in gzip, without the two things that tar-stream takes for damage:
  * the rest of a sparse member's map, and what follows the end marker.
- * @param onSparse receives the offset, in the result, of the header of each sparse member in GNU's format
+ * @param onHeader receives each header's type flag, and its offset in the result
  * @throws if it is damaged or has no end marker
  */
 export async function* tarBlocks(
   bytes: SizedBytes,
-  onSparse: (offset: number) => void,
+  onHeader: (type: string, offset: number) => void,
 ): AsyncGenerator<Uint8Array> {
   const input = new ByteQueue(isGzip(bytesAt(bytes, 0, 4)) ? gunzipTar(bytes) : chunksAt(bytes));
   let paxSize: string | undefined;
@@ -25,7 +25,7 @@ export async function* tarBlocks(
       const type = header.toString('latin1', 156, 157);
       const size = type === '5' ? 0 : Number(paxSize ?? sizeIn(header));
       const padded = Math.ceil(size / blockBytes) * blockBytes;
-      if (type === 'S') onSparse(offset);
+      onHeader(type, offset);
       let hasMoreMap = type === 'S' && header[482] !== 0;
       while (hasMoreMap) hasMoreMap = (await readBlock(input))[504] !== 0;
       const keywords = await input.peek(type === 'x' ? Math.min(size, maxExtraBytes) : 0);
@@ -77,7 +77,9 @@ function mayHideLogs(rest: Uint8Array): boolean {
 }
 
 function hasValidChecksum(header: Buffer): boolean {
-  const sum = header.reduce((all, byte, at) => all + (at >= 148 && at < 156 ? 0x20 : byte), 0);
+  let sum = 0;
+  for (let at = 0; at < header.length; at++)
+    sum += at >= 148 && at < 156 ? 0x20 : (header[at] ?? 0);
   return sum === parseInt(header.toString('latin1', 148, 156), 8);
 }
 

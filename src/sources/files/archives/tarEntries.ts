@@ -3,18 +3,25 @@ import { pipeline, type Writable } from 'node:stream';
 import { extract } from 'tar-stream';
 import type { SizedBytes } from '../byteChunks';
 import type { ArchiveEntry } from './archiveEntry';
+import { assertWithinLimits, RefusedArchive } from './archiveLimits';
 import { tarBlocks } from './tarBlocks';
+
+/** A tar file has no list of members. Once it shows this many, all are counted before more are unpacked. */
+const manyMembers = 5000;
 
 /**
  * Reads a tar file, plain or in gzip. An entry can be read only until the next one is asked for.
  * @throws if it is damaged, after the entries before the damage
  */
-export async function* tarEntries(bytes: SizedBytes): AsyncGenerator<ArchiveEntry> {
+export async function* tarEntries(
+  bytes: SizedBytes,
+  signal?: AbortSignal,
+): AsyncGenerator<ArchiveEntry> {
   const sparseOffsets = new Set<number>();
   let failure: Error | undefined;
   async function* blocks(): AsyncGenerator<Uint8Array> {
     try {
-      yield* tarBlocks(bytes, (offset) => sparseOffsets.add(offset));
+      yield* tarBlocks(bytes, (type, offset) => type === 'S' && sparseOffsets.add(offset));
     } catch (error) {
       failure = error as Error; // in the stream, it would discard the entries that are buffered
     }
@@ -22,7 +29,9 @@ export async function* tarEntries(bytes: SizedBytes): AsyncGenerator<ArchiveEntr
   const tar = extract({ allowUnknownFormat: true } as object);
   // Iterating the stream throws its error.
   pipeline(blocks(), tar as unknown as Writable, () => undefined);
+  let count = 0;
   for await (const entry of tar) {
+    if (++count === manyMembers) await assertMemberLimit(bytes, signal);
     const { name, size, type, linkname } = entry.header;
     const pax = (entry.header.pax ?? {}) as Partial<Record<string, string>>;
     const chunks = () => entry as AsyncIterable<Uint8Array>;
@@ -39,4 +48,19 @@ export async function* tarEntries(bytes: SizedBytes): AsyncGenerator<ArchiveEntr
     entry.resume();
   }
   if (failure !== undefined) throw failure;
+}
+
+async function assertMemberLimit(bytes: SizedBytes, signal?: AbortSignal): Promise<void> {
+  const size = { members: 0, bytes: 0 };
+  // These types only describe the next member.
+  const count = (type: string) => 'xgLK'.includes(type) || size.members++;
+  try {
+    for await (const { length } of tarBlocks(bytes, count)) {
+      if (signal?.aborted) return;
+      size.bytes += length;
+      assertWithinLimits(size, bytes.size);
+    }
+  } catch (error) {
+    if (error instanceof RefusedArchive) throw error; // unpacking reports any other
+  }
 }

@@ -68,7 +68,9 @@ export class UnpackedArchive {
     this.folders.set(archive, new Set());
     const links = new Map<string, string>();
     try {
-      for await (const entry of form === 'zip' ? zipEntries(bytes) : tarEntries(bytes)) {
+      for await (const entry of form === 'zip'
+        ? zipEntries(bytes)
+        : tarEntries(bytes, this.signal)) {
         this.total.bytes += entry.size;
         await this.pace(++this.total.members);
         assertWithinLimits({ ...this.total, depth }, this.packedSize);
