@@ -110,7 +110,12 @@ export async function* unlessEventless(
 }
 
 /** @throws SkippedFile unless a file without a whole event is plainly a log */
-async function assertIsDamagedLog(file: string, disk: Disk, damage: Error | undefined, records: SkippedRecords): Promise<void> {
+async function assertIsDamagedLog(
+  file: string,
+  disk: Disk,
+  damage: Error | undefined,
+  records: SkippedRecords,
+): Promise<void> {
   const { kinds = [], notes = [] } = damage instanceof DamagedFile ? damage : {};
   const isKnown = kinds.includes('table') || kinds.includes('azure');
   const content = isKnown ? 'other' : await contentOf(file, disk);

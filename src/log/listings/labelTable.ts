@@ -40,6 +40,8 @@ function* rowsOf(text: string, separator: Delimiter): Generator<readonly string[
 
 /** Finds the columns of a table of handles and labels at the start of a text. */
 export function labelHeader(text: string): Header | undefined {
+  // A raw log has handles too, and trying each separator takes longer than reading a small one.
+  if (/^\s*Time: .{24}, usecs:/.test(text)) return undefined;
   const head = text.slice(0, maxHeadLength);
   const named = /label/i.test(head) ? namedColumns(head) : undefined;
   if (named !== undefined || !handleRow.test(head.slice(0, 1024))) return named;

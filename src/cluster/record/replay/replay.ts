@@ -89,7 +89,7 @@ export class Replay implements EventVisitor {
     for (const [number, log] of given.entries()) {
       // An archive has 100,000 short logs, whose records mostly name their HSMs.
       const isNamed = log.table.length < shortLogEvents && !streamsOf(log.table).has(undefined);
-      if (log.isCopy || isNamed) named.push(log);
+      if (log.isCopy || isNamed || log.streamOf !== undefined) named.push(log);
       else named.push(yield* (this.unnamed[number] ??= new UnnamedHsms()).named(log, isAlone));
     }
     const logs = yield* nameCopiedLogs(named);
