@@ -105,7 +105,7 @@ function misplacedId({ words, values }: CommandArgs): string | undefined {
   if (values.incident !== undefined || incident.length === 0) return undefined;
   const logs = words.filter((word) => !incident.includes(word));
   const { reason = 'REASON', rules = 'cloudhsm-rules.json' } = values;
-  const meant = {
+  const meant: CommandArgs = {
     words: logs.length > 0 ? logs : ['LOGS'],
     values: { ...values, incident, reason, rules },
   };

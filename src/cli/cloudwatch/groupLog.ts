@@ -77,7 +77,7 @@ export function groupLog(
       let mayBePath =
         !/^(?:arn:|\/aws\/cloudhsm\/)/.test(name) && io.identify?.(name) === undefined;
       try {
-        const own = { ...words, words: [name] };
+        const own: CommandArgs = { ...words, words: [name] };
         const mistake = validateGroups(own);
         if (mistake !== undefined) throw new HumanError(`${mistake}.`);
         source = await sourceOf(own, io, signal);

@@ -12,7 +12,7 @@ export function suggestSearch({ name, options }: Command, typed: CommandArgs, io
   const where = meantSearch(allOf(...terms, stringValue(typed, 'where') ?? ''));
   if (where === undefined) return;
   const words = typed.words.filter((word) => !terms.includes(word));
-  const meant = { words, values: { ...typed.values, where } };
+  const meant: CommandArgs = { words, values: { ...typed.values, where } };
   const sentence = l10n.t('to search a field, write a colon instead of “=”:');
   io.complain(`cloudhsm-logs: ${withSuggestion(sentence, name, meant)}\n`);
 }

@@ -1,5 +1,6 @@
 import { systemClock } from '../clock';
 import { type StreamEvent, orderedFetch } from './eventMerge';
+import type { FetchTarget } from './lanePlan';
 import { RangeFetch, type FetchProgress, type Unread } from './rangeFetch';
 import type { LogSource } from '../logSource';
 import type { KnownStream } from '../logGroup';
@@ -33,7 +34,7 @@ export class FetchedRange {
     const folder = scratchFolder();
     const directory = new SpoolDirectory(diskDirectory(folder.path));
     try {
-      const into = [];
+      const into: FetchTarget[] = [];
       for (const stream of streams)
         into.push({ stream, spool: await directory.peek(folderName([stream.name])) });
       const fetching = new RangeFetch({

@@ -108,7 +108,7 @@ export class GroupReader {
   ): Promise<RangeFetch> {
     const { written, failures, options } = this;
     const streams = await despiteEviction(targets, () =>
-      mapFiles(targets, async ({ stream, spool }) => ({
+      mapFiles(targets, async ({ stream, spool }): Promise<FetchTarget> => ({
         stream,
         spool,
         failure: failures.get(stream.name),
@@ -136,7 +136,7 @@ export class GroupReader {
     work: (targets: readonly FetchTarget[]) => Promise<Result>,
   ): Promise<Result> {
     const { spool: disk } = this.options;
-    const targets = await mapFiles(streams, async (stream) => {
+    const targets = await mapFiles(streams, async (stream): Promise<FetchTarget> => {
       const folder = await getOrAdd(this.found, stream, () => this.folders.folderOf(stream));
       // On a full disk, what is cached must stay readable. Writing events reports the cause.
       await this.folders.label(folder, stream).catch(() => undefined);

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { RangeFetch, type FetchOptions } from '../../../../src/sources/fetch/rangeFetch';
+import type { FetchTarget } from '../../../../src/sources/fetch/lanePlan';
 import { HumanError } from '../../../../src/sources/humanError';
 import type { StoredEvent } from '../../../../src/sources/logGroup';
 import { nodeSpoolFiles } from '../../../../src/sources/spool/spoolFiles';
@@ -171,7 +172,7 @@ describe('fetching a time range', () => {
       const names = ['hsm-a', 'hsm-b', 'hsm-c', 'hsm-d', 'hsm-e', 'hsm-f'];
       const source = new MemorySource(evenly(300), 20);
       slowly(source);
-      const streams = await Promise.all(
+      const streams: FetchTarget[] = await Promise.all(
         names.map(async (name) => ({
           stream: { ...stream, name },
           spool: await scratch.spool.open([name]),
@@ -227,7 +228,7 @@ describe('fetching a time range', () => {
       if ((of as { name: string }).name === 'hsm-b') throw new HumanError('The stream is gone.');
       return read(of, options);
     };
-    const streams = [
+    const streams: FetchTarget[] = [
       { stream, spool },
       { stream: other, spool: otherSpool },
     ];
