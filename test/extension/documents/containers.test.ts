@@ -15,6 +15,7 @@ const forms = [...textForms, ...recordForms].filter(({ title }) =>
     'raw text',
     'aws logs tail --format short',
     'aws logs filter-log-events',
+    'aws logs filter-log-events --output yaml',
     'Logs Insights results as CSV',
   ].includes(title),
 );

@@ -15,10 +15,16 @@ export interface PrintedValue {
 /** The start of an audit event or a certificate event, whose line ends and quotes may be escaped. */
 export const eventOpening =
   /Time(?:[ \t]|\\t)*:[ \t]*\d\d\/|\{(?:\s|\\[nrt ])*\\?"(?:object_handle|op_code)\\?"/;
+export const eventMiddle = /Session Handle(?:\s|\\t)*:|"object_handle/;
 
 /** The members of a response. Source: CloudWatch Logs API reference. */
 export const responseMembers =
   'events|results|[nN]ext(?:Forward|Backward)?Token|searchedLogStreams|queryLanguage|status|statistics|encryptionKey';
+
+/** `--query` may rename a message, and damage may move a part of one into any other value. */
+function isMessage({ name, text }: PrintedValue): boolean {
+  return /^@?message$/.test(name) || eventOpening.test(text) || eventMiddle.test(text);
+}
 
 /** Turns the values that the AWS CLI prints as YAML, a table or text into events and pages. */
 export class AwsCliResponse {
@@ -32,6 +38,11 @@ export class AwsCliResponse {
     private readonly sink: ContainerSink,
     private readonly output: RecordOutput,
   ) {}
+
+  addMember(member: PrintedValue): void {
+    if (isMessage(member)) this.addRow([member]);
+    else this.members.set(member.name, member.text === 'null' ? '' : member.text);
+  }
 
   /** A row ends with the pointer of Logs Insights, or else where a field comes again. */
   addField(field: PrintedValue): void {
@@ -49,13 +60,12 @@ export class AwsCliResponse {
     const [first] = values;
     if (first === undefined || values.some(({ name }) => name === 'searchedCompletely')) return;
     this.rows++;
-    const named = values.find(({ name }) => /^@?message$/.test(name));
-    const messages = named ? [named] : values.filter(({ text }) => eventOpening.test(text));
+    const messages = values.filter(isMessage);
     const others = messages.length > 1 ? [] : values.filter((value) => value !== messages[0]);
     const entries = others.map(({ name, text }) => [name, text] as const);
     const texts = others.map(({ text }) => text);
     const origin = first.name === '' ? originAmong(texts) : originOf(entries);
-    // Several messages are a list of them, not a row.
+    // Several messages are a list of them, or rows that damage has joined.
     for (const { text, place } of messages.length > 1 ? values : messages)
       this.output.message(text, place, origin);
     if (messages.length > 0) return;

@@ -93,7 +93,7 @@ class TableSections extends RecordReader {
     const values = field === undefined ? cells : [field];
     const areMembers = this.title === '' && values.every((one) => memberName.test(one.name));
     if (areMembers || this.title === 'statistics')
-      for (const value of values) this.response.members.set(value.name, value.text);
+      for (const value of values) this.response.addMember(value);
     else if (field !== undefined) this.response.addField(field);
     else this.response.addRow(cells);
   }

@@ -2,7 +2,13 @@ import { lineEnd } from '../../text/fieldLine';
 import type { Container } from '../container';
 import { utf8Length } from '../records/byteText';
 import { RecordReader } from '../records/recordReader';
-import { AwsCliResponse, eventOpening, type PrintedValue, responseMembers } from './awsCliResponse';
+import {
+  AwsCliResponse,
+  eventMiddle,
+  eventOpening,
+  type PrintedValue,
+  responseMembers,
+} from './awsCliResponse';
 import { bareRows } from './bareRows';
 
 const listOfRows =
@@ -77,8 +83,7 @@ class YamlBlocks extends RecordReader {
     members.set(member, '');
     this.isInRows = /(?:events|results):\s*$/.test(block);
     this.mayEndHere = !this.isInRows;
-    for (const { name, text } of this.parse(start, end).flat())
-      members.set(name, text === 'null' ? '' : text);
+    for (const value of this.parse(start, end).flat()) this.response.addMember(value);
   }
 
   private readRows(start: number, end: number): void {
@@ -136,7 +141,8 @@ class YamlBlocks extends RecordReader {
         open.pop();
         // A row of Logs Insights is a list of such pairs.
         const [field, value] = parent.values;
-        if (field?.name !== 'field' || parent.values.length > 2) yield parent.values;
+        if (field?.name !== 'field' || parent.values.length > 2 || eventMiddle.test(field.text))
+          yield parent.values;
         else if (value !== undefined) open.at(-1)?.values.push({ ...value, name: field.text });
       } else open.push({ isMapping: event.type === EVENT_ID.MAPPING, values: [] });
     }
