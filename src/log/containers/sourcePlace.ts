@@ -1,4 +1,4 @@
-/** A place in the original file. */
+/** A range of the original file. */
 export interface SourcePlace {
   /** In bytes, from 0. */
   readonly offset: number;
@@ -8,10 +8,10 @@ export interface SourcePlace {
   readonly line: number;
 }
 
-/** Maps a buffer range to its place in the file, if places apply. */
+/** Maps a buffer range to its location in the file, unless the input was unpacked or re-encoded. */
 export type PlaceOf = (start: number, end: number) => SourcePlace | undefined;
 
-/** The place of a note. Compressed data has no line numbers. */
+/** The location of a note. Compressed data has no line numbers. */
 export interface NotePlace extends Omit<SourcePlace, 'line'> {
   readonly line?: number | undefined;
 }

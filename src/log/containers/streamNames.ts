@@ -6,7 +6,7 @@ export function clusterIn(name: string | undefined): string | undefined {
   return name === undefined ? undefined : clusterId.exec(name)?.[0];
 }
 
-/** The last part of a path of any system. An HSM that is known only by its file is named so. */
+/** The last part of a Windows or POSIX path. It names an HSM whose id is unknown. */
 export function nameInPath(path: string): string {
   // A stream name in an export can be of any length.
   const parts = path.slice(-1024).split(/[/\\]/);

@@ -38,7 +38,7 @@ export interface ContainerSink {
   /** A sink without this method receives the events of a run one by one. */
   run?(run: EventRun): void;
   note(note: ContainerNote): void;
-  /** Called at the end of each answer of an API. */
+  /** Called at the end of each API response. */
   page?(claims: PageClaims): void;
 }
 

@@ -14,7 +14,7 @@ import { withLineFeeds } from './text/bareReturns';
 export interface Wanted {
   /** Text that shows these objects in any wrapping, or the header of their table. */
   readonly mark: RegExp;
-  /** Any other object is searched for wanted ones. */
+  /** Whether an object is wanted. If not, its members are searched. */
   is(members: Members): boolean;
 }
 
@@ -107,7 +107,7 @@ function piecesOf(text: string, mark: RegExp): readonly Piece[] {
 /** The start of an object, of a list of objects or strings, or of a string with an escape. */
 const valueStart = /\{\s*(?:"|$)|\[\s*["[{]|(?<=^|[\s=:])"(?=[^"\\]*\\["nr])/g;
 
-/** Looks inside a damaged value for the whole ones. */
+/** Splits a text into JSON values and the text between them. Recovers intact values from a damaged one. */
 function* jsonPieces(text: string, mark: RegExp): Iterable<Piece> {
   // A terminal breaks long lines anywhere, and a web page or an email indents with no-break spaces.
   const flat = text.replace(/[\n\u00a0]/g, ' ');

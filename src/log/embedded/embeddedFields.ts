@@ -31,7 +31,7 @@ export interface EmbeddedField extends Extent {
 
 const blanks = String.raw`(?:\s|\\{1,4}[nrt]|#011){0,24}`;
 const slash = String.raw`\\{0,7}/`;
-/** Too long for a user's name, which must not start an event. */
+/** A Time line up to `usecs`. That is longer than a user name, so a name cannot fake the start of an event. */
 const time = String.raw`Time${blanks}:${blanks}\d\d${slash}\d\d${slash}\d\d\s[\d:.]{10,15},?\s*usecs`;
 const certificate = String.raw`\{(?<!User Name.{0,32})(?=[^{]{0,${maxPrefixLength}}?(?:"|u0022)(?:object_handle|op_code))`;
 const label = String.raw`(?<=^|[^A-Za-z]|\\n)(?:${labelPattern(labels, blankClass)})${blanks}:`;
@@ -90,7 +90,7 @@ function nextMatch(pattern: RegExp, piece: string, from: number): number {
   return pattern.exec(piece)?.index ?? Infinity;
 }
 
-/** Looks at the nearest text first, because most events are short. */
+/** Finds the last event start at or before `at`. Searches nearby first, because most events are short. */
 function lastEventStart(piece: string, at: number, from = Math.max(0, at - 512)): number {
   let last: number | undefined;
   let next = nextMatch(eventStart, piece, from);
@@ -123,7 +123,7 @@ function readEvent(piece: string, { start, end }: Extent): EmbeddedEvent | undef
     : { text, locate, event };
 }
 
-/** People write labels such as `User Name` too, but within a sentence, or with no blank before the colon. */
+/** Whether a person may have written a lone label: it is in a sentence, or has no space before its colon. */
 function mayBeProse(fieldText: string, before: string): boolean {
   if (eventClue.test(fieldText) || before.endsWith('"')) return false;
   return /[a-z] $/i.test(before) || !/\s:|Handle|: ?0x|\(\d+\)$/.test(fieldText);
@@ -140,7 +140,7 @@ function* findLoneValues(piece: string, between: Extent): Generator<EmbeddedEven
   for (const { 0: value, 1: name, index: start } of piece.matchAll(loneValue)) {
     if (start >= between.end) return;
     const label = name === undefined ? 'Response' : labelOfName(name);
-    // A name without the HSM's prefix or a code could be anybody's.
+    // A name without the HSM's prefix or a code may belong to another product.
     if (label === undefined || !/^(?:CN|RET)_|[(:]/.test(value)) continue;
     const text = `${label}:${label === 'Response' ? (name ?? value) : value}`;
     yield {

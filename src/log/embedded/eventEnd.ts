@@ -1,4 +1,4 @@
-/** Tells the fields of an event from the columns and the prose that follow them. */
+/** Separates the fields of an event from the columns and the prose that follow them. */
 import type { AuditField, LogEvent } from '../event/auditEvent';
 import { decodeEvent } from '../event/decodeEvent';
 
@@ -16,7 +16,7 @@ const printedValues: Readonly<Record<AuditField['form'], RegExp>> = {
  * The offset at which the event ends that starts with these fields. If they are not clearly of one
  * event, that is the end of the first.
  * @param prefix what precedes the event on its line; undefined inside a string or a cell
- * @returns undefined if the first field only borrows a label
+ * @returns undefined if the first field has a known label, but a value that no HSM prints
  */
 export function findEventEnd(
   fields: readonly AuditField[],

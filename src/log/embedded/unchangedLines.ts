@@ -30,7 +30,7 @@ export function restoreObject(rest: MappedText): MappedText {
   return joinLines(rest, lines);
 }
 
-/** An HSM puts a blank before the colon, and people do not. */
+/** A label that we do not know. Unlike people, an HSM puts a space before the colon. */
 const unknownLabel = /^\s*[A-Za-z][\w ()/.-]{0,47}\s+:/;
 
 /**
@@ -81,12 +81,12 @@ function suffixOfLine(line: string): string {
   return marks.trim().replace(/^"/, '');
 }
 
-/** Numbers, times and ids may differ from line to line. Words may not. */
+/** The words of a prefix, which all lines of an event share. Numbers, times and ids may differ. */
 function wordsOfPrefix(prefix: string): readonly string[] {
   return prefix.match(/\b[A-Za-z_]+\b/g) ?? [];
 }
 
-/** A broken time gives away that a terminal or a mail program has wrapped the lines. */
+/** Rejoins lines that a terminal or a mail program has wrapped, which a split Time line shows. */
 function joinWrappedLines(rest: MappedText, prefix: string): MappedText {
   if (!/^Time(?!.*usecs:\d{16}).{0,64}\r?\n/.test(rest.text)) return rest;
   const [paragraph = ''] = rest.text.split(/\n(?:\s*\n|--|```|~~~|.*Time\s*:)/, 1);

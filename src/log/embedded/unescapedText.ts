@@ -4,7 +4,7 @@ import { colouredTexts } from '../containers/lines/colouredText';
 import { terminalCodes } from '../text/printable';
 import { joinParts, type MappedPart, type MappedText } from './mappedText';
 
-/** A way in which a document holds a text. */
+/** How a document quotes and escapes a text. */
 interface Wrapping {
   /** Matches an escape, as its first group, or else the end of the text. */
   readonly token: RegExp;
@@ -53,7 +53,7 @@ const rsyslogLine: Wrapping = {
 
 const csvCell: Wrapping = { token: /("")|"/g, plain: () => '"' };
 
-/** Nobody escapes a delimiter in a user's name, but the user's type always follows. */
+/** A Markdown cell or code span. A delimiter shortly before `User Type` is part of the user name. */
 const tableCellOrCode: Wrapping = {
   token: /(<br ?\/?>(?:\r?\n)?|\\[|_])|[|`](?!.{0,64}User Type\s*:)/g,
   plain: (escape) => (escape.startsWith('<') ? '\n' : escape.charAt(1)),
@@ -99,7 +99,7 @@ export function unescapeEnclosed(rest: MappedText, before: string): MappedText |
   return inner;
 }
 
-/** The wrapping that the first escape gives away. */
+/** Detects the wrapping from the first escape. */
 function wrappingOfHead(text: string): Wrapping | undefined {
   const [first = ''] =
     /\\+[nrtu"]|#01[125]|^\{\s*""|<br|["\n]|Name\s*:/.exec(text.slice(0, headLength)) ?? [];

@@ -35,6 +35,18 @@ const ofHsm = /^(?:CN_[A-Z]|(?:\d+:)?HSM (?:Return|Error))/;
 export function eventOfFields(given: readonly RecordEntry[]): RebuiltEvent | undefined {
   const values = withoutNulls(given);
   const isOwn = isOwnExport(values);
+  const { fields, others, identified, isOfHsm } = groupByField(values, isOwn);
+  // A row of units below a header has no number.
+  if (!isOfHsm && !values.some(([, text]) => text !== undefined && /\d/.test(text)))
+    return undefined;
+  const isAudit = identified.has('sequence') || identified.has('sessionHandle') || isOfHsm;
+  if (!isAudit && values.some(([name, text]) => isOfCertificate(name, text)))
+    return certificate(values);
+  return identified.size > 1 || isOfHsm ? auditEvent(values, fields, others, isOwn) : undefined;
+}
+
+/** Sorts a record's values into the fields of an event and the others. */
+function groupByField(values: readonly RecordEntry[], isOwn: boolean) {
   // Any other timestamp next to our own `time` is a collector's ingestion time.
   const hasTime = isOwn && values.some(([name, text]) => name === 'time' && text !== undefined);
   const identified = new Set<Label['id']>();
@@ -61,13 +73,7 @@ export function eventOfFields(given: readonly RecordEntry[]): RebuiltEvent | und
     // A second `Time` label would start a new event.
     else others.push([label.id === 'time' ? 'Other time' : label.text, text]);
   }
-  // A row of units below a header has no number.
-  if (!isOfHsm && !values.some(([, text]) => text !== undefined && /\d/.test(text)))
-    return undefined;
-  const isAudit = identified.has('sequence') || identified.has('sessionHandle') || isOfHsm;
-  if (!isAudit && values.some(([name, text]) => isOfCertificate(name, text)))
-    return certificate(values);
-  return identified.size > 1 || isOfHsm ? auditEvent(values, fields, others, isOwn) : undefined;
+  return { fields, others, identified, isOfHsm };
 }
 
 /** Normalises part of a value; undefined if invalid, such as `#VALUE!` for a number. */

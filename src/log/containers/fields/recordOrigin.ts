@@ -33,7 +33,7 @@ const clusterName =
 const placeName =
   /(?:stream|source(?:name|host|category)?|host(?:name)?|tags?|labels?|path|file(?:name)?|(?:pod|container)\.?(?:name|id)?|(?:s3|object).*key|^key|arn|ur[il]|resource(?:\.?(?:name|id))?)$/;
 
-/** A host may be called anything, and whoever logs in chooses the text of an event. */
+/** Members that must not name an HSM: a host may be called anything, and users choose parts of an event. */
 const untrustedName = /host|computer|^(?:agent|beat)\.name|user|(?:^|\.)(?:message|by)$/;
 
 /** Forwarders join a log group and its stream: `region:group:stream`. */
@@ -126,7 +126,7 @@ export function withDefault(origin: Origin, outer: Omit<Origin, 'places'> = {}):
   return { stream, isGuess, cluster: origin.cluster ?? outer.cluster, places: origin.places };
 }
 
-/** In CloudWatch's own members, a name is meant as it stands, unless it is an ARN, JSON or markup. */
+/** Whether to use a stream name verbatim: it is in CloudWatch's own member, and is no ARN, JSON or markup. */
 function isCloudWatchName(member: string, text: string): boolean {
   return (
     /^(?:logStreamName|@logStream)$/.test(member) &&

@@ -142,7 +142,13 @@ export class JsonCutter {
       if (this.damaged) return at + 1;
     }
     if (enclosing === 'answer') return this.stepInResponse(text, at, ended);
-    if (enclosing === undefined && !this.damaged) {
+    const isInSoundList = enclosing === 'list' && !this.damaged;
+    return isInSoundList ? this.value(text, at, ended) : this.stepAtTopLevel(text, at, ended);
+  }
+
+  /** Steps over other text, a stray key, a list's bracket or a value. After damage, any level may be the top. */
+  private stepAtTopLevel(text: string, at: number, ended: boolean): number | undefined {
+    if (!this.damaged) {
       valueStart.lastIndex = at;
       if (!valueStart.test(text)) {
         this.lost = lineOfValue;
@@ -150,7 +156,7 @@ export class JsonCutter {
       }
       if (valueStart.lastIndex === text.length && !ended) return undefined;
     }
-    if ((enclosing === undefined || this.damaged) && code === '"') {
+    if (text[at] === '"') {
       keyAlone.lastIndex = keyCut.lastIndex = at;
       if (keyAlone.test(text)) {
         this.hasMembers = true;
@@ -158,7 +164,7 @@ export class JsonCutter {
       }
       if (!ended && keyCut.test(text)) return undefined;
     }
-    if (code === '[' && (enclosing === undefined || this.damaged)) {
+    if (text[at] === '[') {
       rowStart.lastIndex = at;
       // `jq -c` writes rows without a list around them, and without spaces.
       const isRow = (this.damaged || /["1]/.test(text.charAt(at + 1))) && rowStart.test(text);

@@ -60,7 +60,7 @@ export function valuesAt(value: unknown, ...[name, ...rest]: string[]): readonly
   });
 }
 
-/** Most names differ in their last letter, which is faster to compare. */
+/** Compares names regardless of spelling. Tests the last letter first, which rules out most quickly. */
 function isSame(one: string, other: string): boolean {
   const isNear = one.at(-1)?.toLowerCase() === other.at(-1)?.toLowerCase();
   return isNear && plainName(one) === plainName(other);

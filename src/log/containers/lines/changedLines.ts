@@ -52,7 +52,7 @@ class ChangedLines extends RecordReader {
       this.sink.note({ kind: 'damaged', place: undefined, damage: 'lines', lost: text.length });
       return text.length;
     }
-    const limit = ended ? text.length : text.lastIndexOf('\n') + 1;
+    const limit = this.completeLines(ended).length;
     let lines: OwnLine[] = [];
     let of: LineStart | undefined;
     let consumed = 0;
@@ -66,8 +66,8 @@ class ChangedLines extends RecordReader {
       const next = Math.min(end + 1, text.length);
       const line = text.slice(at, end);
       const own = change?.hasPrefix === true ? this.prefix.read(line) : undefined;
-      const isQuoted = change?.isQuoted === true && line.startsWith('"');
-      const start = own?.at ?? (isQuoted ? 1 : 0);
+      const parsed = this.parseLine(at, end, own);
+      const start = parsed.start - at;
       if (isGrepSeparator(line, skipBlanks(line, start, line.length), line.length)) {
         emit(next);
         continue;
@@ -77,18 +77,25 @@ class ChangedLines extends RecordReader {
       const isPiece =
         change?.pieceLabel !== undefined && labelPlace(line)?.label === change.pieceLabel;
       if (isOfOther || isPiece || (isTime && change?.isReversed !== true)) emit(at);
-      const last = lines.at(-1);
-      const isContinuation =
-        change !== undefined &&
-        last !== undefined &&
-        isRestOf(text.slice(last.line, last.end), line, change);
-      const ownEnd = isQuoted ? at + line.trimEnd().length - 1 : end;
-      lines.push({ line: at, start: at + start, end: ownEnd, isContinuation });
+      lines.push({ ...parsed, isContinuation: this.continues(lines.at(-1), line) });
       of = own;
       if (isTime && change?.isReversed === true) emit(next);
     }
     if (ended) emit(limit);
     return lines[0]?.line ?? consumed;
+  }
+
+  /** Finds a line's own text, after its prefix and inside its quotes. */
+  private parseLine(at: number, end: number, prefix?: LineStart): Omit<OwnLine, 'isContinuation'> {
+    const line = this.window.text.slice(at, end);
+    const isQuoted = this.change?.isQuoted === true && line.startsWith('"');
+    const start = at + (prefix?.at ?? (isQuoted ? 1 : 0));
+    return { line: at, start, end: isQuoted ? at + line.trimEnd().length - 1 : end };
+  }
+
+  private continues(last: OwnLine | undefined, line: string): boolean {
+    if (this.change === undefined || last === undefined) return false;
+    return isRestOf(this.window.text.slice(last.line, last.end), line, this.change);
   }
 
   /** A long stretch without events is other text, not damage. */

@@ -31,7 +31,7 @@ class ColourStripper extends Stripper {
   }
 }
 
-/** For codes that may be part of the log's own text. */
+/** Also reports each code that it removes, because the code may be part of the log's own text. */
 class ReportingStripper extends ColourStripper {
   /** The end of the last code, so that adjacent codes are reported once. */
   private last = -1;

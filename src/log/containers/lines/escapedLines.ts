@@ -60,7 +60,7 @@ class EscapedLines extends RecordReader {
 
   protected override read(ended: boolean): number {
     const { text } = this.window;
-    const whole = ended ? text.length : text.lastIndexOf('\n') + 1;
+    const whole = this.completeLines(ended).length;
     let at = this.emitMatching(this.templates, 0);
     for (let found; (found = onAnyLine.exec(text.slice(at, whole))) !== null;) {
       const start = at + found.index;
@@ -72,7 +72,7 @@ class EscapedLines extends RecordReader {
     return ended ? this.emit(at, whole) : at;
   }
 
-  /** This is no damage: a syslog file may be mostly other text. */
+  /** Emits a long stretch without events as other text, not damage: syslog has many writers. */
   protected override readOverlong(): number {
     const whole = this.window.text.lastIndexOf('\n') + 1;
     return whole === 0 ? this.read(true) : this.emit(0, whole);

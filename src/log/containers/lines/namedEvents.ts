@@ -18,7 +18,7 @@ function prefixOf(line: string): string {
 class NameStripper extends Stripper {
   protected override strip(remove: Remove, ended: boolean): number {
     const { text } = this.window;
-    const whole = ended ? text.length : text.lastIndexOf('\n') + 1;
+    const whole = this.completeLines(ended).length;
     for (let at = 0; at < whole; at = lineEnd(text, at) + 1) {
       const line = text.slice(at, lineEnd(text, at));
       if (!eventStart.test(line)) continue;
@@ -30,7 +30,7 @@ class NameStripper extends Stripper {
   }
 }
 
-/** Events after a prefix of no known tool that has their HSM's id, as people write it with `jq`. */
+/** Events with a custom prefix that contains their HSM's id, as people write it with `jq`. */
 export const namedEvents: Container = {
   name: 'named-events',
   isText: false,

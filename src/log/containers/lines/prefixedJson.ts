@@ -72,7 +72,7 @@ export function withoutPrefixes(lines: readonly string[], placeOf = indentedPlac
   return lines.map((line) => line.slice(prefix.read(line).at)).join('\n');
 }
 
-/** Goes by a key or a final bracket, because a string may hold anything else. */
+/** Finds where indented JSON starts on a line, by a key or a final bracket. A string may hold any other sign. */
 function indentedPlace(line: string): ReturnType<typeof jsonPlace> {
   const at = /^[^"{]{0,400}\s(?="[\w-]+" ?:)/.exec(line)?.[0].length;
   if (at !== undefined) return { at };

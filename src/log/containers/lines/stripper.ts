@@ -79,7 +79,7 @@ export abstract class Stripper extends RecordReader {
     return consumed;
   }
 
-  /** Lines must be requested in order. */
+  /** The origin that a line's prefix named. Lines must be requested in order. */
   private originAt(line: number): Origin {
     while (this.origins[1] !== undefined && this.origins[1].line <= line) this.origins.shift();
     return this.origins[0] ?? {};

@@ -1,9 +1,9 @@
 import type { LogText } from '../../text/logText';
 import type { JsonValue } from '../json/jsonValue';
 
-/** What one answer of an API or a search engine says about its own completeness. */
+/** What one response of an API or a search engine says about its own completeness. */
 export interface PageClaims {
-  /** Why it is not the end: a token for the next page, a full page, an unfinished query, or the AWS CLI's error. */
+  /** Why more may follow: a token for the next page, a full page, an unfinished query, or the AWS CLI's error. */
   readonly stop?: 'token' | 'full' | 'query' | 'error' | undefined;
   readonly rows?: number;
   /** The tokens of `get-log-events`. Empty if `--query` may have removed them. */
@@ -16,13 +16,13 @@ export interface PageClaims {
   readonly hsms?: readonly string[];
 }
 
-/** An answer, which has the events of its file from row `from` up to `to`. */
+/** One response. Its events are the rows [from, to) of its file. */
 export interface Page extends PageClaims {
   readonly from: number;
   readonly to: number;
 }
 
-/** `get-log-events` always has two tokens, with other names. */
+/** A token that promises another page. Those of `get-log-events` do not: it always has both. */
 const token = /"next_?token"\s*:\s*"[^"]/i;
 const streamTokens = /"next_?(?:forward|backward)_?token"\s*:\s*"([^"]*)/gi;
 const unfinished =
@@ -32,7 +32,7 @@ const matches =
 
 /**
  * Sources: CloudWatch Logs API reference, GetQueryResults; Elasticsearch reference, "Search".
- * @param envelope the JSON members of an answer, other than its rows
+ * @param envelope the JSON members of a response, other than its rows
  */
 export function claimsOf(envelope: string, rows: number): PageClaims {
   const counted = Number(matches.exec(envelope)?.[1] ?? 0);
@@ -44,7 +44,7 @@ export function claimsOf(envelope: string, rows: number): PageClaims {
   return { stop, rows, total, ...(tokens.length > 0 && { tokens }) };
 }
 
-/** The claims of an answer of Elasticsearch, OpenSearch, Solr, Graylog or Athena; undefined for other JSON. */
+/** The claims of a response of Elasticsearch, OpenSearch, Solr, Graylog or Athena; undefined for other JSON. */
 export function searchClaims({ members }: JsonValue): PageClaims | undefined {
   const holder = members.get('hits') ?? members.get('response') ?? members.get('ResultSet');
   if (holder === undefined && !members.has('total_results')) return undefined;
@@ -62,7 +62,7 @@ export function searchClaims({ members }: JsonValue): PageClaims | undefined {
 export const awsCliError =
   /^(?:aws: \[ERROR\]: |(?:aws(?:\.exe)? : |botocore\.[\w.]+: )?(?:An error occurred (?:\(|while reading)|An HTTP Client |(?:Read|Connect) timeout on endpoint|Could not connect to the endpoint|Connection was closed before|Failed to connect to proxy|SSL validation failed|Unable to locate credentials|Error when retrieving (?:token|credentials)|Error loading SSO Token|The SSO session associated|Your session has expired|Credentials were refreshed, but|\(?['"]Connection (?:broken|aborted)))/m;
 
-/** Whether a text has that error after its last event. */
+/** Whether a text has an error of the AWS CLI after its last event. */
 export function endsInError(text: LogText): boolean {
   return awsCliError.test(tailOf(text));
 }
@@ -76,7 +76,7 @@ function tailOf(text: LogText): string {
 const statusRow = /^(?:\w+\t)?(?:Running|Failed|Cancelled|Timeout)\r?\nRESULTS\t/;
 export const statisticsRow = /^STATISTICS.*\t(\d+)(?:\.0)?\t\d+(?:\.0)?\s*$/m;
 
-/** What a plain text says before its first event and after its last. */
+/** Reads a query's status before the first event of a plain text, and its total or an error after the last. */
 export function textClaims(text: LogText): PageClaims | undefined {
   if (statusRow.test(text.slice(0, Math.min(text.length, 64)))) return { stop: 'query' };
   if (endsInError(text)) return { stop: 'error' };

@@ -80,7 +80,7 @@ export class ReadResult implements ContainerSink {
         this.skipped.set(note.what, (this.skipped.get(note.what) ?? 0) + 1);
         return;
       case 'damaged':
-        if (isSame(note, this.damaged.at(-1))) return; // a fault can be reported from both sides
+        if (isSame(note, this.damaged.at(-1))) return; // two readers can report the same fault
         this.foreignBytes += note.lost ?? 0;
         this.damagedPart(note);
     }
@@ -99,7 +99,7 @@ export class ReadResult implements ContainerSink {
     this.batch = [];
     const ofOtherGroups = this.skipped.get(otherGroup) ?? 0;
     this.taken = { bytes, places, skipped, ofOtherGroups };
-    // An answer with only other content is no download of a log.
+    // Drop responses that have other text but no events: they are not from an audit log.
     const pages = this.pages.splice(0).filter(({ to }) => to > 0 || places === 0);
     return {
       ...(pages.length > 0 && { pages }),

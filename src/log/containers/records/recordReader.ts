@@ -91,11 +91,17 @@ export abstract class RecordReader implements Unwrapper {
     return this.read(true);
   }
 
+  /** The window up to its last line end, because an incomplete line cannot be classified yet. */
+  protected completeLines(ended: boolean): string {
+    const { text } = this.window;
+    return ended ? text : text.slice(0, text.lastIndexOf('\n') + 1);
+  }
+
   protected get isFull(): boolean {
     return this.unreadLength >= this.maxRecordLength;
   }
 
-  /** Scans only the text between successive calls. */
+  /** The line number at an offset. Counts only the line ends between successive calls. */
   protected lineAt(at: number): number {
     const { text } = this.window;
     if (at > this.counted) this.line += countLineEnds(text, this.counted, at);
@@ -104,7 +110,7 @@ export abstract class RecordReader implements Unwrapper {
     return this.line;
   }
 
-  /** Maps a range to its place in the file, if places apply. */
+  /** Maps a range to its location in the file, unless the input was unpacked or re-encoded. */
   protected readonly placeOf = (start: number, end: number): SourcePlace | undefined =>
     this.options.places === false
       ? undefined

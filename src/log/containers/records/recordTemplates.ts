@@ -41,7 +41,7 @@ const maxRecordLength = 8192;
 
 const group = 0;
 
-/** A file's templates, while another file has the memory. */
+/** A copy of a file's templates, kept while another file uses the WebAssembly memory. */
 interface Saved {
   templates: Uint8Array;
 }

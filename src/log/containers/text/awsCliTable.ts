@@ -20,7 +20,7 @@ export const awsCliTable: Container = {
 };
 
 const border = /^(?:\|*\+-[-+|]*|-{16,})\s*?(?:\n|$)/;
-/** A user name may end in a bar, but then a field follows, and no row or border. */
+/** The bar that closes a row. A user name may end in a bar too, but then another field follows. */
 const rowEnd = /\|\s*\n(?=\||\+-)/;
 const otherTextEnd = /\n(?=\||\+-|-{16})/;
 const memberName = new RegExp(`^(?:${responseMembers})$`);
@@ -43,8 +43,7 @@ class TableSections extends RecordReader {
   }
 
   protected override read(ended: boolean): number {
-    const { text } = this.window;
-    const lines = ended ? text : text.slice(0, text.lastIndexOf('\n') + 1);
+    const lines = this.completeLines(ended);
     for (let at = 0; at < lines.length;) {
       const rest = lines.slice(at);
       const rule = border.exec(rest);
@@ -126,7 +125,7 @@ class TableSections extends RecordReader {
     });
   }
 
-  /** Such text may be an error of the AWS CLI, which belongs to the page before it. */
+  /** Reads text outside a response. The page ends first, because an error of the AWS CLI refers to it. */
   private readOther(start: number, end: number): void {
     const text = this.window.decode(start, end).trim();
     if (text === '') return;

@@ -71,8 +71,7 @@ class CliTextRecords extends RecordReader {
 
   protected override read(ended: boolean): number {
     const { text } = this.window;
-    // An incomplete line cannot be classified yet.
-    const lines = ended ? text : text.slice(0, text.lastIndexOf('\n') + 1);
+    const lines = this.completeLines(ended);
     for (let start = this.emitMatching(this.templates, 0); ;) {
       const record = this.recordAt(text, start);
       const isNext = (_: string, at: number): boolean => !!this.recordAt(text, at, record);
@@ -210,7 +209,7 @@ function recordAt(text: string, start: number): RecordStart | undefined {
   return { message: queriedStart.lastIndex, ...originAmong(words), isRow: false };
 }
 
-/** A row as far as it is on one line. Without its end, it has the time in a column before the message. */
+/** Parses the first line of a row. If the timestamp is on a later line, uses the time before the message. */
 export function awsCliRow(
   line: string,
 ): Record<'message' | 'stream' | 'time', string | undefined> | undefined {

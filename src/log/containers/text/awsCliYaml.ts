@@ -58,8 +58,7 @@ class YamlBlocks extends RecordReader {
   }
 
   protected override read(ended: boolean): number {
-    const { text } = this.window;
-    const lines = ended ? text : text.slice(0, text.lastIndexOf('\n') + 1);
+    const lines = this.completeLines(ended);
     for (let at = 0; at < lines.length;) {
       const below = lineEnd(lines, at) + 1;
       const [, lead, member, indent = lead] = blockStart.exec(lines.slice(at, below)) ?? [];
@@ -91,7 +90,7 @@ class YamlBlocks extends RecordReader {
     for (const row of this.parse(start, end)) this.response.addRow(row);
   }
 
-  /** Such text may be an error of the AWS CLI, which belongs to the page before it. */
+  /** Reads text outside a response. The page ends first, because an error of the AWS CLI refers to it. */
   private readOther(start: number, end: number): void {
     const text = this.window.decode(start, end).trim();
     if (/^[-.\s]*$/.test(text)) return;

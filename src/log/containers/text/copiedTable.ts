@@ -8,7 +8,7 @@ const eventSign = /Time[ \t]*:[ \t]*\d\d\/|"(?:object_handle|op_code)"/;
 /** A row up to the cell with a whole event. A frame around each line of an event is another form. */
 const rowStart =
   /^[ \t]*\|(?:[^|\n]*\|){0,32}?(?: \r?\n|[ \t]*)(?=Time ?:[^|\n]{1,40}usecs:\d+(?:\s+[A-Z]|<br|\\+[nr])|\{\s*"(?:object_handle|op_code)")/m;
-/** A user name may end in a bar, but then another field follows. */
+/** The bar that closes a row. A user name may end in a bar too, but then another field follows. */
 const rowEnd = /\|[ \t\r]*(?:$|\n(?![\w ]{1,24}\t*: ))/;
 
 const header = /^ *\|(.*)\|\s*\n *[|+][ :]*-[-|+: ]*\r?$/gm;

@@ -35,8 +35,7 @@ class InsightsRows extends RecordReader {
   }
 
   protected override read(ended: boolean): number {
-    const { text } = this.window;
-    const lines = ended ? text : text.slice(0, text.lastIndexOf('\n') + 1);
+    const lines = this.completeLines(ended);
     for (let at = 0; at < lines.length;) {
       const below = lineEnd(lines, at) + 1;
       const next = lines.slice(below).search(rowStart);

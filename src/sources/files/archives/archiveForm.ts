@@ -10,11 +10,11 @@ const sample = 768;
 /** How Info-ZIP, WinZip and 7-Zip name the parts of a split zip. */
 export const splitZipName = /(?:^|[\\/])(?!\._)[^\\/]*\.(?:z\d{2,3}|zip\.\d{3})$/i;
 
-/** Tells an archive by its beginning, or by its name if it is nothing else that we read. */
+/** Detects an archive by its first bytes, or by its name if the content is in no other supported format. */
 export function archiveForm(path: string, bytes: SizedBytes): 'zip' | 'tar' | undefined {
   const head = bytesAt(bytes, 0, sample);
   const text = (isGzip(head) ? unpackedHead(head) : head).toString('latin1', 0, sample);
-  // The magic word, or the checksum of a header without it. No text in a log can spell the zero.
+  // The magic word, or the checksum of a header without it. Log text cannot fake the NUL byte.
   if (/^(?:.{257}ustar {0,2}\0|.{148}[0-7]{6}\0 )/s.test(text)) return 'tar';
   if (isGzip(head)) return undefined;
   if (text.startsWith('PK\x03\x04') || splitZipName.test(path)) return 'zip';

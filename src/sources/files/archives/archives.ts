@@ -9,7 +9,7 @@ interface OpenArchive {
   /** Differs once the archive changes. */
   readonly version: string;
   readonly content: UnpackedArchive;
-  /** Why it could not be unpacked, if not for its content. */
+  /** An error that is not the archive's fault, such as a full disk. */
   readonly failure: Error | undefined;
 }
 
@@ -27,7 +27,7 @@ interface Archived extends Pick<OpenArchive, 'failure'> {
 export class Archives {
   private readonly opened = new Map<string, OpenArchive>();
   private scratch = new ScratchFile();
-  /** They share the scratch file, so one is unpacked at a time. */
+  /** Archives share the scratch file, so each waits for the one before it. */
   private turn: Promise<unknown> = Promise.resolve();
 
   constructor(private readonly signal?: AbortSignal) {}

@@ -68,7 +68,7 @@ async function readHeader(input: ByteQueue): Promise<Buffer | undefined> {
   return undefined;
 }
 
-/** Damage can leave zeros too. Then another end marker follows them, or a part of a member. */
+/** Whether the bytes after an end marker may hold logs, as they do if damage has zeroed a header. */
 function mayHideLogs(rest: Uint8Array): boolean {
   const text = Buffer.from(rest).toString('latin1').replace(/^\0+/, '');
   const marks = ['\0'.repeat(2 * blockBytes), 'ustar', '\x1f\x8b\b', 'PK\x03\x04'];

@@ -22,7 +22,7 @@ const documentPart = /^(?:\[Content_Types\]\.xml|mimetype|Index\/Document\.iwa|M
 /** For the name of a member and the target of a link. */
 const longestPath = 4096;
 
-/** An archive and the archives in it, by paths of the form ARCHIVE/PATH. These are only keys. */
+/** An archive and the archives in it, by paths of the form ARCHIVE/PATH. No such paths exist on disk. */
 export class UnpackedArchive {
   readonly members = new Map<string, Member>();
   /** The names in each archive and folder. */
@@ -108,7 +108,7 @@ export class UnpackedArchive {
     });
   }
 
-  /** Reads the whole list of members, so that an archive beyond the limits is refused at once. */
+  /** Whether a zip is a document. Listing its members also refuses an oversized archive before unpacking. */
   private async isDocument(archive: string, bytes: SizedBytes): Promise<boolean> {
     let count = 0;
     try {

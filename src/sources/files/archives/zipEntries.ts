@@ -10,7 +10,7 @@ const Method = { stored: 0, deflate: 8, deflate64: 9 };
 const chunkSize = 1 << 20;
 
 /**
- * Lists a zip file, without unpacking anything.
+ * Lists a zip file, without unpacking anything. zip.js was chosen because it reads Deflate64.
  * @throws RefusedArchive, or another error if its list of members is damaged
  */
 export async function* zipEntries(bytes: SizedBytes): AsyncGenerator<ArchiveEntry> {
