@@ -7,7 +7,7 @@ import {
   describeClientFailure,
   failureFact,
   otherErrorsSentence,
-  type IsoTime,
+  type IsoFormatter,
 } from '../log/client/describeClientFailure';
 import type { ClientPiece } from '../log/client/indexing/clientPiece';
 import { ClientReader } from '../log/client/indexing/clientReader';
@@ -19,11 +19,11 @@ import {
   describeMessageCode,
   explanationOf,
 } from '../log/client/lines/describeClientLine';
-import { messageNamed } from '../log/client/reference/messages';
+import { findMessageByName } from '../log/client/reference/messages';
 import { pkcs11ByCode, pkcs11ByName } from '../log/client/reference/pkcs11Codes';
-import { opcodeName } from '../log/cloudwatchSearch/opcodeInput';
+import { normaliseOpcode } from '../log/cloudwatchSearch/opcodeInput';
 import type { Description } from '../log/reference/description';
-import { opcodeByName, relativeOf } from '../log/reference/opcodes';
+import { opcodeByName, opcodeByStem } from '../log/reference/opcodes';
 import { responseByCode, responses } from '../log/reference/responses';
 
 /** What codes or a text mean. All text is plain, untrusted and without passwords. */
@@ -42,7 +42,10 @@ export interface Explanations {
  * Explains codes or the ids of rules, or else the words as one text of one or more lines.
  * @param iso chooses the time zone; by default, times are as printed
  */
-export async function explainWords(words: readonly string[], iso?: IsoTime): Promise<Explanations> {
+export async function explainArguments(
+  words: readonly string[],
+  iso?: IsoFormatter,
+): Promise<Explanations> {
   if (words.length > 0 && words.every(isCode)) return explainCodes(words);
   const rules = words.flatMap((word) => describeRule(word) ?? []);
   if (rules.length > 0 && rules.length === words.length)
@@ -58,7 +61,7 @@ export async function explainWords(words: readonly string[], iso?: IsoTime): Pro
  */
 export async function explainLog(
   pieces: AsyncIterable<ClientPiece> | Iterable<ClientPiece>,
-  iso?: IsoTime,
+  iso?: IsoFormatter,
 ): Promise<Explanations> {
   const text = new ExplainedText();
   for await (const piece of pieces) text.add(piece);
@@ -108,16 +111,16 @@ class ExplainedText {
     this.isOtherExplained ||= !isFailed && explanationOf(line) !== undefined;
   }
 
-  explanations(iso: IsoTime | undefined): Explanations {
+  explanations(iso: IsoFormatter | undefined): Explanations {
     const { all, otherErrors } = this.failures;
     const failures = all.length > 0 || this.audit.size > 0 ? all : this.errors.all;
     const isExplained = failures.some((failure) => failureFact(failure) !== undefined);
-    const code = codeIn(this.phrase);
+    const code = extractCode(this.phrase);
     // “HSM Error: 0xb3” reads as a failure, but asks for a code.
-    if (isCode(code)) return explainCodes([code], setIn(this.phrase));
+    if (isCode(code)) return explainCodes([code], codeSetNamedBy(this.phrase));
     const failed = failures.map((failure) => describeClientFailure(failure, iso));
-    const told = new Set(failed.flatMap(({ sentences }) => sentences));
-    const audit = [...this.audit.values()].filter(({ title }) => !told.has(title));
+    const reported = new Set(failed.flatMap(({ sentences }) => sentences));
+    const audit = [...this.audit.values()].filter(({ title }) => !reported.has(title));
     const rest = [...audit, ...(failed.length > 0 ? [] : this.others.values())];
     const hasOpcode = /\bCN_\w+/;
     return {
@@ -152,12 +155,12 @@ const introduction =
   /^(?:(?:the|HSM|CLUSTER|PKCS ?#?11|error|return(?:ed)?|response|status|code)[\s:=]+)+/i;
 
 /** A phrase without the words and punctuation around its code: `error 0xb3`, `BP000:`. */
-function codeIn(phrase: string): string {
+function extractCode(phrase: string): string {
   return phrase.trim().replace(introduction, '').replace(/[.:]$/, '');
 }
 
 /** The set of codes that a phrase names, as in `PKCS #11 error 5`. */
-function setIn(phrase: string): ClientCode['set'] | undefined {
+function codeSetNamedBy(phrase: string): ClientCode['set'] | undefined {
   if (/^\s*PKCS/i.test(phrase)) return 'pkcs11';
   return /^\s*(?:HSM|response)/i.test(phrase) ? 'hsm' : undefined;
 }
@@ -190,9 +193,9 @@ function describeCode(word: string, set?: ClientCode['set']): readonly Descripti
   };
   const named = set && describeIn(set);
   if (named !== undefined) return [named];
-  const opcode = opcodeByName(opcodeName(word));
-  const relative = /^\w+…?$/.test(name) ? relativeOf(name) : undefined;
-  const message = messageNamed(name);
+  const opcode = opcodeByName(normaliseOpcode(word));
+  const relative = /^\w+…?$/.test(name) ? opcodeByStem(name) : undefined;
+  const message = findMessageByName(name);
   const meanings = [
     describeIn('pkcs11'),
     describeIn('hsm'),

@@ -1,12 +1,12 @@
 import * as l10n from '@vscode/l10n';
 import type { ClusterNames } from '../cluster/names/clusterNames';
 import { kmsKeyId, type LabelledKey } from '../log/listings/keyLabel';
-import { groupedBy } from '../log/maps';
+import { groupBy } from '../log/maps';
 import { needsLabels, type Search, type SearchFault, type Term } from '../log/search/search';
 import { hasWildcard, type TypedValue } from '../log/search/searchTokens';
 import { allTimes } from '../log/search/searchTimes';
-import { correctionOf, type KnownValue } from '../log/search/suggestions';
-import { exactNumberOf, wholeNameTest } from '../log/search/valueMatching';
+import { findCorrection, type KnownValue } from '../log/search/suggestions';
+import { parseTypedNumber, wholeNameTest } from '../log/search/valueMatching';
 import { quoted } from '../log/text/printable';
 import { formatInteger } from '../log/text/quantities';
 import { noteText } from './note';
@@ -46,23 +46,23 @@ export function withLabels(search: Search, names: ClusterNames | undefined): Sea
 
 /** Finds the keys with a whole label or the id of a KMS key. Without quotes, `*` is a wildcard. */
 export function findLabel(label: TypedValue, names: ClusterNames | undefined): FoundLabel {
-  const shown = quoted(label.text, 64);
+  const quotedLabel = quoted(label.text, 64);
   if (!names?.listings.some(({ keys }) => keys.length > 0)) {
     const sentence = l10n.t(
       '{0} is not a key handle, such as 262152. To find a key by its label, add the output of “cloudhsm-cli key list” to the logs of one cluster.',
-      shown,
+      quotedLabel,
     );
     return { keys: [], sentence };
   }
   const isWanted = wholeNameTest([label]);
   const keys = hasWildcard(label)
-    ? names.whose((one) => isWanted(one) || isWanted(kmsKeyId(one) ?? one))
-    : names.labelled(label.text);
+    ? names.filterByLabel((one) => isWanted(one) || isWanted(kmsKeyId(one) ?? one))
+    : names.findByLabel(label.text);
   if (keys.length === 0) return { keys, sentence: unknownMessage(label, names) };
   if (keys.length === 1 || hasWildcard(label)) return { keys, sentence: undefined };
   const sentence = l10n.t(
     'The label {0} is not unique. All {1} keys that have it are included: {2}.',
-    shown,
+    quotedLabel,
     formatInteger(keys.length),
     formatHandles(keys),
   );
@@ -82,7 +82,7 @@ export function labelSearch(label: TypedValue, labelled: readonly LabelledKey[])
 
 function unknownMessage(label: TypedValue, names: ClusterNames): string {
   const fact = l10n.t('No listed key has the label {0}.', quoted(label.text, 64));
-  const near = correctionOf(labelSearch(label, []), knownLabels(names));
+  const near = findCorrection(labelSearch(label, []), knownLabels(names));
   if (near !== undefined)
     return `${fact} ${l10n.t('Did you mean {0}?', quoted(near.known.value, 64))}`;
   const unused = names.notes.find(({ kind }) => kind === 'unmatched');
@@ -101,8 +101,8 @@ export function knownLabels(
   names: ClusterNames,
   eventsOf: (label: string) => number = () => 0,
 ): readonly KnownValue[] {
-  const labelled = names.whose((label) => exactNumberOf(label) === undefined);
-  const byLabel = groupedBy(labelled, ({ label }) => label);
+  const labelled = names.filterByLabel((label) => parseTypedNumber(label) === undefined);
+  const byLabel = groupBy(labelled, ({ label }) => label);
   return Array.from(byLabel, ([label, keys]) => ({
     field: 'key',
     value: kmsKeyId(label) ?? label,
@@ -113,7 +113,7 @@ export function knownLabels(
 
 /** A text that changes whenever a label does, or the time for which it holds. */
 export function labelsVersion(names: ClusterNames | undefined): string {
-  return JSON.stringify(names?.whose(() => true) ?? []);
+  return JSON.stringify(names?.filterByLabel(() => true) ?? []);
 }
 
 function formatHandles(keys: readonly LabelledKey[]): string {

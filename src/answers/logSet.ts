@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { ofCluster } from '../cluster/names/keyStore';
+import { restrictToCluster } from '../cluster/names/keyStore';
 import { ClusterRecord } from '../cluster/record/clusterRecord';
 import { ClusterRecords } from '../cluster/record/clusterRecords';
 import type { RecordLog } from '../cluster/record/recordLog';
@@ -10,13 +10,13 @@ import { EventTable } from '../log/table/eventTable';
 import { streamsOf } from '../log/table/pieceTally';
 import { printable } from '../log/text/printable';
 import { HumanError } from '../sources/humanError';
-import { clusterLog, clustersOf, type NamedLog } from './namedLog';
+import { toRecordLog, clustersOf, type NamedLog } from './namedLog';
 import type { Note } from './note';
-import { foundRows, merged, type EventOrder, type TimelineOptions } from './timeline';
+import { findRowsByLog, mergeLogsByTime, type EventOrder, type TimelineOptions } from './timeline';
 import { BatchTimes } from './input/batchTimes';
-import { incompleteDownloads, tokenMessage } from './input/downloads';
+import { findIncompleteDownloads, tokenMessage } from './input/downloads';
 import type { LogTimes } from '../log/time/timeInput';
-import { findCopiedLogs, isUnnamed, type Overlap, overlapOf, withHsmNames } from './sameHsms';
+import { findCopiedLogs, isUnnamed, type Overlap, findOverlap, withHsmNames } from './sameHsms';
 import type { ClusterNames } from '../cluster/names/clusterNames';
 import { needsLabels, type Search } from '../log/search/search';
 import { withLabels } from './labelSearch';
@@ -34,7 +34,7 @@ export class LogSet {
   private hasFewHsms: boolean | undefined;
   private replayed: ClusterRecord | undefined;
   private timed: ClusterRecord | undefined;
-  private noted: readonly Note[] | undefined;
+  private cachedNotes: readonly Note[] | undefined;
   private attributed: ClusterRecords | undefined;
   /** The records of an earlier set, until they are continued. */
   private before: { replayed?: ClusterRecord | undefined; attributed?: ClusterRecords | undefined };
@@ -69,7 +69,7 @@ export class LogSet {
   /** The listings narrowed to this cluster, because CloudTrail covers all clusters in a region. */
   private get ownListings(): readonly NamedListing[] {
     const [cluster] = clustersOf(this.logs);
-    return this.listings.map((listing) => ofCluster(listing, cluster));
+    return this.listings.map((listing) => restrictToCluster(listing, cluster));
   }
 
   /** The earliest and the latest time of an event. */
@@ -90,8 +90,8 @@ export class LogSet {
       );
     }
     // The objects of an archive count as one HSM each until their events are compared.
-    const areFew = (logs: readonly RecordLog[]): boolean => hsmCount(logs) <= maxHsms;
-    this.hasFewHsms ??= areFew(this.logs.map(clusterLog)) || areFew(atOnce(this.recordLogs()));
+    const areFew = (logs: readonly RecordLog[]): boolean => countHsms(logs) <= maxHsms;
+    this.hasFewHsms ??= areFew(this.logs.map(toRecordLog)) || areFew(atOnce(this.recordLogs()));
     if (this.hasFewHsms) return undefined;
     return l10n.t(
       'These logs come from more than {0} HSMs, too many for one cluster. A file that names no HSM counts as one: name it after its HSM.',
@@ -101,13 +101,17 @@ export class LogSet {
 
   /** The events in time order. */
   *timeline(options: TimelineOptions): Steps<EventOrder> {
-    return yield* merged(this.logs, yield* this.found(options), options);
+    return yield* mergeLogsByTime(this.logs, yield* this.findRows(options), options);
   }
 
   /** The rows of each log that `timeline` would have, ascending. */
-  *found(options: TimelineOptions): Steps<readonly Uint32Array[]> {
+  *findRows(options: TimelineOptions): Steps<readonly Uint32Array[]> {
     const search = options.search && (yield* this.withLabels(options.search));
-    return yield* foundRows(this.logs, { ...options, search }, search && (yield* this.senders()));
+    return yield* findRowsByLog(
+      this.logs,
+      { ...options, search },
+      search && (yield* this.senders()),
+    );
   }
 
   /** The `names` of the record. Undefined, at no cost, without listings or without a record. */
@@ -130,8 +134,8 @@ export class LogSet {
   }
 
   /** The number of events that the logs hold more than once. */
-  *repeats(): Steps<number> {
-    return (this.overlap ??= yield* overlapOf(this.logs)).repeats;
+  *countDuplicates(): Steps<number> {
+    return (this.overlap ??= yield* findOverlap(this.logs)).repeats;
   }
 
   /** Who sent each command. Faster than `record`, and the logs may be of several clusters. */
@@ -140,7 +144,7 @@ export class LogSet {
     const logs = yield* this.recordLogs();
     const { attributed } = this.before;
     this.before.attributed = undefined;
-    return (this.attributed = yield* ClusterRecords.inSteps(logs, attributed));
+    return (this.attributed = yield* ClusterRecords.buildInSteps(logs, attributed));
   }
 
   /** Like `senders`, in the form that exports print. */
@@ -157,7 +161,7 @@ export class LogSet {
     this.before.replayed = undefined;
     // A listing is of one cluster, and does not say which.
     const listings = clustersOf(this.logs).length > 1 ? [] : this.ownListings;
-    return (this.replayed = yield* ClusterRecord.inSteps(logs, replayed, 'all', listings));
+    return (this.replayed = yield* ClusterRecord.buildInSteps(logs, replayed, 'all', listings));
   }
 
   /**
@@ -171,12 +175,17 @@ export class LogSet {
     const logs = (yield* this.recordLogs()).map((log, number) =>
       isUntimed(this.logs[number]) ? { ...log, table: new EventTable() } : log,
     );
-    return (this.timed ??= yield* ClusterRecord.inSteps(logs, undefined, 'all', this.ownListings));
+    return (this.timed ??= yield* ClusterRecord.buildInSteps(
+      logs,
+      undefined,
+      'all',
+      this.ownListings,
+    ));
   }
 
   /** What an answer from the record lacks, and how the listings fit it. */
   *recordNotes(): Steps<readonly Note[]> {
-    return (this.noted ??= yield* this.findRecordNotes());
+    return (this.cachedNotes ??= yield* this.findRecordNotes());
   }
 
   private *findRecordNotes(): Steps<readonly Note[]> {
@@ -184,7 +193,7 @@ export class LogSet {
     const notes = this.logs.filter(isUntimed).map((log): Note => {
       return { code: 'untimed', file: log.fileName ?? log.name, sentence: untimedMessage() };
     });
-    notes.push(...(yield* incompleteDownloads(this.logs, record)));
+    notes.push(...(yield* findIncompleteDownloads(this.logs, record)));
     // CloudTrail answers with the newest events first.
     for (const { file, hasNextPage, calls: own } of this.listings)
       if (hasNextPage && !this.listings.some(({ calls }) => calls && own && calls.from < own.from))
@@ -203,9 +212,9 @@ export class LogSet {
   }
 
   private *recordLogs(): Steps<readonly RecordLog[]> {
-    const logs = this.logs.map(clusterLog);
+    const logs = this.logs.map(toRecordLog);
     if (logs.length < 2 || !logs.some(isUnnamed)) return logs;
-    const overlap = (this.overlap ??= yield* overlapOf(this.logs));
+    const overlap = (this.overlap ??= yield* findOverlap(this.logs));
     if (overlap.repeats === 0 || clustersOf(this.logs).length > 1)
       return yield* withHsmNames(logs, overlap);
     // A second copy must not change how the HSMs are told apart.
@@ -220,13 +229,13 @@ export class LogSet {
 }
 
 /** The reasons why parts of a log are missing from the record. */
-export function unreadOf(log: NamedLog): readonly string[] {
+export function listUnreadReasons(log: NamedLog): readonly string[] {
   const { input, missing } = log;
   return [input?.unread ?? [], missing ?? [], isUntimed(log) ? untimedMessage() : []].flat();
 }
 
 /** Counts the HSMs, except those guessed from partitions, of which there are at most 255. */
-function hsmCount(logs: readonly RecordLog[]): number {
+function countHsms(logs: readonly RecordLog[]): number {
   const hsms = logs.flatMap(({ table, name, streamOf }) =>
     streamOf === undefined ? Array.from(streamsOf(table), (stream) => stream ?? name) : [],
   );

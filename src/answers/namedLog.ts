@@ -1,12 +1,12 @@
 import type { Fault } from '../cluster/findings/activity/faults';
 import type { RecordLog } from '../cluster/record/recordLog';
-import { hsmOf } from '../cluster/record/replay/startEvents';
+import { hsmOfRow } from '../cluster/record/replay/startEvents';
 import type { Page } from '../log/containers/notes/pages';
 import type { NamedListing } from '../log/listings/listing';
 import type { SearchedLog } from '../log/search/termPredicates';
-import type { SearchedTime } from '../log/search/searchTimes';
+import type { UsecsRange } from '../log/search/searchTimes';
 import type { AuditLog } from '../log/table/auditLog';
-import type { EventPlace } from '../log/table/logPart';
+import type { EventLocation } from '../log/table/logPart';
 import type { GroupSafety } from '../sources/clusterHealth/groupSafety';
 
 /** A log and the name of its HSM, if known. */
@@ -30,7 +30,7 @@ export interface NamedLog {
   /** For a log that was fetched from AWS up to the present: when, Unix ms. */
   readonly readAt?: number | undefined;
   /** For a stream that is fetched in parts: the times that it lacks. */
-  readonly unread?: readonly SearchedTime[];
+  readonly unread?: readonly UsecsRange[];
   readonly expired?: RecordLog['expired'];
   /** For a log stream without events: when each day with entries begins, Unix µs. */
   readonly days?: readonly number[] | undefined;
@@ -39,7 +39,7 @@ export interface NamedLog {
   /** For a log extracted from JSON or CSV: an event's offset there, in UTF-16 code units. */
   readonly rawOffset?: (row: number) => number | undefined;
   /** An event's position in the source, if the log's text differs from the source. */
-  readonly placeOf?: ((row: number) => EventPlace) | undefined;
+  readonly locationOf?: ((row: number) => EventLocation) | undefined;
   /** A sentence about what is missing from the log. */
   readonly missing?: string | undefined;
   /** For a log extracted from JSON or CSV: notes on content other than events. */
@@ -60,7 +60,7 @@ export function withListings<Log extends NamedLog>(
 }
 
 /** Identifies an event by log index and row. */
-export interface ShownEvent {
+export interface LogRow {
   readonly log: number;
   readonly row: number;
 }
@@ -101,14 +101,17 @@ export function streamOfRow(log: NamedLog | undefined, row: number): string | un
 }
 
 /** An event's position in its source. */
-export function placeIn({ log: { table }, placeOf, isOnDisk }: NamedLog, row: number): EventPlace {
-  if (placeOf !== undefined) return placeOf(row);
+export function locateInSource(
+  { log: { table }, locationOf, isOnDisk }: NamedLog,
+  row: number,
+): EventLocation {
+  if (locationOf !== undefined) return locationOf(row);
   const [line, offset] = [table.line(row) + 1, table.start(row)];
   return isOnDisk === true ? { line, offset, length: table.end(row) - offset } : { line };
 }
 
 /** Adapts a log as input for a record. */
-export function clusterLog(log: NamedLog, number: number): RecordLog {
+export function toRecordLog(log: NamedLog, number: number): RecordLog {
   const [cluster = log.cluster] = log.clusters ?? [];
   return {
     table: log.log.table,
@@ -125,15 +128,15 @@ export function clusterLog(log: NamedLog, number: number): RecordLog {
  * Adapts a log for a search.
  * @param replayed the same log in a record, where its HSMs may have other names
  */
-export function searchedLog(log: NamedLog, number: number, replayed?: RecordLog): SearchedLog {
-  const { table, name, isFetched } = clusterLog(log, number);
+export function toSearchedLog(log: NamedLog, number: number, replayed?: RecordLog): SearchedLog {
+  const { table, name, isFetched } = toRecordLog(log, number);
   const mayDiffer =
     isFetched === true || replayed?.streamOf !== undefined || replayed?.name !== name;
   return {
     table: replayed?.table ?? table,
     name,
     streamOf: isFetched ? () => name : undefined,
-    hsmOf: replayed && mayDiffer ? (row) => hsmOf(replayed, row) : undefined,
+    hsmOf: replayed && mayDiffer ? (row) => hsmOfRow(replayed, row) : undefined,
     textOf: (row) => log.log.eventText(row),
   };
 }

@@ -71,13 +71,13 @@ export function isUnread({ code }: Note): boolean {
 }
 
 /** The fault that a note stands for, unless there is none or the events show it. */
-export function faultOf({ code, ...where }: Note): Fault | undefined {
+export function faultOfNote({ code, ...where }: Note): Fault | undefined {
   const { effect: kind, isInEvents }: NoteKind = noteKinds[code];
   return kind === 'failure' || kind === 'harmless' || isInEvents ? undefined : { kind, ...where };
 }
 
 /** A file name for messages. */
-export function shownName(file: string): string {
+export function formatFileName(file: string): string {
   if (file === '') return '""';
   return file === '-' ? l10n.t('standard input') : printable(file);
 }
@@ -85,5 +85,5 @@ export function shownName(file: string): string {
 /** A note as one line of plain text. */
 export function noteText({ file, sentence }: Omit<Note, 'code'>): string {
   const text = printable(sentence, 2048);
-  return file === undefined ? text : `${shownName(file)}: ${text}`;
+  return file === undefined ? text : `${formatFileName(file)}: ${text}`;
 }

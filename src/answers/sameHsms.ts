@@ -4,11 +4,11 @@ import type { RecordLog } from '../cluster/record/recordLog';
 import { UnnamedHsms } from '../cluster/record/replay/unnamedHsms';
 import { inBatches } from '../log/batches';
 import { partitionOf } from '../log/event/sessionHandle';
-import { DistinctEvents, type Writer, writerOf } from '../log/ordering/distinctEvents';
+import { DistinctEvents, type LogIdentity, logIdentityOf } from '../log/ordering/distinctEvents';
 import type { Steps } from '../log/slices';
 import { EventTable } from '../log/table/eventTable';
 import { streamsOf } from '../log/table/pieceTally';
-import { clusterLog, type NamedLog } from './namedLog';
+import { toRecordLog, type NamedLog } from './namedLog';
 
 /** Groups the names of logs that one HSM wrote. Two streams are never one HSM. */
 class SameHsms {
@@ -34,27 +34,27 @@ class SameHsms {
 }
 
 /** Two writers that have events in common, and the partition of these events. */
-interface Shared {
-  readonly later: Writer;
-  readonly earlier: Writer;
+interface SharedEvents {
+  readonly later: LogIdentity;
+  readonly earlier: LogIdentity;
   readonly partition: number;
 }
 
 export interface Overlap {
   /** The number of events that occur again. */
   readonly repeats: number;
-  readonly shared: readonly Shared[];
+  readonly shared: readonly SharedEvents[];
 }
 
-export function* overlapOf(logs: readonly NamedLog[]): Steps<Overlap> {
-  const shared = new Map<string, Shared>();
+export function* findOverlap(logs: readonly NamedLog[]): Steps<Overlap> {
+  const shared = new Map<string, SharedEvents>();
   /** The writers of each repeated row of a batch. */
-  const pairs: (readonly [later: Writer, earlier: Writer])[] = [];
+  const pairs: (readonly [later: LogIdentity, earlier: LogIdentity])[] = [];
   const distinct = new DistinctEvents((...pair) => pairs.push(pair));
   for (const [number, named] of logs.entries()) {
     const { log } = named;
-    const { name, isFetched } = clusterLog(named, number);
-    const writer = writerOf(name, isFetched);
+    const { name, isFetched } = toRecordLog(named, number);
+    const writer = logIdentityOf(name, isFetched);
     yield* inBatches(0, log.length, (from, to) => {
       const rows = distinct.add(log, writer, from, to);
       for (const [at, [later, earlier]] of pairs.splice(0).entries()) {
@@ -68,7 +68,7 @@ export function* overlapOf(logs: readonly NamedLog[]): Steps<Overlap> {
 }
 
 export function isUnnamed({ table, name, isFetched }: RecordLog): boolean {
-  return !writerOf(name, isFetched).isStream && streamsOf(table).has(undefined);
+  return !logIdentityOf(name, isFetched).isStream && streamsOf(table).has(undefined);
 }
 
 /**
@@ -78,7 +78,7 @@ export function isUnnamed({ table, name, isFetched }: RecordLog): boolean {
  */
 export function* findCopiedLogs(logs: readonly NamedLog[]): Steps<ReadonlySet<number>> {
   const ranked = logs.map((named, number) => {
-    const own = clusterLog(named, number);
+    const own = toRecordLog(named, number);
     const hasNames = !isUnnamed(own) || streamsOf(own.table).size > 1;
     return { ...own, number, log: named.log, hasNames, isMixed: mixesPartitions(own.table) };
   });
@@ -95,7 +95,7 @@ export function* findCopiedLogs(logs: readonly NamedLog[]): Steps<ReadonlySet<nu
     for (const { number, log, name, isFetched, hasNames } of ranked) {
       if (copies.has(number) || log.length === 0) continue;
       const before = distinct.repeats;
-      const writer = writerOf(name, isFetched);
+      const writer = logIdentityOf(name, isFetched);
       yield* inBatches(0, log.length, (from, to) => void distinct.add(log, writer, from, to));
       if (!hasNames && distinct.repeats - before === log.length) copies.add(number);
     }
@@ -126,7 +126,7 @@ export function* withHsmNames(
   linkContinued(unnamed, files);
   const split = unnamed.length > 1 || shared.length > 0 ? yield* splitTogether(unnamed) : undefined;
   const groups = new Set(unnamed.map(({ name }) => files.nameOf(name)));
-  if (split === undefined || (!split.isMixed && groups.size <= split.starts)) {
+  if (split === undefined || (!split.isMixed && groups.size <= split.bootCount)) {
     linkInterrupted(unnamed, files);
     return logs.map((log) => ({ ...log, name: files.nameOf(log.name) }));
   }
@@ -152,36 +152,36 @@ function partitionAt(table: EventTable, row: number): number {
 }
 
 /** The first or last event of a log. */
-interface Edge {
+interface LogEdge {
   readonly name: string;
   readonly isEnd: boolean;
   /** Its reboot counter, and the partition of the nearest event that has one. */
-  readonly start: string;
+  readonly bootKey: string;
   readonly sequence: bigint;
   readonly time: number;
 }
 
-function edgeOf({ table, name }: RecordLog, isEnd: boolean): Edge | undefined {
+function edgeOf({ table, name }: RecordLog, isEnd: boolean): LogEdge | undefined {
   const [row, step] = isEnd ? [table.length - 1, -1] : [0, 1];
   const sequence = table.sequence(row);
   if (sequence === undefined) return undefined;
   let partition = 0;
   for (let near = row; partition === 0 && near >= 0 && near < table.length; near += step)
     partition = partitionAt(table, near);
-  const start = `${table.startKey(row)} ${partition}`;
-  return { name, isEnd, start, sequence, time: table.time(row) };
+  const bootKey = `${table.bootKey(row)} ${partition}`;
+  return { name, isEnd, bootKey, sequence, time: table.time(row) };
 }
 
 /** Links each log to the one whose last event its first event follows. */
 function linkContinued(logs: readonly RecordLog[], same: SameHsms): void {
-  const ends = new Map<string, Edge | undefined>();
+  const ends = new Map<string, LogEdge | undefined>();
   for (const log of logs) {
     const [first, last] = [edgeOf(log, false), edgeOf(log, true)];
-    const before = first && ends.get(`${first.start} ${first.sequence}`);
+    const before = first && ends.get(`${first.bootKey} ${first.sequence}`);
     if (first !== undefined && before !== undefined && before.time <= first.time)
       same.link(first.name, before.name);
     if (last === undefined) continue;
-    const next = `${last.start} ${last.sequence + 1n}`;
+    const next = `${last.bootKey} ${last.sequence + 1n}`;
     // If two logs end alike, either could be continued.
     ends.set(next, ends.has(next) ? undefined : last);
   }
@@ -193,12 +193,12 @@ function linkContinued(logs: readonly RecordLog[], same: SameHsms): void {
  * decides as it does within a file.
  */
 function linkInterrupted(logs: readonly RecordLog[], same: SameHsms): void {
-  const byStart = new Map<string, Edge[]>();
+  const byBoot = new Map<string, LogEdge[]>();
   for (const edge of logs.flatMap((log) => [edgeOf(log, false), edgeOf(log, true)])) {
     if (edge === undefined || Number.isNaN(edge.time)) continue;
-    addTo(byStart, edge.start, { ...edge, name: same.nameOf(edge.name) });
+    addTo(byBoot, edge.bootKey, { ...edge, name: same.nameOf(edge.name) });
   }
-  for (const edges of byStart.values()) {
+  for (const edges of byBoot.values()) {
     const [first] = edges.sort((one, other) => one.time - other.time);
     if (first !== undefined && isInterrupted(edges))
       for (const { name } of edges) same.link(name, first.name);
@@ -206,7 +206,7 @@ function linkInterrupted(logs: readonly RecordLog[], same: SameHsms): void {
 }
 
 /** @param edges of one boot, by time */
-function isInterrupted(edges: readonly Edge[]): boolean {
+function isInterrupted(edges: readonly LogEdge[]): boolean {
   const lasts = new Map(edges.map((edge) => [edge.name, edge]));
   const begun = new Set<string>();
   let lowestEnd: bigint | number = Infinity;
@@ -226,7 +226,7 @@ interface Split {
   /** By partition. */
   readonly hsms: ReadonlyMap<number, string | undefined>;
   /** The number of HSM boots. */
-  readonly starts: number;
+  readonly bootCount: number;
   /** Whether some log has several HSMs. */
   readonly isMixed: boolean;
 }
@@ -243,10 +243,10 @@ function* splitTogether(logs: readonly RecordLog[]): Steps<Split | undefined> {
     table.addMoved(log.table, 0, 0);
     return table.length - log.table.length;
   });
-  const { streamOf } = yield* new UnnamedHsms().named({ table, name });
+  const { streamOf } = yield* new UnnamedHsms().assignNames({ table, name });
   if (streamOf === undefined) return undefined;
   const hsms = new Map<number, string | undefined>();
-  const starts = new Set<string>();
+  const boots = new Set<string>();
   const boundaries = new Set(firsts);
   let isMixed = false;
   yield* inBatches(0, table.length, (from, to) => {
@@ -254,14 +254,14 @@ function* splitTogether(logs: readonly RecordLog[]): Steps<Split | undefined> {
       const hsm = streamOf(row);
       const partition = partitionAt(table, row);
       if (partition !== 0) hsms.set(partition, hsm);
-      if (boundaries.has(row)) starts.add(`${hsm} ${table.startKey(row)}`);
+      if (boundaries.has(row)) boots.add(`${hsm} ${table.bootKey(row)}`);
       else isMixed ||= hsm !== streamOf(row - 1);
     }
   });
   return {
     logs: new Map(logs.map((log, at) => [log, (row) => streamOf((firsts[at] ?? 0) + row)])),
     hsms,
-    starts: starts.size,
+    bootCount: boots.size,
     isMixed,
   };
 }

@@ -1,11 +1,11 @@
-import { DistinctEvents, rowsWithout, writerOf } from '../log/ordering/distinctEvents';
+import { DistinctEvents, rowsWithout, logIdentityOf } from '../log/ordering/distinctEvents';
 import { compareTies, orderByTime, tieKeyOf, type TieKey } from '../log/ordering/orderByTime';
 import { FormerNames } from '../log/search/formerNames';
-import { matchingRowsInSteps } from '../log/search/matchingRows';
+import { findMatchesInSteps } from '../log/search/matchingRows';
 import type { Search } from '../log/search/search';
 import type { Steps } from '../log/slices';
 import type { ClusterRecords } from '../cluster/record/clusterRecords';
-import { clusterLog, type NamedLog, searchedLog } from './namedLog';
+import { toRecordLog, type NamedLog, toSearchedLog } from './namedLog';
 
 /** Events in display order. An index into these parallel arrays is called an entry. */
 export interface EventOrder {
@@ -27,27 +27,27 @@ export interface TimelineOptions {
  * The matching rows of each log, ascending.
  * @param senders identify who sent each command; without them only printed names match
  */
-export function* foundRows(
+export function* findRowsByLog(
   logs: readonly NamedLog[],
   { search, duplicates }: TimelineOptions,
   senders: ClusterRecords | undefined,
 ): Steps<readonly Uint32Array[]> {
   const distinct = duplicates === 'drop' ? new DistinctEvents() : undefined;
   const found: Uint32Array[] = [];
-  const formerNames = new FormerNames(logs.map(clusterLog));
+  const formerNames = new FormerNames(logs.map(toRecordLog));
   for (const [number, named] of logs.entries()) {
     const { log } = named;
-    const own = clusterLog(named, number);
-    const repeated = distinct?.add(log, writerOf(own.name, own.isFetched)) ?? [];
+    const own = toRecordLog(named, number);
+    const repeated = distinct?.add(log, logIdentityOf(own.name, own.isFetched)) ?? [];
     yield;
     if (search === undefined) {
       found.push(rowsWithout(log.length, repeated));
       continue;
     }
-    const rows = yield* matchingRowsInSteps(search, {
-      ...searchedLog(named, number, senders?.logAt(number)),
+    const rows = yield* findMatchesInSteps(search, {
+      ...toSearchedLog(named, number, senders?.logAt(number)),
       formerNames,
-      by: senders && ((row) => senders.by(number, row).name),
+      by: senders && ((row) => senders.senderAt(number, row).name),
     });
     const dropped = new Set(repeated);
     found.push(dropped.size === 0 ? rows : rows.filter((row) => !dropped.has(row)));
@@ -60,7 +60,7 @@ export function* foundRows(
  * slightly, so the order across logs is approximate.
  * @param rows the rows to take from each log, in log order
  */
-export function* merged(
+export function* mergeLogsByTime(
   logs: readonly NamedLog[],
   rows: readonly Uint32Array[],
   { duplicates, newest = Infinity }: TimelineOptions,

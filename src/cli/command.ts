@@ -2,7 +2,7 @@ import { HumanError } from '../sources/humanError';
 import type { Io } from './io';
 
 /** An option, for parsing, help and completion. Without `value` or `choices` it is a switch. */
-export interface Option {
+export interface CliOption {
   /** A short description. Without it, the help says that the first choice is the default. */
   readonly about?: () => string;
   /** The placeholder in the help, such as `NAME`. If set, values are not limited to `choices`. */
@@ -31,15 +31,15 @@ export interface Option {
 export interface CommandArgs {
   readonly values: Readonly<Record<string, string | boolean | readonly string[] | undefined>>;
   /** The operands, usually files. */
-  readonly words: readonly string[];
+  readonly operands: readonly string[];
 }
 
 /** A subcommand. To add one, create its file and list it in `commands.ts`. */
-export interface Command {
+export interface CliCommand {
   readonly name: string;
   /** The operands in the usage line: `FILE…`, `GROUP`, `bash|zsh`. */
   readonly operands?: string;
-  readonly options: Readonly<Record<string, Option>>;
+  readonly options: Readonly<Record<string, CliOption>>;
   /** Whether its output never ends or is only a message, so that it has no `--output`. */
   readonly hasNoDocument?: true;
   /** The arguments of a typical call, for its help. A test runs it. */
@@ -51,11 +51,11 @@ export interface Command {
   /** The meanings of exit codes 0, 1 and 2. */
   exits(): readonly [done: string, found: string, failed: string];
   /** Whether scripts rely on its exit code, so that it must outlast a closed pipe: `audit --fail-on high | head`. */
-  isGate?(words: CommandArgs): boolean;
+  isGate?(args: CommandArgs): boolean;
   /** Returns an error message, or undefined if the arguments are valid. */
-  validate(words: CommandArgs): string | undefined;
+  validate(args: CommandArgs): string | undefined;
   /** @returns the exit code */
-  run(words: CommandArgs, io: Io): Promise<number>;
+  run(args: CommandArgs, io: Io): Promise<number>;
 }
 
 export function stringValue({ values }: CommandArgs, name: string): string | undefined {

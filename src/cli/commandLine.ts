@@ -3,12 +3,18 @@ import * as l10n from '@vscode/l10n';
 import { editDistance } from '../log/text/editDistance';
 import { quoted } from '../log/text/printable';
 import { commonOptions, optionsOf } from './commonOptions';
-import { stringValue, stringValues, type Command, type CommandArgs, type Option } from './command';
-import { commandHelp, usage } from './help';
+import {
+  stringValue,
+  stringValues,
+  type CliCommand,
+  type CommandArgs,
+  type CliOption,
+} from './command';
+import { formatCommandHelp, formatUsage } from './help';
 import { suggestionStart } from './suggestion';
 
 export type CommandLine =
-  | { readonly kind: 'run'; readonly command: Command; readonly words: CommandArgs }
+  | { readonly kind: 'run'; readonly command: CliCommand; readonly args: CommandArgs }
   | { readonly kind: 'help'; readonly text: string }
   | { readonly kind: 'version' }
   | {
@@ -19,44 +25,44 @@ export type CommandLine =
       readonly piped?: CommandLine;
     };
 
-/** @param words the arguments after the program name */
+/** @param args the arguments after the program name */
 export function parseCommandLine(
-  words: readonly string[],
-  commands: readonly Command[],
+  args: readonly string[],
+  commands: readonly CliCommand[],
   width?: number,
 ): CommandLine {
-  const [name, ...rest] = words;
+  const [name, ...rest] = args;
   if (name === undefined || name === '--help' || name === '-h') {
-    return { kind: 'help', text: usage(commands, width) };
+    return { kind: 'help', text: formatUsage(commands, width) };
   }
   if (name === '--version') return { kind: 'version' };
   const isHelp = name === 'help';
   const asked = isHelp ? rest[0] : name;
-  if (asked === undefined) return { kind: 'help', text: usage(commands, width) };
+  if (asked === undefined) return { kind: 'help', text: formatUsage(commands, width) };
   const command = commands.find((one) => one.name === asked);
   if (command === undefined) {
     const hint = l10n.t('Run “cloudhsm-logs --help” for a list of commands.\n');
-    return { kind: 'mistake', message: noCommand(asked, commands), usage: hint };
+    return { kind: 'mistake', message: explainUnknownCommand(asked, commands), usage: hint };
   }
   return isHelp
-    ? { kind: 'help', text: commandHelp(command, width) }
+    ? { kind: 'help', text: formatCommandHelp(command, width) }
     : parseCommandArgs(command, rest, width);
 }
 
-function noCommand(name: string, commands: readonly Command[]): string {
+function explainUnknownCommand(name: string, commands: readonly CliCommand[]): string {
   if (name === '-' || /^[^-].*[./]/.test(name)) {
     return l10n.t('the command comes first: cloudhsm-logs decode {0}', quoted(name));
   }
   return name.startsWith('-')
-    ? l10n.t('the command comes first, not {0}', quoted(name)) + suggestion(name, builtIn)
+    ? l10n.t('the command comes first, not {0}', quoted(name)) + suggestClosest(name, builtIn)
     : l10n.t('there is no command {0}', quoted(name)) +
-        suggestion(name, [...commands.map((one) => one.name), 'help', ...builtIn]);
+        suggestClosest(name, [...commands.map((one) => one.name), 'help', ...builtIn]);
 }
 
 const builtIn = ['--help', '--version'];
 
 /** Returns ". Did you mean …?" with the closest known word, or nothing. `--json` finds `--format json`. */
-function suggestion(typed: string, known: readonly string[]): string {
+function suggestClosest(typed: string, known: readonly string[]): string {
   const bare = (word: string): string => word.toLowerCase().replace(/^\S+ |^-+/, '');
   const own = bare(typed);
   const typosIn = (word: string): number =>
@@ -68,18 +74,22 @@ function suggestion(typed: string, known: readonly string[]): string {
   return closest === undefined ? '' : `. ${l10n.t('Did you mean {0}?', quoted(closest.word))}`;
 }
 
-function parseCommandArgs(command: Command, args: readonly string[], width?: number): CommandLine {
+function parseCommandArgs(
+  command: CliCommand,
+  args: readonly string[],
+  width?: number,
+): CommandLine {
   const known = { ...optionsOf(command), ...commonOptions };
-  const parsed: ParsedArgs = { values: {}, words: [] };
-  const { values, words } = parsed;
+  const parsed: ParsedArgs = { values: {}, operands: [] };
+  const { values, operands } = parsed;
   let wrong: string | undefined;
   for (const token of tokenize(args, known)) {
-    if (token.kind === 'positional') words.push(token.value);
+    if (token.kind === 'positional') operands.push(token.value);
     if (token.kind !== 'option') continue;
     const word = args[token.index] ?? '';
     // Pasted text may begin with dashes, as that of “go test” does.
     if (/^-{2,}\s/.test(word)) {
-      words.push(word);
+      operands.push(word);
       continue;
     }
     if (/^-[^-]./.test(word) && token.value === undefined) {
@@ -90,20 +100,20 @@ function parseCommandArgs(command: Command, args: readonly string[], width?: num
         ) + suggestOption(word, known);
       continue;
     }
-    if (token.name === 'help') return { kind: 'help', text: commandHelp(command, width) };
+    if (token.name === 'help') return { kind: 'help', text: formatCommandHelp(command, width) };
     if (token.name === 'version') return { kind: 'version' };
     wrong ??= addOption(parsed, token, known);
   }
-  if (wrong !== undefined) return mistakeIn(command, wrong);
-  const asked = validated(command, { values, words });
+  if (wrong !== undefined) return usageError(command, wrong);
+  const asked = validateCommand(command, { values, operands });
   // The standard input of a server is its connection.
   const readsPipe = /FILE…|TEXT…/.test(command.operands ?? '') && command.name !== 'mcp';
-  return asked.kind === 'mistake' && words.length === 0 && readsPipe
-    ? { ...asked, piped: validated(command, { values, words: ['-'] }) }
+  return asked.kind === 'mistake' && operands.length === 0 && readsPipe
+    ? { ...asked, piped: validateCommand(command, { values, operands: ['-'] }) }
     : asked;
 }
 
-function tokenize(args: readonly string[], known: Command['options']) {
+function tokenize(args: readonly string[], known: CliCommand['options']) {
   return parseArgs({
     args: [...args],
     options: {
@@ -124,22 +134,22 @@ function tokenize(args: readonly string[], known: Command['options']) {
 
 interface ParsedArgs {
   readonly values: Record<string, string | boolean | readonly string[]>;
-  readonly words: string[];
+  readonly operands: string[];
 }
 
 /** Returns an error message if the option or its value is invalid. */
 function addOption(
   parsed: ParsedArgs,
   token: { name: string; rawName: string; value: string | undefined },
-  known: Command['options'],
+  known: CliCommand['options'],
 ): string | undefined {
-  const { values, words } = parsed;
+  const { values, operands } = parsed;
   const { name, rawName, value = '' } = token;
   const option = Object.hasOwn(known, name) ? known[name] : undefined;
   if (option === undefined)
     return l10n.t('there is no option {0}', quoted(rawName)) + suggestOption(rawName, known);
   if (isSwitch(option)) {
-    if (option.operand !== undefined && !(name in values)) words.push(option.operand);
+    if (option.operand !== undefined && !(name in values)) operands.push(option.operand);
     values[name] = true;
     return token.value === undefined ? undefined : l10n.t('{0} takes no value', rawName);
   }
@@ -152,20 +162,20 @@ function addOption(
   return l10n.t(sentence, rawName, quoted(before), quoted(value));
 }
 
-function suggestOption(typed: string, known: Command['options']): string {
+function suggestOption(typed: string, known: CliCommand['options']): string {
   const spellings = Object.entries(known).flatMap(([name, { choices }]) => [
     `--${name}`,
     ...Object.keys(choices?.() ?? {}).map((choice) => `--${name} ${choice}`),
   ]);
-  return suggestion(typed, [...spellings, ...builtIn]);
+  return suggestClosest(typed, [...spellings, ...builtIn]);
 }
 
-function validated(command: Command, words: CommandArgs): CommandLine {
-  const wrong = command.validate(words);
-  return wrong === undefined ? { kind: 'run', command, words } : mistakeIn(command, wrong);
+function validateCommand(command: CliCommand, args: CommandArgs): CommandLine {
+  const wrong = command.validate(args);
+  return wrong === undefined ? { kind: 'run', command, args } : usageError(command, wrong);
 }
 
-export function mistakeIn({ name }: Command, message: string): CommandLine {
+export function usageError({ name }: CliCommand, message: string): CommandLine {
   return {
     kind: 'mistake',
     message: `${name}: ${message}`,
@@ -176,12 +186,12 @@ export function mistakeIn({ name }: Command, message: string): CommandLine {
   };
 }
 
-function isSwitch({ value, choices }: Option): boolean {
+function isSwitch({ value, choices }: CliOption): boolean {
   return value === undefined && choices === undefined;
 }
 
 /** Validates an option's value. A missing value is passed as an empty string. */
-function validateValue(option: Option, name: string, value: string): string | undefined {
+function validateValue(option: CliOption, name: string, value: string): string | undefined {
   if (value === '') return l10n.t('{0} needs a value', name);
   const choices = Object.keys(option.choices?.() ?? {});
   if (option.value === undefined && !choices.includes(value)) {

@@ -1,43 +1,43 @@
-import { audit } from './audit/auditCommand';
-import { review } from './audit/reviewCommand';
-import { check } from './check/checkCommand';
-import { clusters } from './cloudwatch/clustersCommand';
-import { fetch } from './cloudwatch/fetchCommand';
-import { query } from './cloudwatch/queryCommand';
-import { search } from './cloudwatch/searchCommand';
-import { streams } from './cloudwatch/streamsCommand';
-import { tail } from './cloudwatch/tailCommand';
-import type { Command } from './command';
-import { decode } from './decode/decodeCommand';
-import { completion } from './completion/completionCommand';
-import { explain } from './explainCommand';
-import { mcp } from './mcp/mcpCommand';
-import { life } from './record/lifeCommand';
-import { state } from './record/stateCommand';
-import { summary } from './summary/summaryCommand';
-import { count } from './count/countCommand';
-import { checkpoint } from './verify/checkpointCommand';
-import { verify } from './verify/verifyCommand';
+import { auditCommand } from './audit/auditCommand';
+import { reviewCommand } from './audit/reviewCommand';
+import { checkCommand } from './check/checkCommand';
+import { clustersCommand } from './cloudwatch/clustersCommand';
+import { fetchCommand } from './cloudwatch/fetchCommand';
+import { queryCommand } from './cloudwatch/queryCommand';
+import { searchCommand } from './cloudwatch/searchCommand';
+import { streamsCommand } from './cloudwatch/streamsCommand';
+import { tailCommand } from './cloudwatch/tailCommand';
+import type { CliCommand } from './command';
+import { decodeCommand } from './decode/decodeCommand';
+import { createCompletionCommand } from './completion/completionCommand';
+import { explainCommand } from './explainCommand';
+import { mcpCommand } from './mcp/mcpCommand';
+import { lifeCommand } from './record/lifeCommand';
+import { stateCommand } from './record/stateCommand';
+import { summaryCommand } from './summary/summaryCommand';
+import { countCommand } from './count/countCommand';
+import { checkpointCommand } from './verify/checkpointCommand';
+import { verifyCommand } from './verify/verifyCommand';
 
 /** All commands, in help order. Help and shell completion are generated from this table. */
-export const commands: readonly Command[] = [
-  audit,
-  review,
-  life,
-  state,
-  explain,
-  decode,
-  summary,
-  count,
-  check,
-  checkpoint,
-  verify,
-  clusters,
-  streams,
-  fetch,
-  tail,
-  search,
-  query,
-  mcp,
-  completion(() => commands),
+export const cliCommands: readonly CliCommand[] = [
+  auditCommand,
+  reviewCommand,
+  lifeCommand,
+  stateCommand,
+  explainCommand,
+  decodeCommand,
+  summaryCommand,
+  countCommand,
+  checkCommand,
+  checkpointCommand,
+  verifyCommand,
+  clustersCommand,
+  streamsCommand,
+  fetchCommand,
+  tailCommand,
+  searchCommand,
+  queryCommand,
+  mcpCommand,
+  createCompletionCommand(() => cliCommands),
 ];

@@ -1,9 +1,9 @@
 import * as l10n from '@vscode/l10n';
 import { quoted } from '../log/text/printable';
-import type { Command, Option } from './command';
+import type { CliCommand, CliOption } from './command';
 
 /** The options that every command has. */
-export const commonOptions: Readonly<Record<string, Option>> = {
+export const commonOptions: Readonly<Record<string, CliOption>> = {
   color: {
     about: () => l10n.t('default: on a terminal, unless NO_COLOR is set'),
     choices: () => ({
@@ -17,7 +17,7 @@ export const commonOptions: Readonly<Record<string, Option>> = {
 /** Users of the AWS CLI expect `--output` to choose the format. */
 const formats = /^(?:(?:nd)?json|text|table|yaml|csv|html|md|sarif|raw)$/;
 
-const output: Option = {
+const output: CliOption = {
   short: 'o',
   value: 'FILE',
   selects: true,
@@ -29,6 +29,9 @@ const output: Option = {
 };
 
 /** A command's own options, and `--output` if it prints a document. */
-export function optionsOf({ options, hasNoDocument }: Command): Readonly<Record<string, Option>> {
+export function optionsOf({
+  options,
+  hasNoDocument,
+}: CliCommand): Readonly<Record<string, CliOption>> {
   return hasNoDocument ? options : { ...options, output };
 }

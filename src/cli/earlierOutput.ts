@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import { probeFile } from '../answers/input/logFile';
-import { archiveAround } from '../sources/files/archives/archives';
+import { findEnclosingArchive } from '../sources/files/archives/archives';
 import { HumanError } from '../sources/humanError';
-import { type Command, type CommandArgs, stringValues } from './command';
+import { type CliCommand, type CommandArgs, stringValues } from './command';
 import type { Io } from './io';
 
 /** Recognises this program's own output, which would be taken for a client log if it quotes an error. */
@@ -23,13 +23,14 @@ const outputStarts = [
  */
 export async function findEarlierOutput(
   file: string,
-  command: Command,
+  command: CliCommand,
   args: CommandArgs,
   io: Io,
 ): Promise<readonly string[]> {
   const id = io.identify?.(file)?.id;
   if (id === undefined) return [];
-  const isTarget = (path: string): boolean => io.identify?.(archiveAround(path) ?? path)?.id === id;
+  const isTarget = (path: string): boolean =>
+    io.identify?.(findEnclosingArchive(path) ?? path)?.id === id;
   const refusal = (input: string): HumanError =>
     new HumanError(
       isTarget(input)
@@ -39,7 +40,7 @@ export async function findEarlierOutput(
             input,
           ),
     );
-  const operands = command.operands?.startsWith('FILE…') === true ? args.words : [];
+  const operands = command.operands?.startsWith('FILE…') === true ? args.operands : [];
   const ofOptions = Object.entries(command.options).flatMap(([name, { value }]) =>
     value === 'FILE' ? stringValues(args, name) : [],
   );
@@ -52,7 +53,8 @@ export async function findEarlierOutput(
     const found = files.filter(isTarget);
     const [path] = found;
     if (path === undefined) continue;
-    if (archiveAround(path) !== undefined || !(await isReplaceable(path, io))) throw refusal(input);
+    if (findEnclosingArchive(path) !== undefined || !(await isReplaceable(path, io)))
+      throw refusal(input);
     // A folder with nothing else in it must still be reported as having no logs.
     if (found.length < files.length || path === input) paths.push(...found);
   }

@@ -1,15 +1,15 @@
 import * as l10n from '@vscode/l10n';
-import { explainLog, explainWords, type Explanations } from '../answers/explain';
+import { explainLog, explainArguments, type Explanations } from '../answers/explain';
 import type { Description } from '../log/reference/description';
 import { printable, quoted } from '../log/text/printable';
 import { readErrorMessage } from '../sources/files/readErrors';
-import { type Command, exitCodes } from './command';
-import { type Io, tell } from './io';
+import { type CliCommand, exitCodes } from './command';
+import { type Io, printNote } from './io';
 import { formatMoment } from './record/moments';
-import { wrappedText } from './terminalText';
-import { pastedPieces } from '../answers/input/clientFiles';
+import { wrapEachLine } from './terminalText';
+import { readAsClientLines } from '../answers/input/clientFiles';
 
-export const explain: Command = {
+export const explainCommand: CliCommand = {
   name: 'explain',
   operands: 'CODE|RULE|TEXT…',
   options: {
@@ -26,37 +26,42 @@ export const explain: Command = {
     l10n.t('a code is unknown, or nothing in the text could be explained'),
     l10n.t('the text could not be read, or the arguments are invalid'),
   ],
-  validate: ({ words }) =>
-    words.length === 0
+  validate: ({ operands }) =>
+    operands.length === 0
       ? l10n.t('specify a code or some text; - reads the text from standard input')
       : undefined,
-  async run({ words, values }, io) {
+  async run({ operands, values }, io) {
     const iso = values.local === true ? (ms: number) => formatMoment(ms * 1000, true) : undefined;
     const notes: string[] = [];
     let explained: Explanations;
     try {
       explained =
-        words.join(' ') === '-'
-          ? await explainLog(await pastedPieces(io, '-', notes), iso)
-          : await explainWords(words, iso);
+        operands.join(' ') === '-'
+          ? await explainLog(await readAsClientLines(io, '-', notes), iso)
+          : await explainArguments(operands, iso);
     } catch (error) {
-      tell(io, `explain: ${readErrorMessage(error, '-')}`);
+      printNote(io, `explain: ${readErrorMessage(error, '-')}`);
       return exitCodes.failed;
     }
     const { descriptions, note, unknownCodes, isExplained } = explained;
     const paragraphs = descriptions.map(descriptionText);
     if (note !== undefined) paragraphs.push(`${note}\n`);
-    await io.write(wrappedText(io, paragraphs.join('\n')));
-    tell(io, ...[...notes, ...complaints(explained, words, io)].map((one) => `explain: ${one}`));
+    await io.write(wrapEachLine(io, paragraphs.join('\n')));
+    printNote(
+      io,
+      ...[...notes, ...describeUnexplained(explained, operands, io)].map(
+        (one) => `explain: ${one}`,
+      ),
+    );
     if (notes.length > 0) return exitCodes.failed;
     return isExplained && unknownCodes.length === 0 ? exitCodes.done : exitCodes.found;
   },
 };
 
 /** What was not explained, and what to try instead. */
-function complaints(
+function describeUnexplained(
   { descriptions, unknownCodes, isExplained }: Explanations,
-  words: readonly string[],
+  operands: readonly string[],
   io: Io,
 ): readonly string[] {
   if (isExplained || unknownCodes.length > 0) {
@@ -65,7 +70,7 @@ function complaints(
     );
   }
   if (descriptions.length > 0) return [l10n.t('no explanation is known.')];
-  const file = words.find((word) => word !== '-' && io.identify?.(word)?.id !== undefined);
+  const file = operands.find((word) => word !== '-' && io.identify?.(word)?.id !== undefined);
   return [
     file === undefined
       ? l10n.t(

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { commonOptions, optionsOf } from './commonOptions';
-import type { Command, Option } from './command';
-import { wrapped } from './terminalText';
+import type { CliCommand, CliOption } from './command';
+import { wrapParagraph } from './terminalText';
 
 const maxWidth = 80;
 
@@ -11,7 +11,7 @@ const maxTerm = 22;
 type Row = readonly [term: string, meaning: string];
 
 /** @param room the width of the terminal */
-export function usage(commands: readonly Command[], room = maxWidth): string {
+export function formatUsage(commands: readonly CliCommand[], room = maxWidth): string {
   const width = Math.min(room, maxWidth);
   const tasks = [
     [l10n.t('Investigate:'), ['audit', 'review', 'life', 'state', 'explain']],
@@ -37,8 +37,8 @@ export function usage(commands: readonly Command[], room = maxWidth): string {
       ],
       width < maxWidth ? 0 : width,
     ),
-    wrapped({ width }, l10n.t('cloudhsm-logs COMMAND [OPTION…] FILE…|GROUP'), 'usage: '),
-    wrapped(
+    wrapParagraph({ width }, l10n.t('cloudhsm-logs COMMAND [OPTION…] FILE…|GROUP'), 'usage: '),
+    wrapParagraph(
       { width },
       l10n.t(
         'Reads AWS CloudHSM logs. FILE is a file, a folder, or - for standard input; without one, a pipe is read. GROUP is a CloudWatch log group or a cluster id. --sample reads a bundled cluster instead.',
@@ -54,7 +54,7 @@ export function usage(commands: readonly Command[], room = maxWidth): string {
   ]);
 }
 
-export function commandHelp(command: Command, room = maxWidth): string {
+export function formatCommandHelp(command: CliCommand, room = maxWidth): string {
   const width = Math.min(room, maxWidth);
   const { name, operands = '', example } = command;
   const options = optionsOf(command);
@@ -62,9 +62,9 @@ export function commandHelp(command: Command, room = maxWidth): string {
   const called = [name, ...(hasOptions ? [l10n.t('[OPTION…]')] : []), operands];
   const about = command.about().split('\n');
   return paragraphs([
-    wrapped({ width }, `cloudhsm-logs ${called.join(' ')}`, 'usage: '),
+    wrapParagraph({ width }, `cloudhsm-logs ${called.join(' ')}`, 'usage: '),
     // An indented line is a command, which must stay whole to be copied.
-    about.map((line) => (line.startsWith(' ') ? line : wrapped({ width }, line))).join('\n'),
+    about.map((line) => (line.startsWith(' ') ? line : wrapParagraph({ width }, line))).join('\n'),
     `${l10n.t('Example:')}\n  cloudhsm-logs ${name} ${example}`,
     section(width, l10n.t('Options:'), optionRows(options)),
     section(
@@ -75,14 +75,14 @@ export function commandHelp(command: Command, room = maxWidth): string {
   ]);
 }
 
-function optionRows(options: Readonly<Record<string, Option>>): readonly Row[] {
+function optionRows(options: Readonly<Record<string, CliOption>>): readonly Row[] {
   return Object.entries(options).map(([name, { about, value, choices, short }]) => {
     const term = short === undefined ? `--${name}` : `-${short}, --${name}`;
-    const words = Object.keys(choices?.() ?? {});
-    const meaning = about?.() ?? l10n.t('default: {0}', words[0] ?? '');
+    const choiceNames = Object.keys(choices?.() ?? {});
+    const meaning = about?.() ?? l10n.t('default: {0}', choiceNames[0] ?? '');
     return value === undefined
-      ? [`${term} ${words.join('|')}`.trimEnd(), meaning]
-      : [`${term} ${value}`, [...words, meaning].join(', ')];
+      ? [`${term} ${choiceNames.join('|')}`.trimEnd(), meaning]
+      : [`${term} ${value}`, [...choiceNames, meaning].join(', ')];
   });
 }
 
@@ -91,7 +91,7 @@ function section(width: number, title: string, rows: readonly Row[], longest = m
   const column = Math.max(0, ...rows.map(([{ length }]) => (length > longest ? 0 : length)));
   const lines = rows.flatMap(([term, meaning]) => {
     const line = (head: string): string =>
-      wrapped({ width }, meaning, `  ${head.padEnd(column)}  `);
+      wrapParagraph({ width }, meaning, `  ${head.padEnd(column)}  `);
     return term.length > column ? [`  ${term}`, line('')] : line(term);
   });
   return rows.length === 0 ? '' : [title, ...lines].join('\n');

@@ -1,13 +1,13 @@
 import * as l10n from '@vscode/l10n';
 import { sampleLogFolder } from '../sources/sample/sampleFiles';
-import { type CommandArgs, type Option, exitCodes } from './command';
+import { type CommandArgs, type CliOption, exitCodes } from './command';
 
-export const fileStreamOption: Option = {
+export const fileStreamOption: CliOption = {
   value: 'NAME',
   about: () => l10n.t('the log stream (HSM) to assume for files that name none'),
 };
 
-export const sampleOption: Option = {
+export const sampleOption: CliOption = {
   operand: sampleLogFolder,
   about: () => l10n.t('read the logs of the bundled sample cluster'),
 };
@@ -25,20 +25,20 @@ const formats = {
 };
 
 /** A command's `--format`. Unless `about` is added to it, the help names the first as the default. */
-export function formatOption(...names: readonly (keyof typeof formats)[]): Option {
+export function formatOption(...names: readonly (keyof typeof formats)[]): CliOption {
   return { choices: () => Object.fromEntries(names.map((name) => [name, formats[name]()])) };
 }
 
-export function validateFiles({ words }: CommandArgs): string | undefined {
-  if (words.length === 0) return l10n.t('specify a file');
-  if (words.indexOf('-') !== words.lastIndexOf('-')) {
+export function validateFiles({ operands }: CommandArgs): string | undefined {
+  if (operands.length === 0) return l10n.t('specify a file');
+  if (operands.indexOf('-') !== operands.lastIndexOf('-')) {
     return l10n.t('standard input can be read only once');
   }
   return undefined;
 }
 
 /** Makes the exit code work like that of grep. */
-export const exitCodeOption: Option = {
+export const exitCodeOption: CliOption = {
   about: () =>
     l10n.t(
       'exit with 0 if anything matched, 1 if nothing did, and 2 if nothing did and some input could not be read',

@@ -1,7 +1,7 @@
 import { removeTemporaryPaths, watchTemporaryPaths } from '../sources/files/temporaryPath';
 
 /** SIGHUP is sent when the terminal closes. */
-export const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+export const interruptSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 /**
  * Catches signals while commands are loading, a command has a handler, or there are temporary files to remove.
@@ -40,7 +40,7 @@ export class Interrupts {
   }
 
   /** Call once the command has started. */
-  begun(): void {
+  finishLoading(): void {
     this.isLoading = false;
     if (this.waiting !== undefined) this.onSignal(this.waiting);
     this.listen(this.mustListen);
@@ -76,7 +76,7 @@ export class Interrupts {
   private listen(isOn: boolean): void {
     if (isOn === this.isListening) return;
     this.isListening = isOn;
-    for (const signal of signals) {
+    for (const signal of interruptSignals) {
       if (isOn) process.on(signal, this.onSignal);
       else process.off(signal, this.onSignal);
     }

@@ -46,7 +46,7 @@ export interface Io extends Disk {
 }
 
 /** Prints sentences on standard error. */
-export function tell(io: Pick<Io, 'complain'>, ...sentences: readonly string[]): void {
+export function printNote(io: Pick<Io, 'complain'>, ...sentences: readonly string[]): void {
   for (const sentence of sentences) io.complain(`cloudhsm-logs: ${printable(sentence, 2048)}\n`);
 }
 

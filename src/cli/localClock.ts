@@ -1,13 +1,13 @@
 import * as l10n from '@vscode/l10n';
-import { type CommandArgs, type Option, stringValue } from './command';
+import { type CommandArgs, type CliOption, stringValue } from './command';
 
-export const localOption: Option = {
+export const localOption: CliOption = {
   about: () => l10n.t('show times in the local time zone (default: UTC)'),
 };
 
-export function validateLocal(words: CommandArgs): string | undefined {
-  const format = stringValue(words, 'format');
-  return words.values.local !== true || [undefined, 'text', 'table'].includes(format)
+export function validateLocal(args: CommandArgs): string | undefined {
+  const format = stringValue(args, 'format');
+  return args.values.local !== true || [undefined, 'text', 'table'].includes(format)
     ? undefined
     : l10n.t('--local is for text and tables; other formats always use UTC');
 }
@@ -18,7 +18,7 @@ export function validateLocal(words: CommandArgs): string | undefined {
  * @param digits the number of fractional digits
  * @param ahead overrides the UTC offset, in minutes
  */
-export function localClock(usecs: number, digits = 6, ahead?: number): string | undefined {
+export function formatLocalIso(usecs: number, digits = 6, ahead?: number): string | undefined {
   const micros = ((usecs % 1e6) + 1e6) % 1e6;
   const date = new Date((usecs - micros) / 1000);
   const offset = ahead ?? -date.getTimezoneOffset();

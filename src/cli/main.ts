@@ -4,10 +4,10 @@ import { limitMessage } from '../sources/files/readErrors';
 import { exitCodes } from './command';
 import { Interrupts } from './interrupts';
 import { onReaderGone } from './pipeReader';
-import { supervisedVariable, tightLimits } from './tightLimits';
+import { supervisedVariable, detectTightLimits } from './tightLimits';
 
 /** Reports an error that no command has handled. */
-function complain(error: unknown): void {
+function reportCrash(error: unknown): void {
   const limit = limitMessage(error);
   if (limit !== undefined) {
     process.stderr.write(`cloudhsm-logs: ${limit}\n`);
@@ -49,8 +49,8 @@ process.stderr.on('error', (error: NodeJS.ErrnoException) => {
 });
 
 /** Loads the program only after the signal handlers are installed. */
-async function run(words: readonly string[]): Promise<number> {
-  const limits = tightLimits();
+async function run(args: readonly string[]): Promise<number> {
+  const limits = detectTightLimits();
   if (limits !== undefined) {
     const { supervise } = await import(/* webpackMode: "eager" */ './supervisor.js');
     return supervise(limits);
@@ -66,9 +66,9 @@ async function run(words: readonly string[]): Promise<number> {
   ]);
   const io = { ...processIo(process, interrupts), requireExitCode: () => void (isGate = true) };
   // setImmediate lets a signal that arrived during loading be delivered first.
-  return runProgram(words, io, (isItGate) => {
+  return runProgram(args, io, (isItGate) => {
     isGate = isItGate;
-    setImmediate(() => interrupts.begun());
+    setImmediate(() => interrupts.finishLoading());
   });
 }
 
@@ -82,6 +82,6 @@ function end(code: number): void {
 }
 
 run(process.argv.slice(2)).then(end, (error: unknown) => {
-  complain(error);
+  reportCrash(error);
   end(exitCodes.failed);
 });

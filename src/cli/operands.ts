@@ -2,7 +2,7 @@
 import * as path from 'node:path';
 import * as l10n from '@vscode/l10n';
 import { connectionOptions } from './cloudwatch/connectionOptions';
-import { clusterOf } from './cloudwatch/groupOperands';
+import { parseGroupOperand } from './cloudwatch/groupOperands';
 import { type CommandArgs, stringValue } from './command';
 import type { InputProblems } from './inputProblems';
 import type { Io } from './io';
@@ -11,65 +11,65 @@ import type { Io } from './io';
  * A cluster id, an ARN, `/aws/…`, `/ecs/…` or a centralised `…/aws/cloudhsm/cluster-…`. Any other path is
  * more likely a mistyped file.
  */
-export const groupName =
+export const logGroupPattern =
   /^(?:cluster-[\w-]+|\/(?:aws|ecs)\/.+|arn:.+|[\w/][\w/-]*\/aws\/cloudhsm\/cluster-\w+)$/;
 const clusterId = /^cluster-[a-z\d]{11,16}$/;
 
 /** Whether an operand is a log group. A local path of that name wins, unless it contains the `--cache` folder. */
-export function isGroup(
-  word: string,
-  words: CommandArgs,
+export function isGroupOperand(
+  operand: string,
+  args: CommandArgs,
   { identify }: Pick<Io, 'identify'>,
 ): boolean {
-  if (!groupName.test(word) || identify === undefined) return false;
-  return identify(word) === undefined || holdsCache(word, words);
+  if (!logGroupPattern.test(operand) || identify === undefined) return false;
+  return identify(operand) === undefined || holdsCache(operand, args);
 }
 
-function holdsCache(word: string, words: CommandArgs): boolean {
-  const cache = stringValue(words, 'cache');
+function holdsCache(operand: string, args: CommandArgs): boolean {
+  const cache = stringValue(args, 'cache');
   return (
     cache !== undefined &&
-    (path.resolve(cache) + path.sep).startsWith(path.resolve(word) + path.sep)
+    (path.resolve(cache) + path.sep).startsWith(path.resolve(operand) + path.sep)
   );
 }
 
 /** Splits the operands into log groups and files, and prints a note on each ambiguous one. */
-export async function groupsAndFiles(
-  words: CommandArgs,
+export async function splitOperands(
+  args: CommandArgs,
   io: Io,
-  complaints: InputProblems,
+  problems: InputProblems,
 ): Promise<Record<'groups' | 'files', readonly string[]>> {
-  const groups = new Set(words.words.filter((word) => isGroup(word, words, io)));
+  const groups = new Set(args.operands.filter((operand) => isGroupOperand(operand, args, io)));
   const asksAws = ['cache', ...Object.keys(connectionOptions)].some(
-    (name) => words.values[name] !== undefined,
+    (name) => args.values[name] !== undefined,
   );
   const files: string[] = [];
-  for (const word of words.words) {
-    if (groups.size > 0 && holdsCache(word, words)) {
-      const isOnlyCache = (await io.filesOf(word)).includes(word);
+  for (const operand of args.operands) {
+    if (groups.size > 0 && holdsCache(operand, args)) {
+      const isOnlyCache = (await io.filesOf(operand)).includes(operand);
       if (isOnlyCache) continue;
-      if (groups.has(word))
-        complaints.add(
+      if (groups.has(operand))
+        problems.add(
           'skipped',
-          word,
+          operand,
           l10n.t(
             'reading CloudWatch, not the folder of this name, which holds the cache. To read the folder, leave out --cache.',
           ),
         );
     }
-    if (groups.has(word)) continue;
-    files.push(word);
-    if ((asksAws ? groupName : clusterId).test(word) && io.identify !== undefined)
-      complaints.add('skipped', word, localMessage(word));
+    if (groups.has(operand)) continue;
+    files.push(operand);
+    if ((asksAws ? logGroupPattern : clusterId).test(operand) && io.identify !== undefined)
+      problems.add('skipped', operand, localMessage(operand));
   }
   return { groups: [...groups], files };
 }
 
-function localMessage(word: string): string {
-  const { logGroup } = clusterOf(word);
+function localMessage(operand: string): string {
+  const { logGroup } = parseGroupOperand(operand);
   const remedy =
-    logGroup === word
+    logGroup === operand
       ? l10n.t('For the log group, use its ARN.')
-      : l10n.t('Use {0} for the log group, or ./{1} to hide this note.', logGroup, word);
+      : l10n.t('Use {0} for the log group, or ./{1} to hide this note.', logGroup, operand);
   return l10n.t('reading the local folder or file, not CloudWatch. {0}', remedy);
 }

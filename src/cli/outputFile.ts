@@ -6,18 +6,18 @@ import { copyRange } from '../sources/files/overwriteFile';
 import { replaceFile, writeError } from '../sources/files/replaceFile';
 import { ScratchFile } from '../sources/files/scratchFile';
 import { HumanError } from '../sources/humanError';
-import { type Command, type CommandArgs, exitCodes } from './command';
+import { type CliCommand, type CommandArgs, exitCodes } from './command';
 import { findEarlierOutput } from './earlierOutput';
-import { type Io, tell } from './io';
+import { type Io, printNote } from './io';
 
 /**
  * Runs a command with `--output`. The output goes to an unlinked temporary file, and replaces the target only once it
  * is complete, so that even a killed command leaves no partial file.
  * @returns the exit code
  */
-export async function writingTo(
+export async function runWithOutputFile(
   file: string,
-  { command, words }: { readonly command: Command; readonly words: CommandArgs },
+  { command, args }: { readonly command: CliCommand; readonly args: CommandArgs },
   io: Io,
   run: (io: Io) => Promise<number>,
 ): Promise<number> {
@@ -30,7 +30,7 @@ export async function writingTo(
   };
   try {
     assertWritable(file, io);
-    const earlier = await findEarlierOutput(file, command, words, io);
+    const earlier = await findEarlierOutput(file, command, args, io);
     const code = await run({
       ...plain,
       filesOf: async (...operands) =>
@@ -48,21 +48,21 @@ export async function writingTo(
       },
     });
     if (state.failure) throw state.failure;
-    const isNoMatch = code === exitCodes.found && words.values['exit-code'] === true;
+    const isNoMatch = code === exitCodes.found && args.values['exit-code'] === true;
     if (state.hasReadNothing && (io.identify?.(file)?.size ?? 0) > 0) {
-      tell(io, l10n.t('{0} was not replaced, because no events were read.', file));
+      printNote(io, l10n.t('{0} was not replaced, because no events were read.', file));
     } else if (state.isComplete && (output.size > 0 || code === exitCodes.done || isNoMatch)) {
       await replaceFile(file, (temporary) => {
         if (output.size > 0) copyRange(output.bytes, temporary, 0, output.size);
       });
       return code;
     } else {
-      tell(io, l10n.t('{0} was not written, because it would be incomplete.', file));
+      printNote(io, l10n.t('{0} was not written, because it would be incomplete.', file));
     }
     return code === exitCodes.done ? exitCodes.failed : code;
   } catch (error) {
     if (!(error instanceof HumanError)) throw error;
-    tell(io, `${file}: ${error.message}`);
+    printNote(io, `${file}: ${error.message}`);
     return exitCodes.failed;
   } finally {
     output.close();

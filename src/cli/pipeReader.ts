@@ -16,11 +16,11 @@ const pollModule =
  */
 export function onReaderGone(gone: () => void): void {
   if (process.platform === 'win32' || !fstatSync(1).isFIFO()) return;
-  let look: (() => boolean) | undefined;
+  let isReaderGone: (() => boolean) | undefined;
   const timer = setInterval(() => {
     try {
-      look ??= pipeLook();
-      if (look()) gone();
+      isReaderGone ??= createPipeProbe();
+      if (isReaderGone()) gone();
     } catch {
       clearInterval(timer); // No WASI: the next write will fail instead.
     }
@@ -35,7 +35,7 @@ interface PollExports {
 }
 
 /** @returns a function that checks whether standard output has lost its reader */
-function pipeLook(): () => boolean {
+function createPipeProbe(): () => boolean {
   const wasi = quietly(() => {
     const { WASI } = process.getBuiltinModule('node:wasi');
     return new WASI({ version: 'preview1' });

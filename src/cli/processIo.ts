@@ -1,11 +1,11 @@
 import { once } from 'node:events';
 import * as l10n from '@vscode/l10n';
 import type { Interrupts } from './interrupts';
-import { type Io, tell } from './io';
+import { type Io, printNote } from './io';
 import { suggestionStart } from './suggestion';
-import { wrapped } from './terminalText';
-import { nodeDisk } from '../answers/input/disk';
-import { shownName } from '../answers/note';
+import { wrapParagraph } from './terminalText';
+import { createNodeDisk } from '../answers/input/disk';
+import { formatFileName } from '../answers/note';
 
 /** A shorter command shows no progress, and a shorter wait for a pipe is not mentioned. */
 const quietMs = 2000;
@@ -30,10 +30,10 @@ export function processIo(
     if (!stderr.isTTY || (file === '-' ? streams.stdin.isTTY : !disk.identify?.(file)?.isPipe))
       return () => undefined;
     const sentence = 'Waiting for data from {0}. To read a file instead, press Ctrl-C and name it.';
-    const timer = setTimeout(() => tell(io, l10n.t(sentence, shownName(file))), quietMs);
+    const timer = setTimeout(() => printNote(io, l10n.t(sentence, formatFileName(file))), quietMs);
     return () => clearTimeout(timer);
   };
-  const disk = nodeDisk({ standardInput: () => streams.stdin });
+  const disk = createNodeDisk({ standardInput: () => streams.stdin });
   const io: Io = {
     ...disk,
     open(file, options) {
@@ -78,7 +78,7 @@ export function processIo(
       status('');
       const terminal = stderr.isTTY ? { width: columnsOf(stderr) } : {};
       const fitted = (line: string): string =>
-        line.startsWith(suggestionStart) ? line : wrapped(terminal, line, '', 2);
+        line.startsWith(suggestionStart) ? line : wrapParagraph(terminal, line, '', 2);
       stderr.write(text.replace(/.+/g, fitted));
     },
     ask:

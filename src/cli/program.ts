@@ -1,52 +1,59 @@
 import { withColours } from './colours';
 import { parseCommandLine } from './commandLine';
-import { type Command, type CommandArgs, exitCodes, stringValue, UnusableOption } from './command';
+import {
+  type CliCommand,
+  type CommandArgs,
+  exitCodes,
+  stringValue,
+  UnusableOption,
+} from './command';
 import type { Io } from './io';
 import { OutOfMemory } from '../answers/input/memory';
-import { withPatternsExpanded } from './patternArguments';
+import { expandPatterns } from './patternArguments';
 import { version } from './version';
 import { suggestSearch } from './where/searchHint';
 
 /**
  * Runs the command line and returns the exit code.
- * @param words the arguments after the program name
+ * @param args the arguments after the program name
  * @param onLoaded called just before the command starts, with the result of its `isGate`
  */
 export async function runProgram(
-  words: readonly string[],
+  args: readonly string[],
   io: Io,
   onLoaded?: (isGate: boolean) => void,
 ): Promise<number> {
-  const typed = parseCommandLine(words, await commandsFor(words[0]), io.width);
+  const typed = parseCommandLine(args, await loadCommands(args[0]), io.width);
   const piped = typed.kind === 'mistake' ? typed.piped : undefined;
-  const meant = await withPatternsExpanded(piped ?? typed, io.platform);
-  onLoaded?.(meant.kind === 'run' && meant.command.isGate?.(meant.words) === true);
+  const meant = await expandPatterns(piped ?? typed, io.platform);
+  onLoaded?.(meant.kind === 'run' && meant.command.isGate?.(meant.args) === true);
   // An empty standard input does not replace a missing operand, so that a broken script still fails.
-  const asked = piped === undefined || (await io.hasPipedInput?.()) === true ? meant : typed;
-  switch (asked.kind) {
+  const commandLine = piped === undefined || (await io.hasPipedInput?.()) === true ? meant : typed;
+  switch (commandLine.kind) {
     case 'help':
-      await io.write(asked.text);
+      await io.write(commandLine.text);
       return exitCodes.done;
     case 'version':
       await io.write(`cloudhsm-logs ${version}\n`);
       return exitCodes.done;
     case 'mistake':
-      io.complain(`cloudhsm-logs: ${asked.message}\n${asked.usage}`);
+      io.complain(`cloudhsm-logs: ${commandLine.message}\n${commandLine.usage}`);
       return exitCodes.failed;
     case 'run': {
-      const run = (to: Io): Promise<number> => runCommand(asked.command, asked.words, to);
-      const file = stringValue(asked.words, 'output') ?? '-';
+      const run = (to: Io): Promise<number> =>
+        runCommand(commandLine.command, commandLine.args, to);
+      const file = stringValue(commandLine.args, 'output') ?? '-';
       if (file === '-' || file === '/dev/stdout') return run(io);
-      const { writingTo } = await import(/* webpackMode: "eager" */ './outputFile.js');
-      return writingTo(file, asked, io, run);
+      const { runWithOutputFile } = await import(/* webpackMode: "eager" */ './outputFile.js');
+      return runWithOutputFile(file, commandLine, io, run);
     }
   }
 }
 
-async function runCommand(command: Command, words: CommandArgs, io: Io): Promise<number> {
+async function runCommand(command: CliCommand, args: CommandArgs, io: Io): Promise<number> {
   try {
-    suggestSearch(command, words, io);
-    return await command.run(words, withColours(io, words));
+    suggestSearch(command, args, io);
+    return await command.run(args, withColours(io, args));
   } catch (error) {
     if (!(error instanceof OutOfMemory || error instanceof UnusableOption)) throw error;
     io.markIncomplete?.();
@@ -58,15 +65,17 @@ async function runCommand(command: Command, words: CommandArgs, io: Io): Promise
 }
 
 /** Loads the speed-critical commands individually: loading all takes as long as reading 50 MB. */
-async function commandsFor(name: string | undefined): Promise<readonly Command[]> {
+async function loadCommands(name: string | undefined): Promise<readonly CliCommand[]> {
   switch (name) {
     case 'decode':
-      return [(await import(/* webpackMode: "eager" */ './decode/decodeCommand.js')).decode];
+      return [(await import(/* webpackMode: "eager" */ './decode/decodeCommand.js')).decodeCommand];
     case 'summary':
-      return [(await import(/* webpackMode: "eager" */ './summary/summaryCommand.js')).summary];
+      return [
+        (await import(/* webpackMode: "eager" */ './summary/summaryCommand.js')).summaryCommand,
+      ];
     case 'check':
-      return [(await import(/* webpackMode: "eager" */ './check/checkCommand.js')).check];
+      return [(await import(/* webpackMode: "eager" */ './check/checkCommand.js')).checkCommand];
     default:
-      return (await import(/* webpackMode: "eager" */ './commands.js')).commands;
+      return (await import(/* webpackMode: "eager" */ './commands.js')).cliCommands;
   }
 }

@@ -6,7 +6,7 @@ import type { Io } from './io';
 import { assertMemory } from '../answers/input/memory';
 import type { RunAtOnce } from '../answers/input/whoLogs';
 
-const betweenMs = 200;
+const redrawMs = 200;
 
 /**
  * Shows the progress of a long task on the terminal's last line: `1.2 GB (31 %), 310 MB/s, 9 s
@@ -21,15 +21,15 @@ export class Progress {
   constructor(
     private readonly io: Pick<Io, 'status'>,
     private readonly clock: Pick<Clock, 'now'>,
-    private readonly words: (amount: number) => string,
+    private readonly formatAmount: (amount: number) => string,
   ) {
     this.begun = clock.now();
-    this.next = this.begun + betweenMs;
+    this.next = this.begun + redrawMs;
   }
 
   /** Runs a task that waits for the network, and keeps the line up to date while no answer comes. */
   async during<Result>(task: () => Promise<Result>): Promise<Result> {
-    const timer = setInterval(() => this.reached(this.last.amount, this.last.part), 2 * betweenMs);
+    const timer = setInterval(() => this.update(this.last.amount, this.last.part), 2 * redrawMs);
     try {
       return await task();
     } finally {
@@ -41,13 +41,16 @@ export class Progress {
    * @param amount the total done so far
    * @param part the fraction done; an estimate is shown from 1 % on, as earlier ones are far off
    */
-  reached(amount: number, part = NaN): void {
+  update(amount: number, part = NaN): void {
     this.last = { amount, part };
     const now = this.clock.now();
     if (this.io.status === undefined || now < this.next) return;
-    this.next = now + betweenMs;
+    this.next = now + redrawMs;
     const seconds = (now - this.begun) / 1000;
-    const [done, pace] = [this.words(amount), this.words(Math.round(amount / seconds))];
+    const [done, pace] = [
+      this.formatAmount(amount),
+      this.formatAmount(Math.round(amount / seconds)),
+    ];
     if (!(part >= 0.01 && part <= 1)) {
       this.io.status(l10n.t('{0}, {1}/s', done, pace));
       return;
@@ -66,7 +69,7 @@ export class Progress {
  * Shows progress through a set of files.
  * @returns a callback for each batch read
  */
-export async function readingProgress(
+export async function trackReading(
   io: Pick<Io, 'status' | 'sizeOf'>,
   files: readonly { readonly name: string }[],
 ): Promise<(batch: { readonly size: number }) => void> {
@@ -76,7 +79,7 @@ export async function readingProgress(
   let read = 0;
   return ({ size }) => {
     read += size;
-    progress.reached(read, read / whole);
+    progress.update(read, read / whole);
   };
 }
 
@@ -85,28 +88,28 @@ export async function readingProgress(
  * @param task such as `Replaying the events`
  * @throws OutOfMemory
  */
-export function watched<Result>(
+export function runWithStatus<Result>(
   steps: Generator<unknown, Result, undefined>,
   task: string,
   io: Pick<Io, 'status'>,
   clock: Pick<Clock, 'now'> = systemClock,
 ): Result {
   const begun = clock.now();
-  let shown = begun;
+  let updatedAt = begun;
   let step = steps.next();
   for (; step.done !== true; step = steps.next()) {
     assertMemory();
-    if (clock.now() < shown + betweenMs) continue;
-    shown = clock.now();
-    io.status?.(l10n.t('{0}, {1} s', task, Math.ceil((shown - begun) / 1000)));
+    if (clock.now() < updatedAt + redrawMs) continue;
+    updatedAt = clock.now();
+    io.status?.(l10n.t('{0}, {1} s', task, Math.ceil((updatedAt - begun) / 1000)));
   }
-  if (shown > begun) io.status?.('');
+  if (updatedAt > begun) io.status?.('');
   return step.value;
 }
 
 /** Returns the runner with which `answers/` shows progress on the command line. */
-export function watching(io: Pick<Io, 'status'>): RunAtOnce {
-  return (steps, task) => watched(steps, task, io);
+export function statusRunner(io: Pick<Io, 'status'>): RunAtOnce {
+  return (steps, task) => runWithStatus(steps, task, io);
 }
 
 /** `1,200 events` */

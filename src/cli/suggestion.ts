@@ -10,7 +10,7 @@ export function withSuggestion(sentence: string, command: string, args: CommandA
   const options = Object.entries(args.values).flatMap(([name, value]) =>
     value === true ? `--${name}` : stringValues(args, name).flatMap((one) => [`--${name}`, one]),
   );
-  const typed = args.words.filter((word) => word !== sampleLogFolder || !args.values.sample);
+  const typed = args.operands.filter((word) => word !== sampleLogFolder || !args.values.sample);
   const line = [command, ...typed, ...options].map(shellQuote).join(' ');
   return `${sentence}\n${suggestionStart}${printable(line, Infinity)}`;
 }

@@ -6,7 +6,7 @@ import * as l10n from '@vscode/l10n';
 import { heapLimitMessage } from '../answers/input/memory';
 import { exitCodes } from './command';
 import { supervisedVariable, type TightLimits } from './tightLimits';
-import { signals } from './interrupts';
+import { interruptSignals } from './interrupts';
 
 /** Without it, V8 reserves 10 GB of address space for each WebAssembly memory. */
 const plainBoundsChecks = '--disable-wasm-trap-handler';
@@ -52,9 +52,9 @@ export async function supervise({ addressSpace, dataSize }: TightLimits): Promis
     // A terminal sends Ctrl-C to both processes, and a second one would end the command at once.
     if (signal !== 'SIGINT' || !isInTerminal) child.kill(signal);
   };
-  for (const signal of signals) process.on(signal, forward);
+  for (const signal of interruptSignals) process.on(signal, forward);
   const [code, signal] = (await once(child, 'close')) as [number | null, NodeJS.Signals | null];
-  for (const one of signals) process.off(one, forward);
+  for (const one of interruptSignals) process.off(one, forward);
 
   const limits = Object.entries({ v: addressSpace, d: dataSize }).flatMap(([option, bytes]) =>
     bytes === undefined ? [] : `“ulimit -${option} ${bytes / 1024}”`,

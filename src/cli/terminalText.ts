@@ -1,13 +1,13 @@
 import { stripVTControlCharacters } from 'node:util';
 import { textWidth } from '../log/text/textWidth';
-import { wrappedLines } from '../log/text/wrappedLines';
+import { wrapAtSpaces } from '../log/text/wrappedLines';
 import type { Io } from './io';
 
 /** A space at which `wrapParagraph` does not break. It prints a plain one. */
 export const noBreak = '\u00a0';
 
 /** The width of a line in columns, ignoring colour codes. */
-function shownWidth(line: string): number {
+function visibleWidth(line: string): number {
   return textWidth(stripVTControlCharacters(line));
 }
 
@@ -18,33 +18,33 @@ function shownWidth(line: string): number {
  * @param indent the column at which further lines start; by default, below the text
  * @returns lines without a final line break
  */
-export function wrapped(
+export function wrapParagraph(
   { width }: Pick<Io, 'width'>,
   text: string,
   head = '',
-  indent = shownWidth(head),
+  indent = visibleWidth(head),
 ): string {
   if (width === undefined) return head + text.replaceAll(noBreak, ' ');
   const bound = text.replace(/“[^“”]*”\S*/g, (quote) =>
-    indent + shownWidth(quote) <= width ? quote.replaceAll(' ', noBreak) : quote,
+    indent + visibleWidth(quote) <= width ? quote.replaceAll(' ', noBreak) : quote,
   );
-  const [first = ''] = wrappedLines(bound, (line) => shownWidth(head + line) <= width);
+  const [first = ''] = wrapAtSpaces(bound, (line) => visibleWidth(head + line) <= width);
   const rest = bound.slice(first.length).trimStart();
   const others =
-    rest === '' ? [] : wrappedLines(rest, (line) => indent + shownWidth(line) <= width);
+    rest === '' ? [] : wrapAtSpaces(rest, (line) => indent + visibleWidth(line) <= width);
   const lines = [head + first, ...others.map((line) => ' '.repeat(indent) + line.trimStart())];
   return lines.map((line) => line.replaceAll(noBreak, ' ').trimEnd()).join('\n');
 }
 
 /** Wraps each line of a text, and continues it `hang` columns to the right of its start. */
-export function wrappedText(io: Pick<Io, 'width'>, text: string, hang = 0): string {
+export function wrapEachLine(io: Pick<Io, 'width'>, text: string, hang = 0): string {
   return text.replace(/( *)(.+)/g, (_, head: string, line: string) =>
-    wrapped(io, line, head, head.length + hang),
+    wrapParagraph(io, line, head, head.length + hang),
   );
 }
 
 /** On a terminal, drops the first folders of a path that would not fit beside `taken` other columns. */
-export function fittedPath(
+export function shortenPath(
   { width = Infinity }: Pick<Io, 'width'>,
   path: string,
   taken: number,

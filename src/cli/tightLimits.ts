@@ -16,7 +16,7 @@ export interface TightLimits {
 }
 
 /** Undefined if there are none, or if a supervisor already watches this process. */
-export function tightLimits(): TightLimits | undefined {
+export function detectTightLimits(): TightLimits | undefined {
   if (process.env[supervisedVariable] !== undefined) return undefined;
   const [addressSpace, dataSize] = ['address space', 'data size'].map(systemLimit);
   const isTight =

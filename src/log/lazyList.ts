@@ -5,7 +5,7 @@ export interface LazyList<Item> {
 }
 
 /** Like `map`, but calls `make` only for the items that are read. */
-export function lazyList<From, Item>(
+export function mapLazily<From, Item>(
   list: LazyList<From>,
   make: (item: From) => Item,
 ): LazyList<Item> {
@@ -18,6 +18,6 @@ export function lazyList<From, Item>(
   };
 }
 
-export function allItems<Item>(list: LazyList<Item>): readonly Item[] {
+export function lazyListToArray<Item>(list: LazyList<Item>): readonly Item[] {
   return Array.from({ length: list.length }, (_, index) => list.at(index) as Item);
 }

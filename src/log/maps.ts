@@ -13,7 +13,7 @@ export function getOrAdd<Key, Value>(
  * Computes the result for each key once.
  * @param most how many results are kept; with more, all are forgotten
  */
-export function memoized<Key, Value>(
+export function memoize<Key, Value>(
   compute: (key: Key) => Value,
   most = Infinity,
 ): (key: Key) => Value {
@@ -44,7 +44,7 @@ export function appendCompactly<Item>(list: Item[], item: Item): Item[] {
 }
 
 /** `Map.groupBy`, which Node.js 20 lacks. Groups are in order of first appearance, and none is empty. */
-export function groupedBy<Key, Item>(
+export function groupBy<Key, Item>(
   items: Iterable<Item>,
   keyOf: (item: Item) => Key,
 ): Map<Key, [Item, ...Item[]]> {

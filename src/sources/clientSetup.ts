@@ -26,7 +26,7 @@ export async function listClusters(
 }
 
 /** Where the client SDKs install their configuration. */
-const installed = /^\/opt\/cloudhsm\/etc\/|\\Amazon\\CloudHSM\\/i;
+const installedPath = /^\/opt\/cloudhsm\/etc\/|\\Amazon\\CloudHSM\\/i;
 
 /**
  * Whether this user cannot write a client's log. A missing folder counts only for
@@ -37,14 +37,14 @@ export async function isUnwritable(logFile: string, configurationFile: string): 
   if (!/^(?:\/(?![\\/?])|[a-z]:[\\/])/i.test(logFile) || !path.isAbsolute(logFile)) return false;
   const file = await stat(logFile).catch(() => undefined);
   if (file?.isDirectory() === true) return true;
-  if (file !== undefined) return (await writeError(logFile)) !== undefined;
+  if (file !== undefined) return (await findWriteError(logFile)) !== undefined;
   const folder = path.dirname(logFile);
   if ((await stat(folder).catch(() => undefined))?.isDirectory() === false) return true;
-  const error = await writeError(folder);
-  return error === 'ENOENT' ? installed.test(configurationFile) : error !== undefined;
+  const error = await findWriteError(folder);
+  return error === 'ENOENT' ? installedPath.test(configurationFile) : error !== undefined;
 }
 
-function writeError(file: string): Promise<string | undefined> {
+function findWriteError(file: string): Promise<string | undefined> {
   return access(file, constants.W_OK).then(
     () => undefined,
     (error: unknown) => (error as NodeJS.ErrnoException).code,

@@ -5,10 +5,10 @@ const maxCauses = 8;
  * Formats an error and its causes for the log, with what a support case needs: stack, code, HTTP
  * status and request ID.
  */
-export function errorText(thrown: unknown): string {
+export function formatErrorForLog(thrown: unknown): string {
   const parts: string[] = [];
   for (let error = thrown; error !== undefined && parts.length < maxCauses;) {
-    parts.push([stackOf(error), ...facts(error)].join('\n    '));
+    parts.push([stackOf(error), ...supportDetails(error)].join('\n    '));
     error = error instanceof Error ? error.cause : undefined;
   }
   return parts.join('\nCaused by: ');
@@ -23,7 +23,7 @@ function stackOf(error: unknown): string {
   return stack.startsWith(head) ? stack : [head, ...frames].join('\n');
 }
 
-function facts(error: unknown): readonly string[] {
+function supportDetails(error: unknown): readonly string[] {
   const { code, $metadata } = Object(error) as {
     readonly code?: unknown;
     readonly $metadata?: unknown;

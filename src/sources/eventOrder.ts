@@ -6,7 +6,7 @@ const rebootPart = /Reboot counter[ \t]*:[ \t]*0x([0-9a-f]{1,8})(?![0-9a-f])/i;
 /** These fields are in an event's first lines, so long messages need no full scan. */
 const headLength = 400;
 
-interface ExactPlace {
+interface SortKey {
   readonly usecs: bigint;
   readonly sequence: bigint;
 }
@@ -23,7 +23,7 @@ export function rebootCounterOf({ message }: StoredEvent): number | undefined {
 }
 
 /** Parses the event's own time and sequence number, if present. */
-function exactPlace(event: StoredEvent): ExactPlace {
+function parseSortKey(event: StoredEvent): SortKey {
   const { timestamp, message } = event;
   const usecs = usecsPart.exec(message.slice(0, headLength))?.[1];
   return {
@@ -38,13 +38,15 @@ function exactPlace(event: StoredEvent): ExactPlace {
  */
 export function compareEvents(one: StoredEvent, other: StoredEvent): number {
   if (one.timestamp !== other.timestamp) return one.timestamp - other.timestamp;
-  const left = exactPlace(one);
-  const right = exactPlace(other);
+  const left = parseSortKey(one);
+  const right = parseSortKey(other);
   return Math.sign(Number(left.usecs - right.usecs || left.sequence - right.sequence));
 }
 
 /** Sorts events. Returns the same array if it is already sorted, as it nearly always is. */
-export function inOrder<Event extends StoredEvent>(events: readonly Event[]): readonly Event[] {
+export function sortStoredEvents<Event extends StoredEvent>(
+  events: readonly Event[],
+): readonly Event[] {
   const sorted = events.every((event, index) => {
     const before = events[index - 1];
     return before === undefined || compareEvents(before, event) <= 0;
@@ -53,7 +55,11 @@ export function inOrder<Event extends StoredEvent>(events: readonly Event[]): re
 }
 
 /** Selects the events in [from, to), in Unix ms. */
-export function inside(events: readonly StoredEvent[], from: number, to: number): StoredEvent[] {
+export function eventsInRange(
+  events: readonly StoredEvent[],
+  from: number,
+  to: number,
+): StoredEvent[] {
   return events.filter(({ timestamp }) => timestamp >= from && timestamp < to);
 }
 
@@ -61,12 +67,12 @@ export function inside(events: readonly StoredEvent[], from: number, to: number)
 export const maxDocumentCharacters = 48_000_000;
 
 /** The total length of the messages. */
-export function charactersOf(events: readonly StoredEvent[]): number {
+export function countCharacters(events: readonly StoredEvent[]): number {
   return events.reduce((sum, { message }) => sum + message.length, 0);
 }
 
 /** Joins events with blank lines. */
-export function eventTexts(events: readonly StoredEvent[]): string {
+export function joinMessages(events: readonly StoredEvent[]): string {
   return events
     .map(({ message }) => (message.endsWith('\n') ? `${message}\n` : `${message}\n\n`))
     .join('');

@@ -9,7 +9,7 @@ export function eventKey({ timestamp, message }: StoredEvent): string {
  * Returns a filter for pages that overlap known events. It drops each known event once, so one that
  * CloudWatch stores twice is kept twice.
  */
-export function withoutKnown(
+export function createKnownEventFilter(
   known: readonly StoredEvent[],
 ): (page: readonly StoredEvent[]) => readonly StoredEvent[] {
   if (known.length === 0) return (page) => page;
@@ -25,7 +25,7 @@ export function withoutKnown(
 }
 
 /** Returns the events of an earlier reading that a later one lacks. Events expire by their timestamp. */
-export function eventsMissingFrom(
+export function findVanishedEvents(
   later: readonly StoredEvent[],
   earlier: readonly StoredEvent[],
 ): readonly StoredEvent[] {
@@ -34,5 +34,5 @@ export function eventsMissingFrom(
   for (const { timestamp } of later) surplus.set(timestamp, (surplus.get(timestamp) ?? 0) - 1);
   // Texts are compared only in the milliseconds that have lost events.
   const hasLost = ({ timestamp }: StoredEvent): boolean => (surplus.get(timestamp) ?? 0) > 0;
-  return withoutKnown(later.filter(hasLost))(earlier.filter(hasLost));
+  return createKnownEventFilter(later.filter(hasLost))(earlier.filter(hasLost));
 }

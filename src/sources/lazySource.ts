@@ -1,6 +1,6 @@
 import type { NamedListing } from '../log/listings/listing';
 import type { HealthSource } from './clusterHealth/healthSource';
-import type { EventPage, LogSource, ReadOptions } from './logSource';
+import type { EventPage, LogSource, StreamReadOptions } from './logSource';
 import type { ListPage } from './listPage';
 import type { Cluster, LogStream } from './logGroup';
 
@@ -33,7 +33,7 @@ export class LazySource implements LogSource {
 
   async *read(
     stream: Pick<LogStream, 'cluster' | 'name'>,
-    options: ReadOptions,
+    options: StreamReadOptions,
   ): AsyncIterable<EventPage> {
     yield* (await this.load()).read(stream, options);
   }

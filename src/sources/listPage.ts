@@ -6,14 +6,14 @@ export interface ListPage<Item> {
 }
 
 /** Collects the items of all pages. */
-export async function allItems<Item>(pages: AsyncIterable<ListPage<Item>>): Promise<Item[]> {
+export async function collectPages<Item>(pages: AsyncIterable<ListPage<Item>>): Promise<Item[]> {
   const all: Item[] = [];
   for await (const { items } of pages) all.push(...items);
   return all;
 }
 
 /** Fetches no page after the one that has the item. */
-export async function firstItem<Item>(
+export async function findInPages<Item>(
   pages: AsyncIterable<ListPage<Item>>,
   isWanted: (item: Item) => boolean = () => true,
 ): Promise<Item | undefined> {

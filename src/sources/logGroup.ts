@@ -1,5 +1,5 @@
 /** A cluster as CloudWatch Logs stores it: a log group, its streams and their events. */
-import { accountOf, groupName, parseLogGroupArn } from './cloudwatch/arn';
+import { accountOf, logGroupNameOf, parseLogGroupArn } from './cloudwatch/arn';
 
 /** A cluster, identified by its log group. */
 export interface Cluster {
@@ -21,14 +21,14 @@ export interface Cluster {
 }
 
 /** Builds a cluster from a log group's name or ARN, without a request. */
-export function clusterAt(logGroup: string): Cluster {
-  const name = groupName(logGroup).split('/').pop() ?? '';
+export function clusterFromLogGroup(logGroup: string): Cluster {
+  const name = logGroupNameOf(logGroup).split('/').pop() ?? '';
   return { logGroup, name, arn: parseLogGroupArn(logGroup)?.arn };
 }
 
 /** Whether a name or an ARN can mean this cluster. */
-export function isClusterAt(cluster: Cluster, logGroup: string): boolean {
-  return logGroup === cluster.arn || logGroup === groupName(cluster.logGroup);
+export function matchesLogGroup(cluster: Cluster, logGroup: string): boolean {
+  return logGroup === cluster.arn || logGroup === logGroupNameOf(cluster.logGroup);
 }
 
 /** The display name, with the account if several have that log group. */

@@ -4,10 +4,10 @@ import type { NamedListing } from '../log/listings/listing';
 import type { HealthSource } from './clusterHealth/healthSource';
 import type { AwsConnection, EndpointOverride } from './connections/connection';
 import type { InsightsSource } from './insights/insightsSource';
-import { allTime, type TimeRange } from './timeRange';
+import { allTime, type MsRange } from './timeRange';
 import { HumanError } from './humanError';
 import type { Cluster, GroupSettings, KnownStream, LogStream, StoredEvent } from './logGroup';
-import { type ListPage, allItems, firstItem } from './listPage';
+import { type ListPage, collectPages, findInPages } from './listPage';
 
 /** A page of events, oldest first. May be empty. */
 export interface EventPage {
@@ -16,14 +16,14 @@ export interface EventPage {
   readonly next: string | undefined;
 }
 
-export interface ReadOptions {
+export interface StreamReadOptions {
   /**
    * `older` pages back from the newest event, `newer` forward from the oldest. Within a page,
    * events are always oldest first.
    */
   readonly direction: 'older' | 'newer';
   /** `older` starts at the end of the range, `newer` at its start. Defaults to the whole stream. */
-  readonly range?: TimeRange;
+  readonly range?: MsRange;
   /** Resumes at the `next` of an earlier page in the same direction. */
   readonly from?: string | undefined;
   /** Maximum events per page. By default the source decides. */
@@ -78,7 +78,7 @@ export const maxStreamNames = 100;
 export interface SearchOptions {
   /** A CloudWatch Logs filter pattern. Matches every event if empty. */
   readonly pattern: string;
-  readonly range: TimeRange;
+  readonly range: MsRange;
   /** Defaults to all streams in the cluster. */
   readonly streams?: readonly string[] | undefined;
   /** Keeps events of one millisecond in the order in which `read` gives them. */
@@ -115,17 +115,17 @@ export interface LogSource {
   service?(): Promise<Pick<AwsConnection, 'region' | 'endpoint'>>;
   /**
    * Lists clusters in the service's order.
-   * @param start a name prefix, which small sources may ignore
+   * @param namePrefix a name prefix, which small sources may ignore
    */
-  clusters(signal?: AbortSignal, start?: string): AsyncIterable<ListPage<Cluster>>;
+  clusters(signal?: AbortSignal, namePrefix?: string): AsyncIterable<ListPage<Cluster>>;
   /**
    * Lists a cluster's streams, most recently active first.
-   * @param start a name prefix, which also sorts by name; small sources may ignore it
+   * @param namePrefix a name prefix, which also sorts by name; small sources may ignore it
    */
   streams(
     cluster: Cluster,
     signal?: AbortSignal,
-    start?: string,
+    namePrefix?: string,
   ): AsyncIterable<ListPage<LogStream>>;
   /**
    * Service clock minus local clock at the last response, in ms. Omitted or 0 if unknown or small.
@@ -137,7 +137,7 @@ export interface LogSource {
   settings?(cluster: Cluster, signal?: AbortSignal): Promise<GroupSettings | undefined>;
   /** The current rate limit of `read`, if any. */
   readonly pace?: ReadingPace;
-  read(stream: KnownStream, options: ReadOptions): AsyncIterable<EventPage>;
+  read(stream: KnownStream, options: StreamReadOptions): AsyncIterable<EventPage>;
   /**
    * Streams a cluster's events until the service ends the session. Throws an `unavailable` error if
    * live tail cannot be used here. Omitted if the source never supports it.
@@ -155,17 +155,17 @@ export interface LogSource {
 }
 
 /** Lists all streams, sorted by name. */
-export async function allStreams(
+export async function listAllStreams(
   source: LogSource,
   cluster: Cluster,
   signal?: AbortSignal,
 ): Promise<readonly LogStream[]> {
-  const streams = await allItems(source.streams(cluster, signal));
+  const streams = await collectPages(source.streams(cluster, signal));
   return streams.sort((one, other) => (one.name < other.name ? -1 : 1));
 }
 
 /** Looks up a stream's metadata. Ignores failures, because reading must work offline and without that permission. */
-export async function withListing(
+export async function lookUpStream(
   source: LogSource,
   stream: KnownStream,
   signal?: AbortSignal,
@@ -173,7 +173,7 @@ export async function withListing(
   if (source.service === undefined) return stream;
   try {
     // An exact match sorts first.
-    const first = await firstItem(source.streams(stream.cluster, signal, stream.name));
+    const first = await findInPages(source.streams(stream.cluster, signal, stream.name));
     return first?.name === stream.name ? first : stream;
   } catch (error) {
     if (error instanceof HumanError || signal?.aborted === true) return stream;
@@ -182,7 +182,7 @@ export async function withListing(
 }
 
 /** Margin for a stale last event time, in ms. Far more than the usual lag. */
-const lateness = 86_400_000;
+const metadataLagMs = 86_400_000;
 
 /**
  * Whether a stream's metadata suggests events since a time (Unix ms). It can lag without a limit, so only a request
@@ -192,10 +192,10 @@ export function seemsActiveSince(
   { lastEventTime }: Pick<LogStream, 'lastEventTime'>,
   since: number,
 ): boolean {
-  return lastEventTime === undefined || lastEventTime + lateness >= since;
+  return lastEventTime === undefined || lastEventTime + metadataLagMs >= since;
 }
 
-export async function healthOf(source: LogSource): Promise<HealthSource> {
+export async function openHealthSource(source: LogSource): Promise<HealthSource> {
   if (source.health !== undefined) return source.health();
   throw new HumanError(l10n.t('This connection provides only logs. Choose another one.'));
 }
@@ -204,14 +204,18 @@ export async function healthOf(source: LogSource): Promise<HealthSource> {
  * The size of the first page: a few screens. Transferring and decoding more takes as long as
  * another round trip.
  */
-export const firstEvents = 250;
+export const firstPageEvents = 250;
 
 /** Reads a stream's newest events, or with the direction `newer`, its oldest. */
-export async function firstPage(
+export async function readFirstPage(
   source: LogSource,
   stream: KnownStream,
   signal?: AbortSignal,
-  { direction = 'older', range = allTime, pageEvents = firstEvents }: Partial<ReadOptions> = {},
+  {
+    direction = 'older',
+    range = allTime,
+    pageEvents = firstPageEvents,
+  }: Partial<StreamReadOptions> = {},
 ): Promise<readonly StoredEvent[]> {
   const options = { direction, range, pageEvents, signal };
   for await (const { events } of source.read(stream, options)) if (events.length > 0) return events;

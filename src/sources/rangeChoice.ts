@@ -1,10 +1,10 @@
 import * as l10n from '@vscode/l10n';
 import { parseTimeRange } from '../log/time/timeRange';
-import { allTime, type TimeRange } from './timeRange';
+import { allTime, type MsRange } from './timeRange';
 
 export interface RangePreset {
   readonly label: string;
-  readonly range: TimeRange;
+  readonly range: MsRange;
 }
 
 /** Reference times for relative ranges. */
@@ -22,14 +22,14 @@ const hour = 60 * minute;
 const day = 24 * hour;
 
 /** If a log has been idle this long (ms), ranges end at its newest event. */
-const quiet = day;
+const idleAfterMs = day;
 
 /**
  * Returns the default end of a range in Unix ms, rounded up to a second: now, or the end of an idle
  * log. The newest event may be ahead of the local clock.
  */
 export function defaultRangeEnd({ now, newest = now }: ReferenceTimes): number {
-  const ended = newest + quiet < now;
+  const ended = newest + idleAfterMs < now;
   return Math.ceil(((ended ? newest : Math.max(now, newest)) + 1) / 1000) * 1000;
 }
 
@@ -54,7 +54,7 @@ export function rangePresets(moments: ReferenceTimes): readonly RangePreset[] {
  * Parses any form that `parseTimeRange` accepts. A single time means "since".
  * @returns undefined if the text is invalid
  */
-export function typedRange(text: string, moments: ReferenceTimes): TimeRange | undefined {
+export function parseTypedRange(text: string, moments: ReferenceTimes): MsRange | undefined {
   const end = defaultRangeEnd(moments) * 1000;
   const { now, offsetMinutes } = moments;
   const span = parseTimeRange(text, {

@@ -1,11 +1,11 @@
 import * as l10n from '@vscode/l10n';
-import type { SearchedTime } from '../log/search/searchTimes';
+import type { UsecsRange } from '../log/search/searchTimes';
 
 /** In Unix ms, `to` exclusive. */
-export interface TimeRange {
+export interface MsRange {
   readonly from: number;
   readonly to: number;
-  /** Never set. It lets the compiler tell this from a `SearchedTime` and a `TimeSpan`. */
+  /** Never set. It lets the compiler tell this from a `UsecsRange` and a `TimeSpan`. */
   readonly unit?: 'ms';
 }
 
@@ -15,23 +15,23 @@ export const endOfTime = 8_640_000_000_000_000;
 /** How far in the future the service accepts events, in ms. Source: PutLogEvents. */
 export const maxFutureMs = 2 * 3_600_000;
 
-export const allTime: TimeRange = { from: 0, to: endOfTime };
+export const allTime: MsRange = { from: 0, to: endOfTime };
 
 /** Context shown on each side of an event. */
 const aroundMs = 15 * 60_000;
 
 /** Returns the context range for an event at `time` (Unix ms). */
-export function rangeAround(time: number): TimeRange {
+export function rangeAround(time: number): MsRange {
   return { from: Math.max(0, time - aroundMs), to: time + aroundMs };
 }
 
 /** Converts to a search range, in µs. */
-export function inUsecs({ from, to }: TimeRange): SearchedTime {
+export function toSearchedTime({ from, to }: MsRange): UsecsRange {
   return { from: from * 1000, to: to === endOfTime ? Infinity : to * 1000 };
 }
 
 /** Converts a search range to ms, rounding outwards. */
-export function searchedRange({ from, to }: SearchedTime): TimeRange {
+export function toMsRange({ from, to }: UsecsRange): MsRange {
   return {
     from: Math.max(0, Math.floor(from / 1000)),
     to: Math.min(endOfTime, Math.ceil(to / 1000)),
@@ -39,16 +39,16 @@ export function searchedRange({ from, to }: SearchedTime): TimeRange {
 }
 
 /** Returns the intersection, or undefined if it is empty. */
-export function overlap(one: TimeRange, other: TimeRange): TimeRange | undefined {
+export function intersectRanges(one: MsRange, other: MsRange): MsRange | undefined {
   const from = Math.max(one.from, other.from);
   const to = Math.min(one.to, other.to);
   return from < to ? { from, to } : undefined;
 }
 
 /** The parts of a range that none of the others covers, oldest first. */
-export function uncovered(range: TimeRange, covered: readonly TimeRange[]): readonly TimeRange[] {
+export function subtractRanges(range: MsRange, covered: readonly MsRange[]): readonly MsRange[] {
   const sorted = [...covered].sort((one, other) => one.from - other.from);
-  const parts: TimeRange[] = [];
+  const parts: MsRange[] = [];
   let { from } = range;
   for (const { from: start, to: end } of sorted) {
     if (start >= range.to) break;
@@ -60,9 +60,9 @@ export function uncovered(range: TimeRange, covered: readonly TimeRange[]): read
 }
 
 /** Merges overlapping and adjacent ranges, oldest first. */
-export function joined(ranges: readonly TimeRange[]): readonly TimeRange[] {
+export function mergeRanges(ranges: readonly MsRange[]): readonly MsRange[] {
   const sorted = [...ranges].sort((one, other) => one.from - other.from);
-  const parts: TimeRange[] = [];
+  const parts: MsRange[] = [];
   for (const range of sorted) {
     const last = parts.at(-1);
     if (last !== undefined && last.to >= range.from) {
@@ -75,15 +75,15 @@ export function joined(ranges: readonly TimeRange[]): readonly TimeRange[] {
 }
 
 /** The shortest range that contains them all. */
-export function spanOf(ranges: readonly TimeRange[]): TimeRange {
-  const parts = joined(ranges);
+export function enclosingRange(ranges: readonly MsRange[]): MsRange {
+  const parts = mergeRanges(ranges);
   return { from: parts[0]?.from ?? 0, to: parts.at(-1)?.to ?? 0 };
 }
 
 /** Splits a range into about `count` equal parts of at least 1 ms, oldest first. */
-export function evenParts({ from, to }: TimeRange, count: number): TimeRange[] {
+export function splitRangeEvenly({ from, to }: MsRange, count: number): MsRange[] {
   const step = Math.max(1, Math.ceil((to - from) / count));
-  const parts: TimeRange[] = [];
+  const parts: MsRange[] = [];
   for (let start = from; start < to; start += step) {
     parts.push({ from: start, to: Math.min(start + step, to) });
   }
@@ -91,7 +91,7 @@ export function evenParts({ from, to }: TimeRange, count: number): TimeRange[] {
 }
 
 /** Formats a range in UTC. */
-export function formatIsoRange({ from, to }: TimeRange): string {
+export function formatIsoRange({ from, to }: MsRange): string {
   const clock = (ms: number): string => new Date(ms).toISOString();
   const start = from === 0 ? l10n.t('the start') : clock(from);
   const end = to === endOfTime ? l10n.t('the end') : clock(to);

@@ -4,7 +4,7 @@ import type { Connections } from '../sources/connections/connections';
 import type { TeamRules } from './commands/record/teamRules';
 import { ConfigValue } from './configValue';
 import { sharedKey, type ServerLaunch } from './serverProvider';
-import { exists } from './documents/files/atomicFiles';
+import { uriExists } from './documents/files/atomicFiles';
 
 const consentKey = 'cloudhsm.assistants.isAgreed';
 
@@ -39,7 +39,7 @@ export class Assistants {
   }
 
   /** Whether the user has been told where answers go, and has agreed. */
-  get isAgreed(): boolean {
+  get hasConsent(): boolean {
     return this.host.globalState.get(consentKey, false);
   }
 
@@ -48,11 +48,11 @@ export class Assistants {
   }
 
   /** Builds the server command for each shared log. Skips clusters whose connection was removed. */
-  async launches(shared = this.shared): Promise<readonly ServerLaunch[]> {
+  async buildLaunches(shared = this.shared): Promise<readonly ServerLaunch[]> {
     const program = vscode.Uri.joinPath(this.host.extensionUri, 'dist/cli.js').fsPath;
     const { uri } = this.rules;
     // The default rules file need not exist.
-    const rules = uri?.scheme === 'file' && (await exists(uri)) ? ['--rules', uri.fsPath] : [];
+    const rules = uri?.scheme === 'file' && (await uriExists(uri)) ? ['--rules', uri.fsPath] : [];
     const proxy = new ConfigValue('proxy', '', 'http').value;
     const noProxy = new ConfigValue<readonly string[]>('noProxy', [], 'http').value;
     const env = {
@@ -61,14 +61,14 @@ export class Assistants {
       ...(proxy !== '' && noProxy.length > 0 && { NO_PROXY: noProxy.join(',') }),
     };
     return shared.flatMap((logs) => {
-      const operands = this.operandsOf(logs);
+      const operands = this.serverArgsOf(logs);
       if (operands === undefined) return [];
       const args = [program, 'mcp', ...rules, ...operands];
       return { label: `CloudHSM ${logs.label}`, command: process.execPath, args, env };
     });
   }
 
-  private operandsOf(logs: SharedLogs): readonly string[] | undefined {
+  private serverArgsOf(logs: SharedLogs): readonly string[] | undefined {
     if ('paths' in logs) return logs.paths;
     if (logs.connection === sampleConnectionName) return ['--sample'];
     const connection = this.connections.byName(logs.connection);

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { ConfigValue } from './configValue';
-import { type FileContents, ReadonlyFiles } from './documents/files/readonlyFiles';
+import { type VirtualFileSource, ReadonlyFiles } from './documents/files/readonlyFiles';
 import {
   streamScheme,
   decodedScheme,
@@ -14,7 +14,7 @@ import {
   explorerViewTypes,
   exploreSelected,
 } from './documents/schemes';
-import { EventDocuments } from './editor/eventDocuments';
+import { ForeignDocumentHover } from './editor/eventDocuments';
 import { LanguageDetection } from './editor/languageDetection';
 import {
   auditLanguage,
@@ -31,8 +31,8 @@ import type { ExplorerDocument } from './explorer/explorerSource';
 import { lazy, nextTurn } from './lazy';
 import { registerServers } from './serverProvider';
 import { LazyTree } from './sidebar/lazyTree';
-import { selectedRow } from './sidebar/selectedRow';
-import { errorText } from '../sources/errorText';
+import { waitForSelectedRow } from './sidebar/selectedRow';
+import { formatErrorForLog } from '../sources/errorText';
 import type { Workbench } from './workbench';
 import { onEachDocument } from './openTexts';
 import type { CommandId } from './commandIds';
@@ -75,7 +75,7 @@ export async function activate({
   const secondTurn = nextTurn();
   if (vscode.l10n.bundle !== undefined) l10n.config({ contents: vscode.l10n.bundle });
   const log = vscode.window.createOutputChannel('CloudHSM', { log: true });
-  const report = (error: unknown): void => log.error(errorText(error));
+  const logError = (error: unknown): void => log.error(formatErrorForLog(error));
 
   const sharing = new vscode.EventEmitter<void>();
   const workbench = lazy(async () => {
@@ -91,7 +91,7 @@ export async function activate({
     const opened = openWorkbench({
       log,
       extensionUri,
-      report,
+      logError,
       state: workspaceState,
       globalState,
       storage: globalStorageUri,
@@ -101,20 +101,22 @@ export async function activate({
     });
     subscriptions.push(
       opened,
-      overrideSaveAs((uri) => opened.run('saveAs', [uri]), report),
+      overrideSaveAs((uri) => opened.run('saveAs', [uri]), logError),
     );
     onDeactivate = () => opened.shutDown();
     return opened;
   });
-  const language = lazy(async () => {
-    const made = await workbench();
+  const loadLanguageFeatures = lazy(async () => {
+    const loaded = await workbench();
     await nextTurn();
-    const { registerLanguage } = await import(/* webpackChunkName: "language" */ './language.js');
+    const { registerLanguageFeatures } = await import(
+      /* webpackChunkName: "language" */ './language.js'
+    );
     await nextTurn();
-    subscriptions.push(registerLanguage(made));
+    subscriptions.push(registerLanguageFeatures(loaded));
   });
 
-  const clientLogs = lazy(async () => {
+  const loadClientLogs = lazy(async () => {
     await nextTurn();
     const { registerClientLanguage } = await import(
       /* webpackChunkName: "client" */ './editor/client/clientLanguage.js'
@@ -123,31 +125,31 @@ export async function activate({
       /* webpackChunkName: "client" */ '../sources/clientSetup.js'
     );
     const clusters = async () => listClusters((await workbench()).connections);
-    subscriptions.push(registerClientLanguage({ clusters, isUnwritable }, report));
+    subscriptions.push(registerClientLanguage({ clusters, isUnwritable }, logError));
   });
 
   const enabled = new ConfigValue('detectLogFiles', true);
-  const withEvents = new EventDocuments(enabled, async (piece) => {
+  const foreignHover = new ForeignDocumentHover(enabled, async (piece) => {
     const { locale } = await workbench();
-    const { embeddedHover } = await import(
+    const { buildEmbeddedHover } = await import(
       /* webpackChunkName: "language" */ './editor/embeddedHover.js'
     );
-    return embeddedHover(piece, locale);
+    return buildEmbeddedHover(piece, locale);
   });
-  const colours = lazy(async () => {
+  const loadColours = lazy(async () => {
     await workbench(); // loads the shared code over several turns
     const { EmbeddedColours } = await import(
       /* webpackChunkName: "language" */ './editor/embeddedColours.js'
     );
-    const made = new EmbeddedColours();
-    subscriptions.push(made);
-    return made;
+    const loaded = new EmbeddedColours();
+    subscriptions.push(loaded);
+    return loaded;
   });
-  const onEvents = (uri: vscode.Uri): void => withEvents.add(uri);
+  const onEvents = (uri: vscode.Uri): void => foreignHover.add(uri);
 
   const loadFor = (languages: vscode.DocumentSelector, load: () => Promise<void>) =>
     onEachDocument((document) => {
-      if (vscode.languages.match(languages, document) > 0) load().catch(report);
+      if (vscode.languages.match(languages, document) > 0) load().catch(logError);
     });
   const tree = new LazyTree(async () => (await workbench()).tree);
   const view = vscode.window.createTreeView('cloudhsm.clusters', {
@@ -158,25 +160,29 @@ export async function activate({
     log,
     tree,
     view,
-    view.onDidChangeSelection(({ selection }) => void tree.select(selection[0]).catch(report)),
-    view.onDidExpandElement(({ element }) => void tree.expanded(element, true).catch(report)),
-    view.onDidCollapseElement(({ element }) => void tree.expanded(element, false).catch(report)),
+    view.onDidChangeSelection(({ selection }) => void tree.select(selection[0]).catch(logError)),
+    view.onDidExpandElement(
+      ({ element }) => void tree.trackExpansion(element, true).catch(logError),
+    ),
+    view.onDidCollapseElement(
+      ({ element }) => void tree.trackExpansion(element, false).catch(logError),
+    ),
     loadFor(
       [auditLanguage, decodedLanguage, trailLanguage, insightsLanguage, resultLanguage],
-      language,
+      loadLanguageFeatures,
     ),
-    loadFor([clientLanguage, clientConfiguration], clientLogs),
-    new LanguageDetection({ enabled, state: workspaceState, onEvents, report }),
+    loadFor([clientLanguage, clientConfiguration], loadClientLogs),
+    new LanguageDetection({ enabled, state: workspaceState, onEvents, logError }),
   );
 
   await secondTurn;
   /** @param readonlyMessage the read-only message; defaults to VS Code's own */
-  const files = (
+  const registerFiles = (
     scheme: string,
-    of: (workbench: Workbench) => FileContents,
+    sourceOf: (workbench: Workbench) => VirtualFileSource,
     readonlyMessage?: string,
   ): vscode.Disposable => {
-    const provider = new ReadonlyFiles(scheme, async () => of(await workbench()), report);
+    const provider = new ReadonlyFiles(scheme, async () => sourceOf(await workbench()), logError);
     return vscode.Disposable.from(
       provider,
       vscode.workspace.registerFileSystemProvider(scheme, provider, {
@@ -185,39 +191,39 @@ export async function activate({
     );
   };
   subscriptions.push(
-    files(
+    registerFiles(
       streamScheme,
-      (made) => made.streams,
+      (loaded) => loaded.streams,
       vscode.l10n.t('A log stream is shown as it is stored. Save As makes a copy.'),
     ),
-    files(
+    registerFiles(
       decodedScheme,
-      (made) => made.decoded,
+      (loaded) => loaded.decoded,
       vscode.l10n.t('A decoded view follows its log. Save As makes a copy.'),
     ),
-    files(
+    registerFiles(
       trailScheme,
-      (made) => made.trail,
+      (loaded) => loaded.trail,
       vscode.l10n.t('CloudTrail events are shown as they were recorded. Save As makes a copy.'),
     ),
-    files(tailScheme, (made) => made.decoded),
-    files(noLogsScheme, (made) => made.noLogs),
-    files(rangeScheme, (made) => made.released),
-    files(searchScheme, (made) => made.released),
-    files(
+    registerFiles(tailScheme, (loaded) => loaded.decoded),
+    registerFiles(noLogsScheme, (loaded) => loaded.noLogs),
+    registerFiles(rangeScheme, (loaded) => loaded.legacyDocuments),
+    registerFiles(searchScheme, (loaded) => loaded.legacyDocuments),
+    registerFiles(
       resultScheme,
-      (made) => made.results,
+      (loaded) => loaded.results,
       vscode.l10n.t('A query result is read-only. Save As makes a copy.'),
     ),
-    withEvents.register(),
-    watchVisibleEvents(enabled, colours, report),
+    foreignHover.register(),
+    watchVisibleEvents(enabled, loadColours, logError),
     watchLargeTabs(async (uri, head) => {
       if (enabled.valueFor(uri) || uri.path.endsWith('.hsmaudit'))
         await (await workbench()).run('offerExplorer', [uri, head, onEvents]);
-    }, report),
+    }, logError),
     sharing,
     registerServers(workspaceState, sharing.event, async () =>
-      (await workbench()).assistants.launches(),
+      (await workbench()).assistants.buildLaunches(),
     ),
   );
 
@@ -242,7 +248,7 @@ export async function activate({
       },
     }),
     vscode.commands.registerCommand(exploreSelected, async () => {
-      const row = await selectedRow(view);
+      const row = await waitForSelectedRow(view);
       return row === undefined
         ? warnOfLostRow()
         : (await workbench()).run('cloudhsm.explore', [row]);

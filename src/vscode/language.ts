@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { ConfigValue } from './configValue';
-import { explores } from './documents/explorerAddress';
+import { explorerIncludes } from './documents/explorerAddress';
 import { rangeScheme, searchScheme } from './documents/schemes';
 import { AuditHover } from './editor/auditHover';
 import { DecodedColours } from './editor/decoded/decodedColours';
@@ -9,9 +9,9 @@ import { DecodedNavigation } from './editor/decoded/decodedNavigation';
 import { DecodedOutline } from './editor/decoded/decodedOutline';
 import { Definitions } from './editor/references/definitions';
 import { withEmbeddedHovers } from './editor/embeddedHover';
-import { EndLenses } from './editor/endLenses';
+import { RawLogLenses } from './editor/endLenses';
 import { markFailures } from './editor/decoded/failureMarks';
-import { Folding } from './editor/symbols/folding';
+import { EventFolding } from './editor/symbols/folding';
 import { Highlights } from './editor/references/highlights';
 import { InlayHints } from './editor/inlayHints';
 import {
@@ -21,10 +21,10 @@ import {
   resultLanguage,
   trailLanguage,
 } from './editor/languages';
-import { Outline, type OutlineChoice } from './editor/symbols/outline';
+import { Outline, type OutlineSettings } from './editor/symbols/outline';
 import { FindingProblems } from './editor/problems/findingProblems';
 import { ProblemFixes } from './editor/problems/problemFixes';
-import { Problems, type Excerpts, type ProblemRules } from './editor/problems/problems';
+import { CheckProblems, type Excerpts, type ProblemRules } from './editor/problems/problems';
 import { References } from './editor/references/references';
 import { SelectionStatus } from './editor/statusBar/selectionStatus';
 import { colourLegend, ViewportColours } from './editor/viewportColours';
@@ -38,12 +38,12 @@ import { DocumentLabels } from './documents/documentLabels';
 import type { LabelSource } from './editor/reading/labelSource';
 
 /** Registers the language features. Loaded when the first log or query opens. */
-export function registerLanguage(workbench: Workbench): vscode.Disposable {
+export function registerLanguageFeatures(workbench: Workbench): vscode.Disposable {
   const { decoded, locale } = workbench;
   const viewOf = (uri: vscode.Uri) => decoded.get(uri);
   const navigation = new DecodedNavigation(viewOf, (uri, log) => decoded.logsOf(uri)[log]?.source);
   return vscode.Disposable.from(
-    registerReading(workbench),
+    registerRawLogFeatures(workbench),
     registerProblems(workbench),
     registerTrail(workbench),
     registerQueries(workbench),
@@ -57,25 +57,25 @@ export function registerLanguage(workbench: Workbench): vscode.Disposable {
       colourLegend,
     ),
     markFailures(viewOf),
-    new SelectionStatus(workbench.audit, viewOf, workbench.report),
+    new SelectionStatus(workbench.audit, viewOf, workbench.logError),
   );
 }
 
 /** Reading and navigation features for audit logs. */
-function registerReading(workbench: Workbench): vscode.Disposable {
-  const { audit, decoded, locale, logListings, logs, report, streams } = workbench;
-  const labels = new DocumentLabels(logListings, (uri) => logs.nameOf(uri), report);
+function registerRawLogFeatures(workbench: Workbench): vscode.Disposable {
+  const { audit, decoded, locale, logListings, logs, logError, streams } = workbench;
+  const labels = new DocumentLabels(logListings, (uri) => logs.nameOf(uri), logError);
   const { languages } = vscode;
   const hintSetting = new ConfigValue<'on' | 'off'>('inlayHints', 'on');
   const hints = new InlayHints(audit, hintSetting, labels);
-  const lenses = new EndLenses((uri) => streams.get(uri), streams.onDidChange);
+  const lenses = new RawLogLenses((uri) => streams.get(uri), streams.onDidChange);
   const hover = withEmbeddedHovers(new AuditHover(audit, locale, labels), locale);
   const colours = new ViewportColours(audit);
   return vscode.Disposable.from(
     labels,
     languages.registerHoverProvider(auditLanguage, hover),
     registerOutline(audit, labels),
-    languages.registerFoldingRangeProvider(auditLanguage, new Folding(audit)),
+    languages.registerFoldingRangeProvider(auditLanguage, new EventFolding(audit)),
     languages.registerDefinitionProvider(auditLanguage, new Definitions(audit, decoded)),
     languages.registerReferenceProvider(auditLanguage, new References(audit, decoded)),
     languages.registerDocumentHighlightProvider(auditLanguage, new Highlights(audit)),
@@ -88,8 +88,8 @@ function registerReading(workbench: Workbench): vscode.Disposable {
 
 /** Re-registers when a setting or a label changes: only that or an edit makes VS Code refresh an outline. */
 function registerOutline(audit: Workbench['audit'], labels: LabelSource): vscode.Disposable {
-  const groups = new ConfigValue<OutlineChoice['groups']>('outline.groups', 'day');
-  const events = new ConfigValue<OutlineChoice['events']>('outline.events', 'auto');
+  const groups = new ConfigValue<OutlineSettings['groups']>('outline.groups', 'day');
+  const events = new ConfigValue<OutlineSettings['events']>('outline.events', 'auto');
   const outline = new Outline(
     audit,
     () => ({ groups: groups.value, events: events.value }),
@@ -148,7 +148,7 @@ function registerProblems({
   hiddenProblems,
   logListings,
   logs,
-  report,
+  logError,
   streams,
   teamRules,
 }: Workbench): vscode.Disposable {
@@ -165,19 +165,19 @@ function registerProblems({
       ),
   };
   const excerpts = excerptsIn(streams);
-  const checks = new Problems(audit, decoded, rules, excerpts, report);
+  const checks = new CheckProblems(audit, decoded, rules, excerpts, logError);
   const nameOf = (uri: vscode.Uri) => logs.nameOf(uri);
   return vscode.Disposable.from(
     checks,
     new FindingProblems({
       checks,
       views: decoded,
-      explores,
+      explores: explorerIncludes,
       excerpts,
       rules: teamRules,
       listings: logListings,
       nameOf,
-      report,
+      logError,
     }),
     vscode.languages.registerCodeActionsProvider(auditLanguage, new ProblemFixes(fetched, audit), {
       providedCodeActionKinds: [vscode.CodeActionKind.QuickFix],

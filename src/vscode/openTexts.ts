@@ -9,7 +9,7 @@ export function allTabs(): readonly vscode.Tab[] {
 }
 
 /** The URIs of the text tabs, whether or not VS Code has a document for them. */
-export function textUris(tabs = allTabs()): readonly vscode.Uri[] {
+export function textTabUris(tabs = allTabs()): readonly vscode.Uri[] {
   return tabs.flatMap(({ input }) => (input instanceof vscode.TabInputText ? input.uri : []));
 }
 
@@ -19,7 +19,7 @@ export function activeTabUri(): vscode.Uri | undefined {
   return input instanceof vscode.TabInputText ? input.uri : undefined;
 }
 
-export function openDocument(uri: vscode.Uri): vscode.TextDocument | undefined {
+export function findOpenDocument(uri: vscode.Uri): vscode.TextDocument | undefined {
   return vscode.workspace.textDocuments.find((open) => !open.isClosed && sameUri(open.uri, uri));
 }
 
@@ -29,9 +29,11 @@ export function rangeBetween(document: vscode.TextDocument, from: number, to: nu
 }
 
 /** Calls back for each document that is open now, opens later or changes its language. */
-export function onEachDocument(look: (document: vscode.TextDocument) => void): vscode.Disposable {
-  const subscription = vscode.workspace.onDidOpenTextDocument(look);
-  for (const document of vscode.workspace.textDocuments) look(document);
+export function onEachDocument(
+  listener: (document: vscode.TextDocument) => void,
+): vscode.Disposable {
+  const subscription = vscode.workspace.onDidOpenTextDocument(listener);
+  for (const document of vscode.workspace.textDocuments) listener(document);
   return subscription;
 }
 

@@ -12,7 +12,7 @@ export function expectEchoes(panel: vscode.WebviewPanel): vscode.Disposable {
 }
 
 /** Waits until the window, and the active page if it echoes, have handled all earlier messages. */
-export function echo(): Thenable<unknown> {
+export function waitForEcho(): Thenable<unknown> {
   const webview = [...panels].find(({ active }) => active)?.webview;
   if (webview === undefined) return vscode.commands.executeCommand('noop');
   const echoed = waitFor(webview.onDidReceiveMessage, maxEchoMs, ({ type }) => type === 'echo');

@@ -2,7 +2,7 @@
 
 /* oxlint-disable no-restricted-properties -- this is the only place that opens prompts */
 import * as vscode from 'vscode';
-import { echo } from './pageEcho';
+import { waitForEcho } from './pageEcho';
 
 type PickOptions = Omit<vscode.QuickPickOptions, 'ignoreFocusOut' | 'canPickMany'>;
 
@@ -10,12 +10,12 @@ type PickOptions = Omit<vscode.QuickPickOptions, 'ignoreFocusOut' | 'canPickMany
 const refocusMs = 50;
 
 /** Opens a prompt or dialog after VS Code has refocused the active webview, which would otherwise steal its focus. */
-export async function withKeyboard<Answer>(open: () => Answer | Thenable<Answer>): Promise<Answer> {
+export async function withFocus<Answer>(open: () => Answer | Thenable<Answer>): Promise<Answer> {
   const input = vscode.window.tabGroups.activeTabGroup.activeTab?.input;
   if (input instanceof vscode.TabInputCustom || input instanceof vscode.TabInputWebview) {
-    await echo(); // the previous prompt has closed
+    await waitForEcho(); // the previous prompt has closed
     await new Promise((resolve) => setTimeout(resolve, refocusMs));
-    await echo();
+    await waitForEcho();
   }
   return open();
 }
@@ -25,9 +25,7 @@ export function pickItem<Item extends vscode.QuickPickItem>(
   items: readonly Item[] | Thenable<readonly Item[]>,
   options: PickOptions,
 ): Thenable<Item | undefined> {
-  return withKeyboard(() =>
-    vscode.window.showQuickPick(items, { ...options, ignoreFocusOut: true }),
-  );
+  return withFocus(() => vscode.window.showQuickPick(items, { ...options, ignoreFocusOut: true }));
 }
 
 /** Undefined on Escape. */
@@ -35,7 +33,7 @@ export function pickItems<Item extends vscode.QuickPickItem>(
   items: readonly Item[],
   title: string,
 ): Thenable<Item[] | undefined> {
-  return withKeyboard(() =>
+  return withFocus(() =>
     vscode.window.showQuickPick(items, { title, canPickMany: true, ignoreFocusOut: true }),
   );
 }
@@ -44,7 +42,7 @@ export function pickItems<Item extends vscode.QuickPickItem>(
 export function askText(
   options: Omit<vscode.InputBoxOptions, 'ignoreFocusOut'>,
 ): Thenable<string | undefined> {
-  return withKeyboard(() => vscode.window.showInputBox({ ...options, ignoreFocusOut: true }));
+  return withFocus(() => vscode.window.showInputBox({ ...options, ignoreFocusOut: true }));
 }
 
 /** Like `askText`, for a text that must not be blank. */
@@ -61,7 +59,7 @@ export function askForAnswer(
   });
 }
 
-/** Creates a quick pick whose items can change. The caller shows it through `withKeyboard`, and disposes it. */
+/** Creates a quick pick whose items can change. The caller shows it through `withFocus`, and disposes it. */
 export function createPick<Item extends vscode.QuickPickItem>(
   title: string,
 ): vscode.QuickPick<Item> {
@@ -74,7 +72,7 @@ export function createPick<Item extends vscode.QuickPickItem>(
 
 /** Shows the dialog for opening files or folders. Empty on Cancel. */
 export async function pickFiles(options: vscode.OpenDialogOptions): Promise<readonly vscode.Uri[]> {
-  return (await withKeyboard(() => vscode.window.showOpenDialog(options))) ?? [];
+  return (await withFocus(() => vscode.window.showOpenDialog(options))) ?? [];
 }
 
 /** Asks in a modal dialog. False on Cancel or Escape. */

@@ -12,7 +12,7 @@ const command = 'workbench.action.files.saveAs';
  */
 export function overrideSaveAs(
   save: (uri: vscode.Uri) => Promise<unknown>,
-  report: (error: unknown) => void,
+  logError: (error: unknown) => void,
 ): vscode.Disposable {
   let override: vscode.Disposable | undefined;
   const release = (): void => {
@@ -32,7 +32,7 @@ export function overrideSaveAs(
       if (activeOwnUri() === undefined) release();
       else override ??= vscode.commands.registerCommand(command, run);
     } catch (error) {
-      report(error); // another extension has replaced it
+      logError(error); // another extension has replaced it
     }
   };
   update();

@@ -1,10 +1,10 @@
 import * as vscode from 'vscode';
-import { ReadingTurns } from '../answers/reading/readingTurns';
+import { LoadQueue } from '../answers/reading/readingTurns';
 import { chosenColumns } from '../log/export/decodedColumns';
 import { Locale } from '../log/time/moments';
 import { Assistants } from './assistants';
 import { askForMfaCode, showSignInWarning } from './commands/credentialPrompts';
-import type { Command, Context } from './commands/context';
+import type { CommandHandler, CommandContext } from './commands/context';
 import { TeamRules, defaultRulesFile } from './commands/record/teamRules';
 import { withErrorReporting } from './commands/errorReporting';
 import { ConfigValue } from './configValue';
@@ -15,11 +15,11 @@ import { LegacyDocuments } from './documents/asText/legacyDocuments';
 import { SourceLogs } from './documents/asText/sourceLogs';
 import { mergedName } from './documents/files/tabName';
 import { exploreSelected, explorerScheme } from './documents/schemes';
-import { storageKeyOf, streamArn } from './documents/streams/streamAddress';
+import { storageKeyOf, findStreamArn } from './documents/streams/streamAddress';
 import { StreamDocuments, type FindSource } from './documents/streams/streamDocuments';
-import { ShownStreams } from './documents/streams/streamStore';
-import { noLogsDocuments } from './documents/cluster/noLogsDocuments';
-import { trailDocuments } from './documents/cluster/trailDocuments';
+import { LoadedExtents } from './documents/streams/streamStore';
+import { createNoLogsDocuments } from './documents/cluster/noLogsDocuments';
+import { createTrailDocuments } from './documents/cluster/trailDocuments';
 import { AuditDocuments } from './editor/reading/auditDocuments';
 import { editorProxy } from './editorProxy';
 import type { ExplorerEditors } from './explorer/explorerEditors';
@@ -35,7 +35,7 @@ import { TreeTimeFormat } from './sidebar/itemText';
 import { systemClock } from '../sources/clock';
 import { CloudWatchSource } from '../sources/cloudwatch/cloudWatchSource';
 import { MfaSessions } from '../sources/cloudwatch/mfaSessions';
-import { profiles } from '../sources/cloudwatch/profiles';
+import { listProfiles } from '../sources/cloudwatch/profiles';
 import { RequestRates } from '../sources/cloudwatch/calls/requestRates';
 import { storageKey } from '../sources/connections/connection';
 import { Connections } from '../sources/connections/connections';
@@ -53,7 +53,7 @@ const shutdownTimeoutMs = 4000;
 export interface WorkbenchHost {
   readonly log: vscode.LogOutputChannel;
   readonly extensionUri: vscode.Uri;
-  readonly report: (error: unknown) => void;
+  readonly logError: (error: unknown) => void;
   readonly version: string;
   /** The extension's id, which links name. */
   readonly id: string;
@@ -67,10 +67,10 @@ export interface WorkbenchHost {
 }
 
 /** The window's state: connections, streams, decoded views and the tree. */
-export interface Workbench extends Context {
+export interface Workbench extends CommandContext {
   readonly locale: Locale;
   readonly logListings: LogListings;
-  readonly report: (error: unknown) => void;
+  readonly logError: (error: unknown) => void;
   /** Runs a handler of `commandTable.ts` and shows any error. */
   run(id: HandlerId, args: readonly unknown[]): Promise<unknown>;
   /** Stops running queries, which AWS would keep charging for. */
@@ -80,7 +80,7 @@ export interface Workbench extends Context {
 
 /** Called on first use of the sidebar, a virtual file, a command or an audit log. */
 export function openWorkbench(host: WorkbenchHost): Workbench {
-  const { log, report, state, globalState, storage, extensionUri, version } = host;
+  const { log, logError, state, globalState, storage, extensionUri, version } = host;
   log.info(vscode.l10n.t('CloudHSM Log Explorer {0}. Warnings and errors appear here.', version));
   const audit = new AuditDocuments(openSavedText);
   const hiddenProblems = new HiddenProblems(state, storageKeyOf);
@@ -88,7 +88,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
   const listings = new AddedListings(globalState);
   const knownListings = new KnownListings(listings);
   const clock = (): number => Date.now();
-  const sample = new ConfigValue('showSample', true);
+  const showSample = new ConfigValue('showSample', true);
   let renewals = 0;
   const mfa = new MfaSessions(askForMfaCode, { warn: showSignInWarning });
   const clientOptions = {
@@ -109,17 +109,17 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     return sourceOf(name);
   };
   const sizeLimit = new ConfigValue('storage.limit', 1000);
-  const spool = lazy(async () => {
-    const { openSpool } = await import(
+  const cache = lazy(async () => {
+    const { openDiskCaches } = await import(
       /* webpackChunkName: "fetch" */ '../sources/fetch/openSpool.js'
     );
     // The desktop uses another scheme, for which `fsPath` drops the server of a network share.
     const folder = storage.with({ scheme: 'file' }).fsPath;
-    return openSpool(folder, () => Math.max(1, sizeLimit.value) * 1_000_000);
+    return openDiskCaches(folder, () => Math.max(1, sizeLimit.value) * 1_000_000);
   });
-  const placeOf = (name: string): string => storageKey(connections.byName(name), version);
-  const keyOf = (name: string, { cluster, name: stream }: StreamName): readonly string[] => [
-    placeOf(name),
+  const cacheKeyFor = (name: string): string => storageKey(connections.byName(name), version);
+  const streamKeyFor = (name: string, { cluster, name: stream }: StreamName): readonly string[] => [
+    cacheKeyFor(name),
     cluster.logGroup,
     stream,
   ];
@@ -127,14 +127,14 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     promptingSourceOf,
     {
       read: async (name, options) =>
-        (await spool()).ranges.read({ ...options, key: keyOf(name, options.stream) }),
-      keep: (name, page) => {
-        const key = keyOf(name, page.stream);
-        spool()
+        (await cache()).ranges.read({ ...options, key: streamKeyFor(name, options.stream) }),
+      cachePage: (name, page) => {
+        const key = streamKeyFor(name, page.stream);
+        cache()
           .then(({ ranges }) => ranges.keep({ ...page, key }))
-          .catch(report);
+          .catch(logError);
       },
-      shown: new ShownStreams(state, report),
+      extents: new LoadedExtents(state, logError),
     },
     clock,
   );
@@ -148,7 +148,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
   const logs = new SourceLogs(
     streams,
     (document) => audit.read(document),
-    async (source) => (await released.read(source))?.missing,
+    async (source) => (await legacyDocuments.read(source))?.missing,
   );
   const tailLimit = new ConfigValue<number>('tail.maxEvents', 10_000);
   const explored: ExploredSources = {
@@ -161,8 +161,8 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     async () =>
       (
         await import(/* webpackChunkName: "sample" */ '../sources/sample/sampleFiles.js')
-      ).readListings(),
-    report,
+      ).readSampleListings(),
+    logError,
   );
   const decoded = new DecodedDocuments(
     streams,
@@ -170,31 +170,31 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     explored,
     columns,
     clock,
-    report,
+    logError,
     logListings,
   );
-  const trail = trailDocuments(promptingSourceOf, clock);
-  const noLogs = noLogsDocuments(sourceOf, (name) => connections.byName(name), clock);
-  const released = new LegacyDocuments(
+  const trail = createTrailDocuments(promptingSourceOf, clock);
+  const noLogs = createNoLogsDocuments(sourceOf, (name) => connections.byName(name), clock);
+  const legacyDocuments = new LegacyDocuments(
     sourceOf,
     async ({ connection, key, stream, range }) =>
-      (await spool()).searches.found([placeOf(connection), key], stream, range),
+      (await cache()).searches.load([cacheKeyFor(connection), key], stream, range),
     systemClock,
-    report,
+    logError,
   );
   const queries = new QueryDocuments(sourceOf, clock);
   const results = new ResultDocuments(
-    async () => (await spool()).tables,
+    async () => (await cache()).tables,
     vscode.env.language,
     () => crypto.randomUUID(),
-    report,
+    logError,
   );
   const askAbove = new ConfigValue('insights.askAbove', 10);
   const tree = new ClusterTree(
     connections,
-    sample,
+    showSample,
     { command: exploreSelected, title: vscode.l10n.t('Explore') },
-    report,
+    logError,
     new TreeTimeFormat(clock, vscode.env.language),
     new Favourites(globalState),
   );
@@ -208,7 +208,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     const { HealthViews } = await import(
       /* webpackChunkName: "clusterHealth" */ './health/healthViews.js'
     );
-    const views = new HealthViews(extensionUri, promptingSourceOf, report);
+    const views = new HealthViews(extensionUri, promptingSourceOf, logError);
     subscriptions.push(views);
     return views;
   });
@@ -224,9 +224,12 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
       extensionUri,
       sourceOf,
       readGroup: async (name, options) =>
-        (await spool()).ranges.group({ ...options, alias: (stream) => keyOf(name, stream) }),
+        (await cache()).ranges.openGroup({
+          ...options,
+          alias: (stream) => streamKeyFor(name, stream),
+        }),
       onUserAction: () => mfa.allowPrompts(),
-      turns: new ReadingTurns(),
+      turns: new LoadQueue(),
       documents: logs,
       streams,
       globalState,
@@ -243,7 +246,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
         const region = connections.byName(connection)?.region ?? '';
         return writeLink(base, { connection, region, logGroup, search, event });
       },
-      report,
+      logError,
     }));
   });
   const subscriptions: { dispose(): unknown }[] = [
@@ -265,21 +268,21 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
       host.onSharingChanged();
     }),
     teamRules.onDidChange(host.onSharingChanged),
-    sample.onDidChange(() => tree.connectionsChanged()),
+    showSample.onDidChange(() => tree.connectionsChanged()),
     // The user may have signed in or reconnected in another program.
     vscode.window.onDidChangeWindowState(({ focused, active }) => {
       if (!focused || !active) return;
       tree
         .retryFailed(({ remedy, nature }) => remedy === 'signIn' || nature === 'passing')
-        .catch(report);
+        .catch(logError);
     }),
   ];
   const queryRuns = new QueryRuns();
   /** Cached, because a command may keep state between runs. */
-  const made = new Map<HandlerId, Command>();
+  const handlers = new Map<HandlerId, CommandHandler>();
   const workbench: Workbench = {
     connections,
-    sample,
+    showSample,
     tree,
     streams,
     trail,
@@ -291,40 +294,41 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     prefersText: () => associations.value[`${explorerScheme}:/**`] === 'default',
     decoded,
     logs,
-    released,
+    legacyDocuments,
     queries,
     queryRuns,
     results,
-    askAbove: () => askAbove.value * 1e9,
-    arnOf: (address, signal) => streamArn(connections.source(address.connection), address, signal),
+    askAboveBytes: () => askAbove.value * 1e9,
+    arnOf: (address, signal) =>
+      findStreamArn(connections.source(address.connection), address, signal),
     clock,
     version,
     extensionUri,
     audit,
     hiddenProblems,
     teamRules,
-    memory: globalState,
+    globalState,
     assistants: new Assistants(host, connections, teamRules),
     listings,
     logListings,
     largeLogs,
     log,
-    profiles,
+    profiles: listProfiles,
     clientOptions,
     renewCredentials: () => renewals++,
     locale: new Locale(clock, vscode.env.language),
-    report,
+    logError,
     run: async (id, args) => {
-      const factory = (await commandTable()).commands[id];
-      const command = getOrAdd(made, id, () => factory(workbench));
+      const factory = (await loadCommandTable()).commandHandlers[id];
+      const command = getOrAdd(handlers, id, () => factory(workbench));
       const attempt = () => {
         mfa.allowPrompts();
         return command(...(args as never[]));
       };
       // An export goes on even if its tab is closed or reloaded meanwhile.
-      const release = openExplorers?.active?.document.explored.reading.soFar.hold?.();
+      const release = openExplorers?.active?.document.source.loading.loaded.hold?.();
       try {
-        return await withErrorReporting(attempt, report)();
+        return await withErrorReporting(attempt, logError)();
       } finally {
         release?.();
       }
@@ -336,7 +340,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
 }
 
 /** A separate bundle: opening a log rarely runs a command. */
-const commandTable = lazy(
+const loadCommandTable = lazy(
   () => import(/* webpackChunkName: "commands" */ './commands/commandTable.js'),
 );
 

@@ -4,20 +4,20 @@ export function element<Tag extends keyof HTMLElementTagNameMap>(
   attributes: Readonly<Record<string, string>> = {},
   ...children: readonly (Node | string)[]
 ): HTMLElementTagNameMap[Tag] {
-  const made = document.createElement(tag);
-  for (const [name, value] of Object.entries(attributes)) made.setAttribute(name, value);
-  made.append(...children);
-  return made;
+  const node = document.createElement(tag);
+  for (const [name, value] of Object.entries(attributes)) node.setAttribute(name, value);
+  node.append(...children);
+  return node;
 }
 
 export function button(
   content: Node | string,
-  pressed: (event: MouseEvent) => void,
+  onClick: (event: MouseEvent) => void,
   attributes: Readonly<Record<string, string>> = {},
 ): HTMLButtonElement {
-  const made = element('button', { type: 'button', ...attributes }, content);
-  made.addEventListener('click', pressed);
-  return made;
+  const node = element('button', { type: 'button', ...attributes }, content);
+  node.addEventListener('click', onClick);
+  return node;
 }
 
 /** Returns a function that schedules one `paint` for the next frame, however often it is called. */
@@ -74,12 +74,12 @@ export function fillPlaceholders(
 }
 
 /** Formats a count: `1,234`. */
-export function countText(count: number): string {
+export function formatPageCount(count: number): string {
   return count.toLocaleString('en-US');
 }
 
 /** Whether any of these parts has changed. Rendering one again loses focus and any click in progress. */
-export function differs<Whole>(
+export function hasChangedParts<Whole>(
   before: Whole | undefined,
   after: Whole,
   ...parts: readonly (keyof Whole)[]

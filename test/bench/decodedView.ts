@@ -4,7 +4,7 @@
  */
 import { AuditLog } from '../../src/log/table/auditLog';
 import { defaultColumns } from '../../src/log/export/decodedColumns';
-import { decodedSteps } from '../../src/answers/decoded/decodedSteps';
+import { buildDecodedView } from '../../src/answers/decoded/decodedSteps';
 import type { DecodedView } from '../../src/answers/decoded/decodedView';
 import type { NamedLog } from '../../src/answers/namedLog';
 import { searchedBy, type StoredFilter } from '../fixtures/filters';
@@ -20,7 +20,7 @@ const rounds = 3;
 const maxStepMs = 50;
 
 function steps(logs: readonly NamedLog[], filter: StoredFilter = {}, previous?: DecodedView) {
-  return decodedSteps(
+  return buildDecodedView(
     { logs, search: searchedBy(filter), columns: defaultColumns, maxCharacters: Infinity },
     previous,
   );

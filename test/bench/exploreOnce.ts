@@ -1,5 +1,5 @@
 /** Does an explorer's work on a folder, without a window, up to its findings and a search. node exploreOnce.js FOLDER */
-import { exploredLog } from '../../src/answers/explorerModel/exploredLog';
+import { toExploredLog } from '../../src/answers/explorerModel/exploredLog';
 import { ExplorerModel } from '../../src/answers/explorerModel/explorerModel';
 import { FileReading } from '../../src/answers/reading/fileReading';
 import { atOnce } from '../../src/log/slices';
@@ -9,8 +9,8 @@ runBench(async () => {
   const reading = new FileReading(new AbortController().signal, () => undefined);
   await reading.read(process.argv.slice(2));
   const model = new ExplorerModel({ now: Date.now, locale: 'en-GB' });
-  atOnce(model.setLogs(reading.logs.map(exploredLog)));
-  atOnce(model.explain());
+  atOnce(model.setLogs(reading.logs.map(toExploredLog)));
+  atOnce(model.replay());
   atOnce(model.checkRules());
   atOnce(model.search('user:payments_app'));
 });

@@ -6,13 +6,13 @@ import {
   paginateDescribeLogStreams,
   paginateGetLogEvents,
 } from '@aws-sdk/client-cloudwatch-logs';
-import { exploredLog } from '../../src/answers/explorerModel/exploredLog';
+import { toExploredLog } from '../../src/answers/explorerModel/exploredLog';
 import { ExplorerModel } from '../../src/answers/explorerModel/explorerModel';
 import { atOnce } from '../../src/log/slices';
 import { systemClock } from '../../src/sources/clock';
 import type { Cluster } from '../../src/sources/logGroup';
 import type { LogSource } from '../../src/sources/logSource';
-import { diskSpool } from '../../src/sources/spool/spool';
+import { openEventCache } from '../../src/sources/spool/spool';
 import { ClusterTab } from '../fixtures/clusterTab';
 import { labHsm } from '../fixtures/labStreams';
 import { temporaryFolder } from '../host/temporaryFolder';
@@ -37,15 +37,15 @@ export const groupReaders: Readonly<Record<string, GroupReader>> = {
 /** Times a stream's tab until its model has rows: the first ones, or those of the whole cluster. */
 async function inTab(source: LogSource, cluster: Cluster, isFirst: boolean): Promise<Timed> {
   const folder = await temporaryFolder('cloudhsm-bench-spool');
-  const spool = diskSpool(folder.path, () => 1e10);
+  const cache = openEventCache(folder.path, () => 1e10);
   const start = performance.now();
-  const tab = new ClusterTab({ source, cluster, spool, clock: systemClock }, `hsm:"${chosen}"`);
+  const tab = new ClusterTab({ source, cluster, cache, clock: systemClock }, `hsm:"${chosen}"`);
   const shown = new Promise<void>((resolve) => (tab.onChange = resolve));
   const reading = tab.read();
   const model = new ExplorerModel({ now: Date.now, locale: 'en', zone: undefined });
   try {
     await (isFirst ? shown : reading);
-    atOnce(model.setLogs(tab.shown.logs.map(exploredLog), true, tab.shown));
+    atOnce(model.setLogs(tab.shown.logs.map(toExploredLog), true, tab.shown));
     atOnce(model.search(tab.search));
     if (model.overview.lines === 0) throw new Error('The tab has no rows.');
     return { ms: performance.now() - start, events: tab.count() };

@@ -7,14 +7,14 @@ import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { AuditLog } from '../../src/log/table/auditLog';
 import { FetchedStream } from '../../src/vscode/documents/streams/fetchedStream';
-import { type StreamStore, ShownStreams } from '../../src/vscode/documents/streams/streamStore';
+import { type StreamStore, LoadedExtents } from '../../src/vscode/documents/streams/streamStore';
 import { CloudWatchSource } from '../../src/sources/cloudwatch/cloudWatchSource';
 import { systemClock } from '../../src/sources/clock';
 import { RangeFetch } from '../../src/sources/fetch/rangeFetch';
-import { openSpool } from '../../src/sources/fetch/openSpool';
-import { firstEvents } from '../../src/sources/logSource';
-import { Spool } from '../../src/sources/spool/spool';
-import { nodeSpoolFiles } from '../../src/sources/spool/spoolFiles';
+import { openDiskCaches } from '../../src/sources/fetch/openSpool';
+import { firstPageEvents } from '../../src/sources/logSource';
+import { EventCache } from '../../src/sources/spool/spool';
+import { nodeCacheFiles } from '../../src/sources/spool/spoolFiles';
 import { allTime } from '../../src/sources/timeRange';
 import { decodedText } from '../fixtures/decodedText';
 import { type FetchRun, streamOfBench } from './fetchStream';
@@ -23,12 +23,12 @@ import { type FetchRun, streamOfBench } from './fetchStream';
 async function first(source: CloudWatchSource): Promise<number> {
   const folder = mkdtempSync(path.join(tmpdir(), 'cloudhsm-bench-spool-'));
   try {
-    const { ranges } = openSpool(folder, () => 1e10);
+    const { ranges } = openDiskCaches(folder, () => 1e10);
     const kept: Promise<void>[] = [];
     const store: StreamStore = {
       read: () => Promise.reject(new Error('Nothing was shown before.')),
-      keep: (_connection, page) => kept.push(ranges.keep({ ...page, key: ['bench'] })),
-      shown: new ShownStreams({ get: () => undefined, update: () => Promise.resolve() }, fail),
+      cachePage: (_connection, page) => kept.push(ranges.keep({ ...page, key: ['bench'] })),
+      extents: new LoadedExtents({ get: () => undefined, update: () => Promise.resolve() }, fail),
     };
     const { cluster, name } = streamOfBench;
     const address = { connection: 'bench', logGroup: cluster.logGroup, stream: name };
@@ -45,7 +45,7 @@ async function first(source: CloudWatchSource): Promise<number> {
 }
 
 async function request(source: CloudWatchSource): Promise<number> {
-  const options = { direction: 'older', pageEvents: firstEvents } as const;
+  const options = { direction: 'older', pageEvents: firstPageEvents } as const;
   for await (const { events } of source.read(streamOfBench, options)) {
     return events.length;
   }
@@ -57,19 +57,19 @@ async function parallel(source: CloudWatchSource): Promise<number> {
   try {
     let count = 0;
     const newId = (): string => `s${count++}`;
-    const spool = new Spool({
+    const cache = new EventCache({
       folder,
-      files: nodeSpoolFiles,
+      files: nodeCacheFiles,
       clock: systemClock,
       limit: () => 1e10,
       newId,
     });
-    const into = await spool.open(['bench']);
+    const into = await cache.open(['bench']);
     const fetch = new RangeFetch({
       source,
-      streams: [{ stream: streamOfBench, spool: into }],
+      streams: [{ stream: streamOfBench, cache: into }],
       range: allTime,
-      spool,
+      cache,
       clock: systemClock,
       random: () => Math.random(),
     });

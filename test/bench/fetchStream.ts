@@ -1,4 +1,4 @@
-import { clusterAt, type StreamName } from '../../src/sources/logGroup';
+import { clusterFromLogGroup, type StreamName } from '../../src/sources/logGroup';
 import { amount } from './measure';
 
 export const streamOfBench: StreamName = {
@@ -6,8 +6,8 @@ export const streamOfBench: StreamName = {
   name: 'hsm-bench',
 };
 
-export const busyCluster = clusterAt('/aws/cloudhsm/cluster-busy');
-export const labCluster = clusterAt('/aws/cloudhsm/cluster-lab');
+export const busyCluster = clusterFromLogGroup('/aws/cloudhsm/cluster-busy');
+export const labCluster = clusterFromLogGroup('/aws/cloudhsm/cluster-lab');
 export const labStreams = amount(400, 6);
 
 export interface FetchRun {

@@ -6,7 +6,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import type * as vscode from 'vscode';
-import { decodedSteps } from '../../src/answers/decoded/decodedSteps';
+import { buildDecodedView } from '../../src/answers/decoded/decodedSteps';
 import type { NamedLog } from '../../src/answers/namedLog';
 import { defaultColumns } from '../../src/log/export/decodedColumns';
 import { atOnce } from '../../src/log/slices';
@@ -102,7 +102,7 @@ function exported(format: Exports.ExportFormat): TimedTask {
 }
 
 const asText = inEditor((logs) =>
-  atOnce(decodedSteps({ logs, columns: defaultColumns, maxCharacters: Infinity })),
+  atOnce(buildDecodedView({ logs, columns: defaultColumns, maxCharacters: Infinity })),
 );
 
 /** Writes the cluster in each form, and returns a table row for each chosen task. */

@@ -6,11 +6,11 @@
 import { statSync } from 'node:fs';
 import * as path from 'node:path';
 import { metricNames } from '../../src/log/reference/metrics';
-import { healthPage } from '../../src/vscode/health/healthPage';
-import { pageWords } from '../../src/webview/health/pageWords';
+import { buildHealthPage } from '../../src/vscode/health/healthPage';
+import { healthStrings } from '../../src/webview/health/pageWords';
 import type { MetricSeries } from '../../src/sources/clusterHealth/healthSource';
 import { seededRandom } from '../fixtures/sample/random';
-import type { FromPage, Timeline, ToPage } from '../../src/webview/health/messages';
+import type { FromPage, HealthTimeline, ToPage } from '../../src/webview/health/messages';
 import { launchBrowser } from '../host/browser';
 import { openBarePage, type BarePage } from '../host/barePage';
 import { projectRoot } from '../host/projectPaths';
@@ -41,7 +41,7 @@ function monthOfMetrics(): readonly MetricSeries[] {
   );
 }
 
-function manyEvents(count: number): Timeline {
+function manyEvents(count: number): HealthTimeline {
   const random = seededRandom(11);
   const times = Float64Array.from({ length: count }, () =>
     random.integer(range.from, range.to - 1),
@@ -61,7 +61,7 @@ function manyEvents(count: number): Timeline {
 
 /** The time from receiving the metrics to having drawn them, measured in the page. */
 async function drawMs(view: BarePage<ToPage, FromPage>): Promise<number> {
-  const page = healthPage({
+  const page = buildHealthPage({
     title: 'cluster',
     summary: { level: 'tick', sentence: '1 HSM is healthy.', caveat: '' },
     span: 'month',
@@ -101,7 +101,7 @@ async function main(): Promise<void> {
     const view = await openBarePage<ToPage, FromPage>(browser, script, {
       size: { width: 1400, height: 900 },
     });
-    await view.send({ type: 'words', words: pageWords() });
+    await view.send({ type: 'words', words: healthStrings() });
     const draws: number[] = [];
     for (let round = -1; round < rounds; round++) {
       const ms = await drawMs(view);

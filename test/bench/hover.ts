@@ -85,7 +85,7 @@ function hoverBench(): void {
     Array.from({ length: certificates }, (_, index) => `${certificateEvent(now + index)}\n`).join(
       '',
     );
-  const firstLook = (): AuditLog => new modules.documents().log(openDocument(text));
+  const firstLook = (): AuditLog => new modules.documents().readSync(openDocument(text));
   const log = firstLook();
   if (log.length !== events) throw new Error(`The index has ${log.length} events, not ${events}.`);
   const first = mediansInTurn(
@@ -95,11 +95,11 @@ function hoverBench(): void {
 
   const document = openDocument(text);
   const documents = new modules.documents();
-  documents.log(document);
+  documents.readSync(document);
   const reader = new Locale(() => now, 'en', 'America/New_York');
   const hover = new modules.hover(documents, reader);
   const hoverAt = (position: vscode.Position): unknown =>
-    hover.hoverIn(documents.log(document), document, position);
+    hover.hoverIn(documents.readSync(document), document, position);
   const kinds = [...fieldPlaces(log)].map(([name, offsets]) => ({
     name,
     positions: offsets.map((offset) => document.positionAt(offset)),

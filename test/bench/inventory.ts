@@ -20,7 +20,7 @@ function inventoryBench(): void {
   const model = listedExplorer(recordLogs(cluster.events), { 'keys.json': keyList(listed) });
   const view = new InventoryModel('keys', model);
   const show = (column?: string): void => {
-    view.show(column === undefined ? undefined : { column, isDown: false });
+    view.buildView(column === undefined ? undefined : { column, isDown: false });
     view.lines(0, screen);
   };
   const built = milliseconds(() => atOnce(view.build())) + milliseconds(show);

@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { ClusterRecord } from '../../src/cluster/record/clusterRecord';
-import { stateAt } from '../../src/cluster/record/clusterState';
+import { buildClusterState } from '../../src/cluster/record/clusterState';
 import type { RecordLog } from '../../src/cluster/record/recordLog';
 import { AuditLog } from '../../src/log/table/auditLog';
 import { smallCluster, work } from '../fixtures/cluster/clusterStory';
@@ -43,7 +43,7 @@ function clusterTexts(): ReadonlyMap<string, string> {
 
 /** The longest replay step. A hover waits at most this plus one time slice. */
 function longestStep(logs: readonly RecordLog[]): number {
-  const steps = ClusterRecord.inSteps(logs);
+  const steps = ClusterRecord.buildInSteps(logs);
   let longest = 0;
   for (;;) {
     const results: IteratorResult<unknown>[] = [];
@@ -73,12 +73,12 @@ function recordBench(): void {
         replay: timed(() => new ClusterRecord(logs)),
         who: timed(() => {
           for (const [log, { table }] of logs.entries()) {
-            for (let row = 0; row < table.length; row++) record.by(log, row);
+            for (let row = 0; row < table.length; row++) record.senderAt(log, row);
           }
         }),
         awk: () =>
           runProcess('sh', ['-c', `awk '${awkWho}' ${files.join(' ')} | tail -1`])?.ms ?? NaN,
-        state: timed(() => stateAt(record, (record.first + record.last) / 2)),
+        state: timed(() => buildClusterState(record, (record.first + record.last) / 2)),
         step: () => longestStep(logs),
       },
       rounds,

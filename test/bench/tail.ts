@@ -3,7 +3,7 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import type { LogSource } from '../../src/sources/logSource';
 import type { StoredEvent } from '../../src/sources/logGroup';
-import { tail } from '../../src/sources/tail/tail';
+import { tailEvents } from '../../src/sources/tail/tail';
 import { VirtualClock } from '../fixtures/virtualClock';
 import { auditEvents } from './fixtures/auditLog';
 import { amount } from './measure';
@@ -75,7 +75,14 @@ async function soak(): Promise<void> {
   const { signal } = stopping;
   const source = endlessSource(clock);
   const streams = ['hsm-a'];
-  for await (const batch of tail({ source, cluster, streams, since: () => start, clock, signal })) {
+  for await (const batch of tailEvents({
+    source,
+    cluster,
+    streams,
+    since: () => start,
+    clock,
+    signal,
+  })) {
     given += batch.length;
     const minutes = Math.floor((clock.now() - start) / 60_000);
     if (minutes >= 10 * (heaps.length + 1)) heaps.push(usedHeap());

@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
-import { commands } from '../../src/vscode/commands/commandTable';
+import { commandHandlers } from '../../src/vscode/commands/commandTable';
 import { projectRoot } from '../host/projectPaths';
 import { activated, opened } from './openDocuments';
 
@@ -47,7 +47,7 @@ describe('the extension', () => {
       (command) => command.startsWith('cloudhsm.') && !command.startsWith('cloudhsm.clusters.'),
     );
     assert.deepEqual(own.sort(), contributed.sort());
-    const handled = Object.keys(commands).filter((id) => id.startsWith('cloudhsm.'));
+    const handled = Object.keys(commandHandlers).filter((id) => id.startsWith('cloudhsm.'));
     assert.deepEqual(handled.sort(), contributed);
   });
 
@@ -55,7 +55,7 @@ describe('the extension', () => {
     const file = path.join(projectRoot, 'test/fixtures/released/commands.json');
     const released = JSON.parse(readFileSync(file, 'utf8')) as readonly string[];
     assert.deepEqual(
-      released.filter((id) => !(id in commands)),
+      released.filter((id) => !(id in commandHandlers)),
       [],
     );
   });

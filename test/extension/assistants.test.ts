@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import * as vscode from 'vscode';
 import { Assistants } from '../../src/vscode/assistants';
-import type { Context } from '../../src/vscode/commands/context';
+import type { CommandContext } from '../../src/vscode/commands/context';
 import {
   shareWithAssistants,
   usesRegisteredServers,
@@ -48,7 +48,7 @@ describe('logs that are shared with assistants', () => {
 
   it('are served with their connection and rules, unless the connection is gone', async () => {
     const logGroup = '/aws/cloudhsm/cluster-sampledemo2';
-    const launches = await assistants.launches([
+    const launches = await assistants.buildLaunches([
       { label: 'file', paths: [(await file('shared.log', auditText())).fsPath] },
       { label: 'gone', connection: 'gone', logGroup },
       { label: 'cluster', connection: sampleConnection, logGroup },
@@ -72,7 +72,7 @@ describe('logs that are shared with assistants', () => {
       onSharingChanged: () => changes.fire(),
     };
     const byName = (name: string) => ({ name, region: 'us-east-1', linkedAccounts: true as const });
-    const [launch] = await new Assistants(host, { byName }, { uri: undefined }).launches([
+    const [launch] = await new Assistants(host, { byName }, { uri: undefined }).buildLaunches([
       { label: 'linked', connection: 'monitoring', logGroup: 'cluster-sampledemo2' },
     ]);
     assert.deepEqual(launch?.args.slice(-2), ['--linked-accounts', 'cluster-sampledemo2']);
@@ -84,7 +84,7 @@ describe('logs that are shared with assistants', () => {
     Reflect.set(vscode.lm, name, undefined);
     try {
       assert.equal(canRegisterServers(), false);
-      registerServers(state, changes.event, () => assistants.launches()).dispose();
+      registerServers(state, changes.event, () => assistants.buildLaunches()).dispose();
     } finally {
       Reflect.set(vscode.lm, name, own);
     }
@@ -104,7 +104,7 @@ describe('logs that are shared with assistants', () => {
         answer('showInformationMessage', (_: string, ...buttons: vscode.MessageItem[]) =>
           buttons.find(({ title }) => title.includes(editor)),
         );
-        await shareWithAssistants({ assistants } as Context)(log as never);
+        await shareWithAssistants({ assistants } as CommandContext)(log as never);
         const copied = JSON.parse(await vscode.env.clipboard.readText()) as object;
         assert.deepEqual(Object.keys(copied), [key]);
       }
@@ -121,7 +121,7 @@ describe('logs that are shared with assistants', () => {
     const own: unknown = Reflect.get(vscode.lm, name);
     const register = (_: string, given: typeof provider): void => void (provider = given);
     Reflect.set(vscode.lm, name, register);
-    registerServers(state, changes.event, () => assistants.launches());
+    registerServers(state, changes.event, () => assistants.buildLaunches());
     Reflect.set(vscode.lm, name, own);
     const servers = async (): Promise<readonly unknown[]> =>
       (await provider.provideMcpServerDefinitions()).map(({ label, args }) => [label, args.at(-1)]);

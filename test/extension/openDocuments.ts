@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import { mkdir, rename, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
-import { viewUri } from '../../src/vscode/documents/asText/decodedAddress';
+import { decodedViewUri } from '../../src/vscode/documents/asText/decodedAddress';
 import { until } from '../host/until';
 import { isPortablePath } from '../host/windowsPaths';
 
@@ -133,5 +133,5 @@ export async function resetSettings(): Promise<void> {
 
 /** The address of a log's decoded view, of all its events or of those that a search finds. */
 export function decodedUri(source: vscode.Uri, search = ''): vscode.Uri {
-  return viewUri({ sources: [source], search });
+  return decodedViewUri({ sources: [source], search });
 }

@@ -2,12 +2,15 @@ import assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import * as path from 'node:path';
 import { cp, readFile } from 'node:fs/promises';
-import { commands } from '../../src/vscode/commands/commandTable';
-import { explorerTarget, addressOf } from '../../src/vscode/commands/views/explorerTarget';
+import { commandHandlers } from '../../src/vscode/commands/commandTable';
+import {
+  resolveExplorerTarget,
+  decodedAddressOf,
+} from '../../src/vscode/commands/views/explorerTarget';
 import { baseName } from '../../src/vscode/documents/files/tabName';
-import { ShownStreams } from '../../src/vscode/documents/streams/streamStore';
+import { LoadedExtents } from '../../src/vscode/documents/streams/streamStore';
 import { Favourites } from '../../src/vscode/sidebar/favourites';
-import { readQueryDocument, runnableQuery } from '../../src/sources/insights/queryDocument';
+import { parseQueryDocument, buildRunnableQuery } from '../../src/sources/insights/queryDocument';
 import { openWorkbench, type Workbench } from '../../src/vscode/workbench';
 import { startEndpoint } from '../endpoint/server';
 import { projectRoot } from '../host/projectPaths';
@@ -72,7 +75,7 @@ describe('what version 0.1.0 stored', () => {
     later = openWorkbench({
       log: vscode.window.createOutputChannel('A later version', { log: true }),
       extensionUri,
-      report: assert.ifError,
+      logError: assert.ifError,
       version: '9.0.0',
       id: 'later.version',
       state: memento(state.workspaceState),
@@ -98,7 +101,7 @@ describe('what version 0.1.0 stored', () => {
 
   it('still opens its fetched events and search results without the service', async () => {
     assert.deepEqual(sequences((await later.streams.read(tab('fetched')))?.text), [0, 1, 2]);
-    assert.deepEqual(sequences((await later.released.read(tab('search')))?.text), [1, 3]);
+    assert.deepEqual(sequences((await later.legacyDocuments.read(tab('search')))?.text), [1, 3]);
     assert.deepEqual(sequences((await later.decoded.read(tab('merged')))?.text), [0, 0, 2, 2]);
   });
 
@@ -132,13 +135,13 @@ describe('what version 0.1.0 stored', () => {
       ['filtered', log, 'user:bob since:2026-03-12T03:13:47.140812Z'],
       ['range', log, 'since:2026-03-12T03:12:37.14Z until:2026-03-12T03:14:37.140001Z'],
     ] as const) {
-      const target = await explorerTarget(addressOf(tab(name)));
+      const target = await resolveExplorerTarget(decodedAddressOf(tab(name)));
       assert.deepEqual([baseName(target.uri), target.search], [explored, search]);
     }
   });
 
   it('keeps favourites, hidden problems and how far back a stream was opened', () => {
-    assert.deepEqual(new Favourites(memento(state.globalState)).places(), [
+    assert.deepEqual(new Favourites(memento(state.globalState)).addresses(), [
       { ...place, stream: undefined },
     ]);
     assert.ok(
@@ -148,7 +151,7 @@ describe('what version 0.1.0 stored', () => {
       ),
     );
     assert.equal(
-      typeof new ShownStreams(memento(state.workspaceState), assert.ifError).from(place),
+      typeof new LoadedExtents(memento(state.workspaceState), assert.ifError).from(place),
       'number',
     );
   });
@@ -158,9 +161,9 @@ describe('what version 0.1.0 stored', () => {
       decodedUri(vscode.Uri.file(path.join(fixtures, 'evidence'))),
     );
     assert.deepEqual(sequences(activeEditor().document.getText()), [0, 1, 2, 3]);
-    const document = readQueryDocument(await readFile(path.join(fixtures, 'query.cwli'), 'utf8'));
+    const document = parseQueryDocument(await readFile(path.join(fixtures, 'query.cwli'), 'utf8'));
     const now = Date.UTC(2026, 2, 12);
-    const query = runnableQuery(document, { now, newest: undefined });
+    const query = buildRunnableQuery(document, { now, newest: undefined });
     assert.ok('connection' in query);
     assert.deepEqual(
       [query.connection, query.logGroups, query.range.to - query.range.from],
@@ -176,7 +179,7 @@ describe('what version 0.1.0 stored', () => {
       };
     };
     const known = [
-      ...(await vscode.commands.getCommands()).filter((id) => id in commands),
+      ...(await vscode.commands.getCommands()).filter((id) => id in commandHandlers),
       ...contributes.keybindings.map(({ key, command }) => `${key} ${command}`),
       ...Object.keys(contributes.configuration.properties),
     ];

@@ -1,5 +1,8 @@
 import * as vscode from 'vscode';
-import type { RangeAddress, FoundAddress } from '../../src/vscode/documents/asText/legacyAddresses';
+import type {
+  RangeAddress,
+  SearchResultAddress,
+} from '../../src/vscode/documents/asText/legacyAddresses';
 import { filterQuery, type StoredFilter } from '../fixtures/filters';
 
 // Addresses in the forms of version 0.1.0. `fixtures/released/` has some that it wrote itself.
@@ -9,7 +12,7 @@ export function rangeUri({ source, span }: RangeAddress): vscode.Uri {
   return vscode.Uri.from({ scheme: 'cloudhsm-range', path: '/range.hsmaudit', query });
 }
 
-export interface ReleasedSearch extends Omit<FoundAddress, 'key' | 'query'> {
+export interface ReleasedSearch extends Omit<SearchResultAddress, 'key' | 'query'> {
   readonly query: { readonly filter: StoredFilter };
 }
 

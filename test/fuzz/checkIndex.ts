@@ -1,8 +1,8 @@
 import { AuditLog } from '../../src/log/table/auditLog';
-import { EventTable, Kind } from '../../src/log/table/eventTable';
+import { EventTable, RowKind } from '../../src/log/table/eventTable';
 import { indexBytes } from '../../src/log/table/indexLog';
 import { MemoryBytes } from '../../src/log/scan/logBytes';
-import { segments } from '../../src/log/text/segments';
+import { splitSegments } from '../../src/log/text/segments';
 import { FileParts } from '../../src/sources/files/fileParts';
 import type { Random } from '../fixtures/sample/random';
 import { decodedRow, tableRow, textBetween } from '../fixtures/tableRows';
@@ -38,7 +38,7 @@ function checkRows(log: AuditLog): void {
   let row = 0;
   let line = 0;
   let lineStart = 0;
-  for (const { kind, start, end } of segments(text)) {
+  for (const { kind, start, end } of splitSegments(text)) {
     must(start === at && end > start, `segment ${start} to ${end} does not follow ${at}`);
     at = end;
     if (kind === 'between') continue;
@@ -48,7 +48,7 @@ function checkRows(log: AuditLog): void {
     must(row < table.length, `row ${row} is missing`);
     const place = [table.start(row), table.end(row), table.line(row), table.column(row)];
     must(
-      `${place.join()} ${table.kind(row) === Kind.certificate}` ===
+      `${place.join()} ${table.kind(row) === RowKind.certificate}` ===
         `${start},${end},${line},${columnOf(start, lineStart)} ${kind === 'certificate'}`,
       `row ${row} is at ${place.join()}, the event at ${start},${end},${line}`,
     );

@@ -7,7 +7,7 @@ import { INITIAL, parseRawGrammar, Registry, type IGrammar } from 'vscode-textma
 import { createRegistry } from 'vscode-tmgrammar-test/dist/common/index';
 import { parseGrammarTestCase, runGrammarTestCase } from 'vscode-tmgrammar-test/dist/unit/index';
 import type { GrammarTestCase } from 'vscode-tmgrammar-test/dist/unit/model';
-import { labels } from '../../src/log/text/labels';
+import { fieldLabels } from '../../src/log/text/labels';
 import { responseOutcome } from '../../src/log/event/outcome';
 import { parseResponse } from '../../src/log/text/values';
 import { skip } from '../host/skips';
@@ -200,7 +200,7 @@ describe('the engine of the editor', () => {
   });
 
   it('knows every label that the decoder knows', () => {
-    for (const { text } of labels) {
+    for (const { text } of fieldLabels) {
       const [label] = tokens(audit, `${text} : 1`);
       assert.strictEqual(label?.text, text);
       assert.match(label.scopes[0]!, /^(?:variable|keyword)\.other\.label\./, text);

@@ -1,5 +1,5 @@
 /** Saves a picture of `audit --sample` on a terminal: node out/test/host/terminalPicture.js FILE.png */
-import { nodeDisk } from '../../src/answers/input/disk';
+import { createNodeDisk } from '../../src/answers/input/disk';
 import { runProgram } from '../../src/cli/program';
 import { launchBrowser } from './browser';
 
@@ -16,7 +16,7 @@ const styles: Readonly<Record<string, string>> = {
 async function savePicture(path: string): Promise<void> {
   let output = '';
   await runProgram(words, {
-    ...nodeDisk(),
+    ...createNodeDisk(),
     ...{ isTerminal: true, hasColours: true, width },
     write: (text) => Promise.resolve(void (output += String(text))),
     complain: () => undefined,

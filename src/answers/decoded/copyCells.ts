@@ -1,11 +1,11 @@
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../log/slices';
 import type { ClusterRecords } from '../../cluster/record/clusterRecords';
-import { logOf, placeOf, rowOf, type Place } from '../../cluster/record/recordLog';
+import { logOf, toEventRef, rowOf, type EventRef } from '../../cluster/record/recordLog';
 import { addTo } from '../../log/maps';
 import type { EventTable } from '../../log/table/eventTable';
 import { formatDuration } from '../../log/time/moments';
-import { cell } from '../../log/export/decodedCell';
+import { escapeCell } from '../../log/export/decodedCell';
 import type { EventOrder } from '../timeline';
 
 export interface CopySource {
@@ -14,37 +14,40 @@ export interface CopySource {
   readonly hsmOf: (log: number, row: number) => string;
 }
 
-const stepLength = 8192;
+const eventsPerStep = 8192;
 
 /**
  * Builds the `copies` column: a copy names the HSM of its original, and an original the HSMs of its
  * copies.
  * @returns cell text by entry
  */
-export function* copyCells(
+export function* buildCopyCells(
   order: EventOrder,
   { tables, records, hsmOf }: CopySource,
 ): Steps<ReadonlyMap<number, string>> {
-  const originals = new Map<Place, Place>();
-  const copiesOf = new Map<Place, string[]>();
+  const originals = new Map<EventRef, EventRef>();
+  const copiesOf = new Map<EventRef, string[]>();
   records.visitCopies((copy, original) => {
     originals.set(copy, original);
-    const hsm = cell(hsmOf(logOf(copy), rowOf(copy)));
+    const hsm = escapeCell(hsmOf(logOf(copy), rowOf(copy)));
     addTo(copiesOf, original, hsm);
   });
   yield;
-  const timeOf = (event: Place): number => tables[logOf(event)]?.time(rowOf(event)) ?? NaN;
+  const timeOf = (event: EventRef): number => tables[logOf(event)]?.time(rowOf(event)) ?? NaN;
   const cells = new Map<number, string>();
   for (let entry = 0; entry < order.length; entry++) {
-    if ((entry + 1) % stepLength === 0) yield;
+    if ((entry + 1) % eventsPerStep === 0) yield;
     const [log, row] = [order.logs[entry] ?? 0, order.rows[entry] ?? 0];
-    const event = placeOf(log, row);
+    const event = toEventRef(log, row);
     const original = originals.get(event);
     const hsms = copiesOf.get(event);
     const kind = kindOf(tables[log]?.opcode(row));
     if (original !== undefined) {
       const later = formatDuration(BigInt(Math.round(timeOf(event) - timeOf(original)) || 0));
-      cells.set(entry, formatCopy(kind, cell(hsmOf(logOf(original), rowOf(original))), later));
+      cells.set(
+        entry,
+        formatCopy(kind, escapeCell(hsmOf(logOf(original), rowOf(original))), later),
+      );
     } else if (hsms !== undefined) {
       const list = hsms.join(', ');
       cells.set(

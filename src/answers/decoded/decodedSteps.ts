@@ -1,25 +1,25 @@
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../log/slices';
 import { printable } from '../../log/text/printable';
-import { copyCells } from './copyCells';
-import { none, tableCell, type EventContext } from '../../log/export/decodedCell';
+import { buildCopyCells } from './copyCells';
+import { emptyCell, formatTableCell, type CellContext } from '../../log/export/decodedCell';
 import {
   columnTitle,
   mergedColumns,
   maxColumnWidths,
   type EventColumn,
 } from '../../log/export/decodedColumns';
-import { noteBefore, noteLine } from './decodedNote';
+import { describeTextBefore, formatNoteLine } from './decodedNote';
 import { DecodedView, type DecodedContent } from './decodedView';
 import { type NamedLog, logName, streamOfRow } from '../namedLog';
 import type { TimelineOptions } from '../timeline';
 import { LogSet } from '../logSet';
 import { findSameEntries, type SameEntries } from './sameEntries';
-import { unclearParts } from './unclearParts';
+import { findUnparsedParts } from './unclearParts';
 import { ViewLines } from './viewLines';
 import { labelsVersion } from '../labelSearch';
 
-export interface ViewRequest extends Partial<TimelineOptions> {
+export interface DecodedViewRequest extends Partial<TimelineOptions> {
   readonly logs: readonly NamedLog[];
   readonly columns: readonly EventColumn[];
   /** Size limit of the text. A final note counts the events that do not fit. */
@@ -27,7 +27,7 @@ export interface ViewRequest extends Partial<TimelineOptions> {
 }
 
 /** Events per step: about 0.5 ms. */
-const stepLength = 64;
+const eventsPerStep = 64;
 
 /** The cells of the entries [from, to), line by line, and the column widths that they need. */
 interface FormattedCells {
@@ -42,29 +42,32 @@ interface FormattedCells {
  * position. A filtered view has a note about the filter instead.
  * @param previous an earlier view of the logs. Reusing its lines keeps a growing view quick, and its cursor in place.
  */
-export function* decodedSteps(request: ViewRequest, previous?: DecodedView): Steps<DecodedView> {
+export function* buildDecodedView(
+  request: DecodedViewRequest,
+  previous?: DecodedView,
+): Steps<DecodedView> {
   const content = yield* selectContent(request, previous?.parts.set);
   const older = previous && isComparable(previous.parts, content) ? previous : undefined;
   const same = findSameEntries(older, content);
   const formatted = yield* formatCells(content, same, request.maxCharacters, older?.parts.widths);
   const { widths } = formatted;
   if (older !== undefined && same.first + same.last > 0 && !isLaidOutLike(older, widths))
-    return yield* decodedSteps(request); // a wider column moves every line
+    return yield* buildDecodedView(request); // a wider column moves every line
 
   const lines = new ViewLines(content.order.length, request.maxCharacters);
   if (older !== undefined && same.first > 0)
-    lines.takeFrom(older, 0, older.parts.lineOfEntry[same.first - 1] ?? 0, 0);
+    lines.copyLines(older, 0, older.parts.lineOfEntry[same.first - 1] ?? 0, 0);
   else addHeader(lines, content, widths);
   yield* addEvents(lines, content, formatted);
   if (older !== undefined && formatted.to === content.order.length - same.last)
     reuseLastLines(lines, content, older, same.last);
   addFooter(lines, content);
   yield;
-  return new DecodedView({ ...content, ...lines.done(), widths });
+  return new DecodedView({ ...content, ...lines.finish(), widths });
 }
 
 /** Runs the search, and replays the logs if the search or a column needs it. */
-function* selectContent(request: ViewRequest, previous?: LogSet): Steps<DecodedContent> {
+function* selectContent(request: DecodedViewRequest, previous?: LogSet): Steps<DecodedContent> {
   const { logs } = request;
   const search = request.search?.text ?? '';
   const columns = logs.length > 1 ? mergedColumns(request.columns) : request.columns;
@@ -78,7 +81,7 @@ function* selectContent(request: ViewRequest, previous?: LogSet): Steps<DecodedC
   yield;
   const copies =
     records !== undefined && columns.includes('copies')
-      ? yield* copyCells(order, {
+      ? yield* buildCopyCells(order, {
           tables: logs.map(({ log }) => log.table),
           records,
           hsmOf: (log, row) => hsmOf(logs[log], row) ?? l10n.t('log {0}', log + 1),
@@ -86,20 +89,23 @@ function* selectContent(request: ViewRequest, previous?: LogSet): Steps<DecodedC
       : new Map<number, string>();
   yield;
   const unknown = wanted?.faults.filter((one) => one.isUnknownLabel ?? one.isLeftOut) ?? [];
-  const unclear = [
-    ...unclearNotes(logs),
+  const headerNotes = [
+    ...describeUnparsed(logs),
     ...unknown.map(({ sentence }) => sentence),
     ...(wanted?.notes ?? []),
   ];
-  return { logs, set, search, columns, order, copies, records, unclear, names, labels };
+  return { logs, set, search, columns, order, copies, records, headerNotes, names, labels };
 }
 
 function hsmOf(log: NamedLog | undefined, row: number): string | undefined {
   return streamOfRow(log, row) ?? log?.fileName;
 }
 
-function isComparable(old: DecodedContent, { columns, unclear, labels }: DecodedContent): boolean {
-  const hasSameNotes = old.unclear.join() === unclear.join();
+function isComparable(
+  old: DecodedContent,
+  { columns, headerNotes, labels }: DecodedContent,
+): boolean {
+  const hasSameNotes = old.headerNotes.join() === headerNotes.join();
   return hasSameNotes && old.columns.join() === columns.join() && old.labels === labels;
 }
 
@@ -115,16 +121,16 @@ function* formatCells(
   let characters = 0;
   let entry = from;
   for (; entry < order.length - last && characters <= maxCharacters; entry++) {
-    if (entry % stepLength === 0) yield;
+    if (entry % eventsPerStep === 0) yield;
     const log = order.logs[entry] ?? 0;
     const row = order.rows[entry] ?? 0;
     const event = logs[log]?.log.event(row);
-    const who = columns.includes('by') ? records?.by(log, row) : undefined;
-    const context: EventContext = { stream: hsmOf(logs[log], row), labelAt: names?.labelAt, who };
+    const who = columns.includes('by') ? records?.senderAt(log, row) : undefined;
+    const context: CellContext = { stream: hsmOf(logs[log], row), labelAt: names?.labelAt, who };
     columns.forEach((column, index) => {
       const text =
-        column === 'copies' ? copies.get(entry) : event && tableCell(event, column, context);
-      const cell = text ?? none;
+        column === 'copies' ? copies.get(entry) : event && formatTableCell(event, column, context);
+      const cell = text ?? emptyCell;
       cells.push(cell);
       characters += cell.length + 2;
       const width = Math.min(cell.length, maxColumnWidths[column]);
@@ -135,18 +141,21 @@ function* formatCells(
 }
 
 function addHeader(lines: ViewLines, content: DecodedContent, widths: readonly number[]): void {
-  const { logs, columns, unclear, search, order } = content;
+  const { logs, columns, headerNotes, search, order } = content;
   lines.addNote(joinCells(columns.map(columnTitle), widths));
-  for (const note of [...missingNotes(logs), ...unclear]) lines.addNote(noteLine(note));
+  for (const note of [...describeMissing(logs), ...headerNotes])
+    lines.addNote(formatNoteLine(note));
   if (search !== '')
-    lines.addNote(noteLine(l10n.t('Only these events are shown: {0}', printable(search, 240))));
-  else if (order.length === 0) lines.addNote(noteLine(noEvents(logs)));
+    lines.addNote(
+      formatNoteLine(l10n.t('Only these events are shown: {0}', printable(search, 240))),
+    );
+  else if (order.length === 0) lines.addNote(formatNoteLine(explainNoEvents(logs)));
 }
 
 function* addEvents(lines: ViewLines, content: DecodedContent, body: FormattedCells): Steps<void> {
   const { columns, order } = content;
   for (let entry = body.from; entry < body.to && !lines.isFull; entry++) {
-    if (entry % (stepLength * 8) === 0) yield;
+    if (entry % (eventsPerStep * 8) === 0) yield;
     noteStrayText(lines, content, order.logs[entry] ?? 0, order.rows[entry] ?? 0);
     const at = (entry - body.from) * columns.length;
     lines.addEvent(joinCells(body.cells.slice(at, at + columns.length), body.widths));
@@ -165,7 +174,7 @@ function reuseLastLines(
   const { lineOfEntry, order } = older.parts;
   noteStrayText(lines, content, logs[length - count] ?? 0, rows[length - count] ?? 0);
   const shift = length - order.length;
-  lines.takeFrom(older, lineOfEntry.at(-count) ?? 0, lineOfEntry.at(-1) ?? 0, shift);
+  lines.copyLines(older, lineOfEntry.at(-count) ?? 0, lineOfEntry.at(-1) ?? 0, shift);
 }
 
 function addFooter(lines: ViewLines, content: DecodedContent): void {
@@ -175,24 +184,24 @@ function addFooter(lines: ViewLines, content: DecodedContent): void {
       '{0} more events do not fit into one tab. The explorer shows all of them.',
       omitted,
     );
-    lines.addNote(noteLine(text));
+    lines.addNote(formatNoteLine(text));
     return;
   }
   for (const [index, { log, notes = [] }] of content.logs.entries()) {
     noteStrayText(lines, content, index, log.length);
-    for (const note of notes) lines.addNote(noteLine(note));
+    for (const note of notes) lines.addNote(formatNoteLine(note));
   }
 }
 
 /** Adds a note on any text before a row that is not an event, unless the view is filtered. */
 function noteStrayText(lines: ViewLines, content: DecodedContent, log: number, row: number): void {
   const named = content.search === '' ? content.logs[log] : undefined;
-  const note = named && noteBefore(named.log, row);
+  const note = named && describeTextBefore(named.log, row);
   if (note !== undefined) lines.addNote(note);
 }
 
 /** Explains a view without events. A header alone would look as if they were still loading. */
-function noEvents(logs: readonly NamedLog[]): string {
+function explainNoEvents(logs: readonly NamedLog[]): string {
   return logs.every(({ log }) => log.content.length === 0)
     ? l10n.t('This log is empty.')
     : l10n.t('There are no audit events in it. Check that it is a CloudHSM audit log.');
@@ -209,7 +218,7 @@ function isLaidOutLike(view: DecodedView, widths: readonly number[]): boolean {
 }
 
 /** Notes on incomplete logs. A note names its logs unless it applies to all of them. */
-function missingNotes(logs: readonly NamedLog[]): readonly string[] {
+function describeMissing(logs: readonly NamedLog[]): readonly string[] {
   const sentences = new Set(logs.map(({ missing }) => missing));
   return [...sentences].flatMap((sentence) => {
     if (sentence === undefined) return [];
@@ -220,10 +229,10 @@ function missingNotes(logs: readonly NamedLog[]): readonly string[] {
 }
 
 /** Notes on the parts of each log that could not be parsed. */
-function unclearNotes(logs: readonly NamedLog[]): readonly string[] {
+function describeUnparsed(logs: readonly NamedLog[]): readonly string[] {
   return logs.flatMap((log) =>
-    unclearParts(log).map(({ sentence }) =>
-      logs.length === 1 ? sentence : `${logName(log) ?? none}: ${sentence}`,
+    findUnparsedParts(log).map(({ sentence }) =>
+      logs.length === 1 ? sentence : `${logName(log) ?? emptyCell}: ${sentence}`,
     ),
   );
 }

@@ -2,7 +2,7 @@ import { OutcomeCode } from '../../log/event/outcome';
 import type { ClusterRecords } from '../../cluster/record/clusterRecords';
 import type { DecodedColumn } from '../../log/export/decodedColumns';
 import type { EventOrder } from '../timeline';
-import type { NamedLog, ShownEvent } from '../namedLog';
+import type { NamedLog, LogRow } from '../namedLog';
 import type { LogSet } from '../logSet';
 import type { ClusterNames } from '../../cluster/names/clusterNames';
 
@@ -20,7 +20,7 @@ export interface DecodedContent {
   /** Who did what. Undefined unless a column or the search needs it. */
   readonly records: ClusterRecords | undefined;
   /** Notes on events that could not be parsed, and on the labels of the search. */
-  readonly unclear: readonly string[];
+  readonly headerNotes: readonly string[];
   /** Undefined without listings. */
   readonly names: ClusterNames | undefined;
   /** Changes whenever a label does. */
@@ -71,7 +71,7 @@ export class DecodedView {
   }
 
   /** The event on a zero-based line; undefined for the header and notes. */
-  eventAt(line: number): ShownEvent | undefined {
+  eventAt(line: number): LogRow | undefined {
     const entry = this.parts.entryOfLine[line] ?? -1;
     if (entry < 0) return undefined;
     return { log: this.parts.order.logs[entry] ?? 0, row: this.parts.order.rows[entry] ?? 0 };
@@ -87,12 +87,12 @@ export class DecodedView {
   }
 
   /** Falls back to the first event. */
-  eventAtOrBefore(line: number): ShownEvent | undefined {
+  eventAtOrBefore(line: number): LogRow | undefined {
     return this.eventAt(this.parts.lineOfEntry[Math.max(0, this.entryAtOrBefore(line))] ?? -1);
   }
 
   /** The line of an event or, if it is hidden, of the previous visible event in its log. */
-  lineOf({ log, row }: ShownEvent): number | undefined {
+  lineOf({ log, row }: LogRow): number | undefined {
     const entries = this.entriesOf(log);
     for (let at = Math.min(row, entries.length - 1); at >= 0; at--) {
       const line = this.parts.lineOfEntry[entries[at] ?? -1];
@@ -102,7 +102,7 @@ export class DecodedView {
   }
 
   /** The events on a range of lines, inclusive. */
-  *events(from = 0, to = this.lineCount - 1): Generator<ShownEvent, void, undefined> {
+  *events(from = 0, to = this.lineCount - 1): Generator<LogRow, void, undefined> {
     for (let line = Math.max(0, from); line <= Math.min(to, this.lineCount - 1); line++) {
       const event = this.eventAt(line);
       if (event !== undefined) yield event;
@@ -114,7 +114,7 @@ export class DecodedView {
     const lines: number[] = [];
     lineOfEntry.forEach((line, entry) => {
       const table = logs[order.logs[entry] ?? 0]?.log.table;
-      if (table?.ended(order.rows[entry] ?? 0) === OutcomeCode.failure) lines.push(line);
+      if (table?.outcome(order.rows[entry] ?? 0) === OutcomeCode.failure) lines.push(line);
     });
     return lines;
   }

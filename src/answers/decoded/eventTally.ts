@@ -1,5 +1,5 @@
 import { OutcomeCode } from '../../log/event/outcome';
-import type { NamedLog, ShownEvent } from '../namedLog';
+import type { NamedLog, LogRow } from '../namedLog';
 
 export interface EventTally {
   readonly events: number;
@@ -9,16 +9,16 @@ export interface EventTally {
   readonly last: number;
 }
 
-export function eventTally(
+export function tallyEvents(
   logs: readonly Pick<NamedLog, 'log'>[],
-  shown: Iterable<ShownEvent>,
+  events: Iterable<LogRow>,
 ): EventTally {
   const tally = { events: 0, failures: 0, first: Infinity, last: -Infinity };
-  for (const { log, row } of shown) {
+  for (const { log, row } of events) {
     const table = logs[log]?.log.table;
     if (table === undefined) continue;
     tally.events++;
-    if (table.ended(row) === OutcomeCode.failure) tally.failures++;
+    if (table.outcome(row) === OutcomeCode.failure) tally.failures++;
     const time = table.time(row);
     if (time < tally.first) tally.first = time;
     if (time > tally.last) tally.last = time;

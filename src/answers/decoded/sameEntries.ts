@@ -1,4 +1,4 @@
-import { unchangedRows } from '../../log/table/unchangedRows';
+import { countUnchangedRows } from '../../log/table/unchangedRows';
 import { logName, streamOfRow } from '../namedLog';
 import type { DecodedContent, DecodedParts, DecodedView } from './decodedView';
 
@@ -14,7 +14,9 @@ type SameRows = readonly SameEntries[];
 export function findSameEntries(older: DecodedView | undefined, next: DecodedContent): SameEntries {
   if (older === undefined || !canReuseLines(older, next)) return { first: 0, last: 0 };
   const old = older.parts;
-  const rows = next.logs.map(({ log }, index) => unchangedRows(old.logs[index]?.log ?? log, log));
+  const rows = next.logs.map(({ log }, index) =>
+    countUnchangedRows(old.logs[index]?.log ?? log, log),
+  );
   const length = Math.min(old.order.length, next.order.length);
   const first = countFirst(old, next, rows, length);
   return { first, last: countLast(old, next, rows, length - first) };

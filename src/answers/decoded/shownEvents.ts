@@ -1,17 +1,21 @@
 import { OutcomeCode } from '../../log/event/outcome';
-import { rowsOf, originOf, originKinds } from '../../cluster/subjects/subjectRows';
-import { type EventSubject, subjectOfKind } from '../../cluster/subjects/eventSubject';
+import {
+  findSubjectRows,
+  findSubjectOrigin,
+  originKinds,
+} from '../../cluster/subjects/subjectRows';
+import { type EventSubject, findSubjectOfKind } from '../../cluster/subjects/eventSubject';
 import type { AuditLog } from '../../log/table/auditLog';
 import type { EventTable } from '../../log/table/eventTable';
-import { exactOf } from '../../log/text/exactNumber';
+import { toExactNumber } from '../../log/text/exactNumber';
 import type { DecodedView } from './decodedView';
-import type { ShownEvent } from '../namedLog';
+import type { LogRow } from '../namedLog';
 import type { EventOrder } from '../timeline';
 
 type RowPredicate = (table: EventTable, row: number, log: number) => boolean;
 
 /** A sequence number with an optional reboot counter. */
-export interface AskedSequence {
+export interface SequenceQuery {
   readonly sequence: bigint;
   readonly reboot: bigint | undefined;
 }
@@ -28,7 +32,7 @@ interface ViewFacts {
  * The events visible in a document or the explorer, numbered from 0, top to bottom. Navigation
  * commands follow this order.
  */
-export class ShownEvents {
+export class VisibleEvents {
   readonly length: number;
 
   /** @param order defaults to all rows of the only log */
@@ -40,43 +44,45 @@ export class ShownEvents {
     this.length = (order ?? logs[0])?.length ?? 0;
   }
 
-  static ofView({ eventCount, logs, parts }: DecodedView): ShownEvents {
-    return new ShownEvents(
+  static fromView({ eventCount, logs, parts }: DecodedView): VisibleEvents {
+    return new VisibleEvents(
       logs.map(({ log }) => log),
       { ...parts.order, length: eventCount },
-      { by: (log, row) => parts.records?.by(log, row).name },
+      { by: (log, row) => parts.records?.senderAt(log, row).name },
     );
   }
 
   /** The key, user or session in an event. If it prints no user, falls back to the sender. */
-  subject({ log, row }: ShownEvent, kind: EventSubject['kind']): EventSubject | undefined {
-    const of = this.logs[log];
-    const printed = of && subjectOfKind(of, row, kind);
+  subject({ log, row }: LogRow, kind: EventSubject['kind']): EventSubject | undefined {
+    const auditLog = this.logs[log];
+    const printed = auditLog && findSubjectOfKind(auditLog, row, kind);
     if (printed !== undefined || kind !== 'user') return printed;
     const name = this.facts.by?.(log, row);
     return name === undefined ? undefined : { kind, name };
   }
 
   /** The event that created a subject, even if it is hidden. */
-  origin(subject: EventSubject, { log: own, row }: ShownEvent): ShownEvent | undefined {
+  findOrigin(subject: EventSubject, { log: own, row }: LogRow): LogRow | undefined {
     const asOf = this.logs[own]?.table.time(row);
     const origins = this.logs.flatMap((one, log) => {
       const origin =
-        subject.kind === 'session' && log !== own ? undefined : originOf(one, subject, asOf);
+        subject.kind === 'session' && log !== own
+          ? undefined
+          : findSubjectOrigin(one, subject, asOf);
       return origin === undefined ? [] : { ...origin, log };
     });
     return originKinds.flatMap((kind) => origins.filter((origin) => origin.kind === kind))[0];
   }
 
-  at(entry: number): (ShownEvent & { readonly of: AuditLog }) | undefined {
+  at(entry: number): (LogRow & { readonly auditLog: AuditLog }) | undefined {
     const log = this.logOf(entry);
-    const of = this.logs[log];
-    if (of === undefined || entry < 0 || entry >= this.length) return undefined;
-    return { log, row: this.rowOf(entry), of };
+    const auditLog = this.logs[log];
+    if (auditLog === undefined || entry < 0 || entry >= this.length) return undefined;
+    return { log, row: this.rowOf(entry), auditLog };
   }
 
   /** The next or previous matching entry that is on another line. */
-  neighbour(
+  findNeighbour(
     entry: number,
     direction: 'next' | 'previous',
     wanted: RowPredicate,
@@ -94,17 +100,19 @@ export class ShownEvents {
   }
 
   /** A predicate for events about a subject. A session matches only within the given log. */
-  about(subject: EventSubject, log: number): RowPredicate {
+  matchSubject(subject: EventSubject, log: number): RowPredicate {
     const rows = this.logs.map((one, index) =>
-      subject.kind === 'session' && index !== log ? undefined : new Set(rowsOf(one, subject)),
+      subject.kind === 'session' && index !== log
+        ? undefined
+        : new Set(findSubjectRows(one, subject)),
     );
-    return (_, row, of) =>
-      rows[of]?.has(row) === true ||
-      (subject.kind === 'user' && this.facts.by?.(of, row) === subject.name);
+    return (_, row, logIndex) =>
+      rows[logIndex]?.has(row) === true ||
+      (subject.kind === 'user' && this.facts.by?.(logIndex, row) === subject.name);
   }
 
   /** The earliest and latest entries that have a time. */
-  ends(): readonly [number, number] | undefined {
+  findTimeEnds(): readonly [number, number] | undefined {
     let first: number | undefined;
     let last: number | undefined;
     for (let entry = 0; entry < this.length; entry++) {
@@ -117,7 +125,7 @@ export class ShownEvents {
   }
 
   /** The earliest entry at or after a time (Unix µs), if any. */
-  atTime(usecs: number): number | undefined {
+  findByTime(usecs: number): number | undefined {
     let found: number | undefined;
     let earliest = Infinity;
     for (let entry = 0; entry < this.length; entry++) {
@@ -133,9 +141,9 @@ export class ShownEvents {
    * Finds an event by sequence number. Numbers are per HSM and restart at each boot, so a match
    * from the same HSM and boot as `near` is preferred.
    */
-  ofSequence({ sequence, reboot }: AskedSequence, near: number): number | undefined {
+  findBySequence({ sequence, reboot }: SequenceQuery, near: number): number | undefined {
     const here = this.at(near);
-    const wanted = exactOf(sequence);
+    const wanted = toExactNumber(sequence);
     let found: number | undefined;
     let best = -1;
     for (let entry = 0; entry < this.length; entry++) {
@@ -143,11 +151,13 @@ export class ShownEvents {
       const row = this.rowOf(entry);
       const table = this.logs[log]?.table;
       if (table?.exactSequence(row) !== wanted) continue;
-      const start = table.rebootCounter(row);
-      if (reboot !== undefined && start !== reboot) continue;
-      const isHere = here?.log === log && here.of.table.stream(here.row) === table.stream(row);
-      const fits = (isHere ? 2 : 0) + (start === here?.of.table.rebootCounter(here.row) ? 1 : 0);
-      if (fits > best) [found, best] = [entry, fits];
+      const boot = table.rebootCounter(row);
+      if (reboot !== undefined && boot !== reboot) continue;
+      const isHere =
+        here?.log === log && here.auditLog.table.stream(here.row) === table.stream(row);
+      const score =
+        (isHere ? 2 : 0) + (boot === here?.auditLog.table.rebootCounter(here.row) ? 1 : 0);
+      if (score > best) [found, best] = [entry, score];
     }
     return found;
   }
@@ -166,4 +176,4 @@ export class ShownEvents {
   }
 }
 
-export const hasFailed: RowPredicate = (table, row) => table.ended(row) === OutcomeCode.failure;
+export const hasFailed: RowPredicate = (table, row) => table.outcome(row) === OutcomeCode.failure;

@@ -1,5 +1,5 @@
 import type { DecodedParts, DecodedView } from './decodedView';
-import { widened } from '../../log/typedArrays';
+import { growArray } from '../../log/typedArrays';
 
 /** How many lines are joined at a time. */
 const chunkLength = 512;
@@ -8,7 +8,7 @@ const chunkLength = 512;
 export class ViewLines {
   private readonly pieces: string[] = [];
   /** Lines not yet joined. A single join at the end would block for too long. */
-  private newest: string[] = [];
+  private pendingLines: string[] = [];
   private characters = 0;
   private starts = new Uint32Array(1024);
   private entries = new Int32Array(1024);
@@ -17,14 +17,14 @@ export class ViewLines {
   eventCount = 0;
 
   /**
-   * @param most the maximum number of events
+   * @param maxEvents the maximum number of events
    * @param maxCharacters the maximum text length, in UTF-16 code units
    */
   constructor(
-    most: number,
+    maxEvents: number,
     private readonly maxCharacters: number,
   ) {
-    this.lineOfEntry = new Int32Array(most);
+    this.lineOfEntry = new Int32Array(maxEvents);
   }
 
   get isFull(): boolean {
@@ -45,7 +45,7 @@ export class ViewLines {
    * Copies lines from an earlier view. Their entries must directly follow the existing ones.
    * @param shift added to each old entry number
    */
-  takeFrom({ parts }: DecodedView, from: number, to: number, shift: number): void {
+  copyLines({ parts }: DecodedView, from: number, to: number, shift: number): void {
     const start = parts.lineStarts[from] ?? 0;
     const end = parts.lineStarts[to + 1] ?? parts.text.length;
     const moved = this.characters - start;
@@ -62,7 +62,7 @@ export class ViewLines {
     this.characters += end - start;
   }
 
-  done(): Pick<DecodedParts, 'text' | 'lineStarts' | 'entryOfLine' | 'lineOfEntry'> {
+  finish(): Pick<DecodedParts, 'text' | 'lineStarts' | 'entryOfLine' | 'lineOfEntry'> {
     this.closeChunk();
     return {
       text: this.pieces.join(''),
@@ -73,16 +73,16 @@ export class ViewLines {
   }
 
   private closeChunk(): void {
-    this.pieces.push(this.newest.join(''));
-    this.newest = [];
+    this.pieces.push(this.pendingLines.join(''));
+    this.pendingLines = [];
   }
 
   private addLine(text: string, entry: number): void {
     this.makeRoom(1);
     this.starts[this.lines] = this.characters;
     this.entries[this.lines++] = entry;
-    this.newest.push(`${text}\n`);
-    if (this.newest.length === chunkLength) this.closeChunk();
+    this.pendingLines.push(`${text}\n`);
+    if (this.pendingLines.length === chunkLength) this.closeChunk();
     this.characters += text.length + 1;
   }
 
@@ -90,7 +90,7 @@ export class ViewLines {
     const needed = this.lines + lines;
     if (needed <= this.starts.length) return;
     const length = Math.max(needed, this.starts.length * 2);
-    this.starts = widened(this.starts, length);
-    this.entries = widened(this.entries, length);
+    this.starts = growArray(this.starts, length);
+    this.entries = growArray(this.entries, length);
   }
 }

@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
-import type { Words } from './shown';
+import type { RichText } from './shown';
 import { isDate, ZoneDays } from './zoneDays';
 
-export interface ClockOptions {
+export interface TimeFormatOptions {
   /** Unix ms. */
   readonly now: () => number;
   /** A BCP 47 tag. */
@@ -12,7 +12,7 @@ export interface ClockOptions {
 }
 
 /** Formats event times, Unix µs. Holds on to its `Intl` formats, which are slow to create. */
-export class Clock {
+export class TimeFormatter {
   /** Undefined for UTC, which also stands in for a zone that this machine does not know. */
   readonly zone: string | undefined;
   private readonly days: ZoneDays;
@@ -27,7 +27,7 @@ export class Clock {
   private readonly briefFormat: (year?: 'numeric') => Intl.DateTimeFormat;
   private readonly numberFormat: Intl.NumberFormat;
 
-  constructor({ now, locale, zone }: ClockOptions) {
+  constructor({ now, locale, zone }: TimeFormatOptions) {
     this.zone = zone !== undefined && isZone(zone) ? zone : undefined;
     this.days = new ZoneDays(this.zone);
     this.now = now;
@@ -50,7 +50,7 @@ export class Clock {
   }
 
   /** Translates one of two forms, in which `{0}` is the count. */
-  counted(value: number, one: string, many: string): string {
+  plural(value: number, one: string, many: string): string {
     return l10n.t(value === 1 ? one : many, this.count(value));
   }
 
@@ -93,7 +93,7 @@ export class Clock {
   }
 
   /** The day, followed by `today` or `yesterday` if that applies. */
-  heading(usecs: number): Words {
+  heading(usecs: number): RichText {
     const name = { text: this.day(usecs), look: 'strong' } as const;
     const days = this.daysAgo(usecs);
     if (days === 0) return [name, { text: l10n.t('today'), look: 'quiet' }];
@@ -111,7 +111,7 @@ export class Clock {
   }
 
   /** Always names the day: `today at 03:05`, `yesterday at 03:14`, `12 March at 03:12`. */
-  dated(usecs: number): string {
+  dayAndTime(usecs: number): string {
     const days = this.daysAgo(usecs);
     if (!isDate(usecs) || days === 1) return this.at(usecs);
     const day = days === 0 ? l10n.t('today') : this.date(usecs);

@@ -3,7 +3,7 @@ import type { EventColumn } from '../../log/export/decodedColumns';
 import type { Verdict } from '../../cluster/findings/verdict';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import type { ExploredClients } from './client/exploredClients';
-import type { Clock } from './clock';
+import type { TimeFormatter } from './clock';
 import type { EventColumns } from './columns/eventColumns';
 import type { ExploredLog } from './exploredLog';
 import type { MissingEvents } from './missingEvents';
@@ -14,7 +14,7 @@ import type { KindCounts } from './columns/valueCounts';
 import { isDate } from './zoneDays';
 import type { ClusterNames } from '../../cluster/names/clusterNames';
 import { type Search, searchedStreams } from '../../log/search/search';
-import type { SearchedTime } from '../../log/search/searchTimes';
+import type { UsecsRange } from '../../log/search/searchTimes';
 
 /** Loading progress, supplied by the code that reads the logs. */
 export interface LoadProgress {
@@ -24,7 +24,7 @@ export interface LoadProgress {
   /** Whether missing events can be fetched. */
   readonly canFetch: boolean;
   /** Times that were not read, oldest first. Their events do not count as missing. */
-  readonly unread?: readonly SearchedTime[];
+  readonly unread?: readonly UsecsRange[];
 }
 
 /** State that the tab supplies. */
@@ -37,7 +37,7 @@ export interface ExplorerState extends LoadProgress {
 }
 
 /** Everything known about the logs that does not depend on the search. */
-export interface Explored extends LocatedIncidents {
+export interface ExplorerFacts extends LocatedIncidents {
   readonly logs: readonly ExploredLog[];
   readonly events: EventColumns;
   readonly clients: ExploredClients;
@@ -51,14 +51,17 @@ export interface Explored extends LocatedIncidents {
   readonly verdict: Verdict | undefined;
   readonly incidentMarks: IncidentMarks;
   readonly state: ExplorerState;
-  readonly clock: Clock;
+  readonly format: TimeFormatter;
 }
 
 /** The first and the last time of all events and client rows, Unix µs; undefined if none has a time. */
-export function timeEnds({ events, clients }: Explored): readonly [number, number] | undefined {
+export function findTimeEnds({
+  events,
+  clients,
+}: ExplorerFacts): readonly [number, number] | undefined {
   const ends = [events.columns.times.subarray(0, events.length), clients.rows.times]
     .flatMap((times) => {
-      const untimed = lastNotAbove(times.length, (place) => times[place] ?? 0, -Infinity);
+      const untimed = lastNotAbove(times.length, (position) => times[position] ?? 0, -Infinity);
       return [times[untimed + 1] ?? NaN, times.at(-1) ?? NaN];
     })
     .filter(isDate);
@@ -66,13 +69,19 @@ export function timeEnds({ events, clients }: Explored): readonly [number, numbe
 }
 
 /** The times that were not read of an HSM. A chosen stream is read further than the others. */
-export function unreadOf({ logs, state }: Explored, hsm: string): readonly SearchedTime[] {
+export function unreadTimesOfHsm(
+  { logs, state }: ExplorerFacts,
+  hsm: string,
+): readonly UsecsRange[] {
   return logs.find(({ stream }) => stream === hsm)?.unread ?? state.unread ?? [];
 }
 
 /** The times that were not read of the streams that a search shows. */
-export function unreadFor(explored: Explored, search: Search): readonly SearchedTime[] {
+export function unreadTimesOfSearch(
+  explored: ExplorerFacts,
+  search: Search,
+): readonly UsecsRange[] {
   const [only, other] = searchedStreams(search);
   const isOneStream = only !== undefined && other === undefined;
-  return isOneStream ? unreadOf(explored, only) : (explored.state.unread ?? []);
+  return isOneStream ? unreadTimesOfHsm(explored, only) : (explored.state.unread ?? []);
 }

@@ -1,6 +1,6 @@
 import type { RecordLog } from '../../cluster/record/recordLog';
 import type { AuditLog } from '../../log/table/auditLog';
-import { clusterLog, clustersOf, type NamedLog } from '../namedLog';
+import { toRecordLog, clustersOf, type NamedLog } from '../namedLog';
 
 /** A log of one or more HSMs. An explorer's logs may overlap and come in any order. */
 export interface ExploredLog
@@ -11,8 +11,8 @@ export interface ExploredLog
   readonly stream?: string | undefined;
 }
 
-export function exploredLog(named: NamedLog, number: number): ExploredLog {
-  return { ...named, ...clusterLog(named, number), stream: named.name };
+export function toExploredLog(named: NamedLog, number: number): ExploredLog {
+  return { ...named, ...toRecordLog(named, number), stream: named.name };
 }
 
 export function spanSeveralClusters(logs: readonly ExploredLog[]): boolean {

@@ -4,44 +4,48 @@ import { timeTerms } from '../../log/search/searchText';
 import type { Verdict } from '../../cluster/findings/verdict';
 import { atOnce, type Steps } from '../../log/slices';
 import { AuditLinks } from '../../cluster/clientLinks/auditLinks';
-import { errorText } from './client/clientLines';
-import { findClientRows, type ShownClients } from './client/clientSelection';
+import { formatErrorLines } from './client/clientLines';
+import { findClientRows, type VisibleClientRows } from './client/clientSelection';
 import type { ClientInput } from './client/exploredClients';
 import { ClientTimeline, type ClientRow } from './client/clientTimeline';
-import { Clock, type ClockOptions } from './clock';
+import { TimeFormatter, type TimeFormatOptions } from './clock';
 import { EventActions } from './columns/eventActions';
 import { EventColumns } from './columns/eventColumns';
-import { type Explored, type ExplorerState, timeEnds, unreadOf } from './explored';
+import { type ExplorerFacts, type ExplorerState, findTimeEnds, unreadTimesOfHsm } from './explored';
 import { type ExploredLog, spanSeveralClusters } from './exploredLog';
 import { ExplorerTable } from './table/explorerTable';
-import { fingerprintOf } from './columns/foundEvents';
-import { lineText } from './table/eventLines';
+import { fingerprintSearch } from './columns/foundEvents';
+import { formatTableLine } from './table/eventLines';
 import type { TableTop } from './table/topFolds';
-import { missingIn } from './missingEvents';
+import { findMissingEvents } from './missingEvents';
 import {
-  overviewOf,
-  loadingOverview,
+  buildOverview,
+  buildLoadStatus,
   type OverviewContent,
-  knownValues,
+  collectKnownValues,
 } from './overview/overview';
 import { parseSearch } from '../../log/search/parseSearch';
-import { type Search, allOf, withoutTime } from '../../log/search/search';
-import { stateOf, withTerm } from '../../log/search/searchTerms';
+import { type Search, joinSearches, withoutTime } from '../../log/search/search';
+import { findTermState, withTerm } from '../../log/search/searchTerms';
 import { type SearchClock, clockOfLogs, clockOfNow } from '../../log/search/searchTimes';
-import { suggestions, type KnownValue, type Suggestions } from '../../log/search/suggestions';
-import { foldedWhole, selectionOf, type Selection } from './selection';
+import {
+  suggestCompletions,
+  type KnownValue,
+  type Suggestions,
+} from '../../log/search/suggestions';
+import { foldAllMatches, buildSelection, type SearchSelection } from './selection';
 import { IncidentMarks } from './overview/incidentMarks';
 import { locateIncidents } from './overview/openIncidents';
-import { withIncidents } from './incidentSearch';
-import type { Details, Line, Overview } from './shown';
+import { resolveIncidentTerms } from './incidentSearch';
+import type { EventDetails, TableLine, Overview } from './shown';
 import { countKinds } from './columns/valueCounts';
 import type { FoldOptions } from './table/eventFolds';
 import { hasKmsUser } from '../../cluster/names/keyStorePairs';
 import { LogSet } from '../logSet';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
-import { verdictOf } from '../questions/audit';
+import { auditLogs } from '../questions/audit';
 import { withLabels } from '../labelSearch';
-import { isMoment } from '../../log/time/timeInput';
+import { isInDateRange } from '../../log/time/timeInput';
 
 /** The size of the selection cache. Each entry takes up to about 8 bytes per event. */
 const selectionCacheSize = 3;
@@ -55,7 +59,7 @@ const nothingFound = {
   incidentMarks: new IncidentMarks(),
 } as const;
 
-const noReading: ExplorerState = {
+const initialState: ExplorerState = {
   isReading: false,
   readTo: '',
   canFetch: false,
@@ -70,7 +74,7 @@ const noReading: ExplorerState = {
  * `replay` or `checkRules`.
  */
 export class ExplorerModel {
-  private explored: Explored;
+  private explored: ExplorerFacts;
   private actions: EventActions;
   private table: ExplorerTable;
   /** The logs as of the last `replay`. */
@@ -78,30 +82,30 @@ export class ExplorerModel {
   /** As of the last `checkRules`. */
   private safety: GroupSafety | undefined;
   private current: Overview;
-  private known: readonly KnownValue[] | undefined;
+  private cachedValues: readonly KnownValue[] | undefined;
   /** Caches the latest selections and the unfiltered one, until the events or their order change. */
-  private cachedSelections: readonly Selection[] = [];
+  private cachedSelections: readonly SearchSelection[] = [];
   /** Counts the searches started, to detect one that is superseded. */
-  private searches = 0;
+  private searchCount = 0;
 
-  constructor(private readonly options: ClockOptions) {
+  constructor(private readonly options: TimeFormatOptions) {
     const events = new EventColumns();
     this.explored = {
       logs: [],
       events,
       counts: atOnce(countKinds(events)),
-      clients: { rows: atOnce(ClientTimeline.of([])), hsms: undefined, links: undefined },
+      clients: { rows: atOnce(ClientTimeline.build([])), hsms: undefined, links: undefined },
       record: undefined,
       ...nothingFound,
-      state: noReading,
-      clock: new Clock(options),
+      state: initialState,
+      format: new TimeFormatter(options),
     };
     this.actions = new EventActions(events);
     const folding = this.foldOptions('newest');
-    const selection = atOnce(selectionOf(this.parse(''), this.explored, folding, []));
-    this.table = this.tableOf(selection, 'newest', new Set());
+    const selection = atOnce(buildSelection(this.parse(''), this.explored, folding, []));
+    this.table = this.buildTable(selection, 'newest', new Set());
     this.current = this.withLayout(
-      atOnce(overviewOf(this.explored, selection, () => this.values)),
+      atOnce(buildOverview(this.explored, selection, () => this.values)),
       0,
     );
   }
@@ -112,12 +116,12 @@ export class ExplorerModel {
   }
 
   /** What is known about the logs, regardless of the search. */
-  get facts(): Explored {
+  get facts(): ExplorerFacts {
     return this.explored;
   }
 
   /** The current search, and the events that it finds. */
-  get selection(): Pick<Selection, 'search' | 'found' | 'ofFindings'> {
+  get selection(): Pick<SearchSelection, 'search' | 'found' | 'findingsFilter'> {
     return this.table.selection;
   }
 
@@ -136,8 +140,8 @@ export class ExplorerModel {
     return { order, alone: this.actions.lockouts.locked };
   }
 
-  private tableOf(
-    selection: Selection,
+  private buildTable(
+    selection: SearchSelection,
     order: Overview['order'],
     open: ReadonlySet<number>,
   ): ExplorerTable {
@@ -155,12 +159,14 @@ export class ExplorerModel {
     { clients = [], hsms }: ClientInput = {},
   ): Steps<Overview> {
     const before = this.explored.clients;
-    const clientRows = before.rows.isOf(clients) ? before.rows : yield* ClientTimeline.of(clients);
+    const clientRows = before.rows.hasLogs(clients)
+      ? before.rows
+      : yield* ClientTimeline.build(clients);
     const known = this.explored.events;
     // Rereading a few events is faster than appending very many to them.
     const rows = logs.reduce((sum, { table }) => sum + table.length, 0);
     const isWorthKeeping = this.explored.record !== undefined || known.length * 16 > rows;
-    const isGrown = !isRewritten && isWorthKeeping && known.isOf(logs);
+    const isGrown = !isRewritten && isWorthKeeping && known.isPrefixOf(logs);
     const events = isGrown ? known : new EventColumns();
     const { moves } = events;
     yield* events.read(logs);
@@ -177,15 +183,18 @@ export class ExplorerModel {
     return yield* this.refresh(yield* this.locate(verdict));
   }
 
-  private *locate(verdict: Verdict): Steps<Partial<Explored>> {
+  private *locate(verdict: Verdict): Steps<Partial<ExplorerFacts>> {
     const located = yield* locateIncidents(verdict, this.explored);
-    const incidentMarks = yield* IncidentMarks.of(located.incidents, this.explored.events.length);
+    const incidentMarks = yield* IncidentMarks.build(
+      located.incidents,
+      this.explored.events.length,
+    );
     return { ...located, incidentMarks };
   }
 
   /** Whether these client logs are already loaded. */
   hasClients({ clients, hsms }: ClientInput): boolean {
-    return this.explored.clients.rows.isOf(clients) && this.explored.clients.hsms === hsms;
+    return this.explored.clients.rows.hasLogs(clients) && this.explored.clients.hsms === hsms;
   }
 
   setState(state: ExplorerState): Overview {
@@ -193,8 +202,8 @@ export class ExplorerModel {
     const hasChanged = JSON.stringify(state) !== JSON.stringify(this.explored.state);
     this.explored = { ...this.explored, state };
     const { selection, order, open } = this.table;
-    if (hasChanged) this.table = this.tableOf(selection, order, open);
-    const reading = loadingOverview(this.explored, selection, () => this.values);
+    if (hasChanged) this.table = this.buildTable(selection, order, open);
+    const reading = buildLoadStatus(this.explored, selection, () => this.values);
     return (this.current = this.withLayout({ ...this.current, ...reading }));
   }
 
@@ -202,13 +211,13 @@ export class ExplorerModel {
    * Replays the logs to find actors, gaps and actions: about a second per million events. Until it
    * finishes, or if it is cancelled, lines show only what the events print.
    */
-  *explain(): Steps<Overview> {
+  *replay(): Steps<Overview> {
     const { record: before, logs, events } = this.explored;
     this.explored = { ...this.explored, record: undefined }; // the replay consumes it
     this.set = new LogSet(logs, before && this.set);
     const record = yield* this.set.replay();
-    if (record.answers !== before?.answers) this.actions = new EventActions(events);
-    yield* this.actions.explain(record);
+    if (record.senderVersion !== before?.senderVersion) this.actions = new EventActions(events);
+    yield* this.actions.annotate(record);
     const { rows, hsms } = this.explored.clients;
     const canLink = rows.length > 0 && events.length > 0 && !spanSeveralClusters(logs);
     const clients = { rows, hsms, links: canLink ? new AuditLinks(record, hsms) : undefined };
@@ -216,7 +225,7 @@ export class ExplorerModel {
       record,
       names: this.set.listings.length > 0 ? record.names : undefined,
       clients,
-      missing: missingIn(record, (hsm) => unreadOf(this.explored, hsm)),
+      missing: findMissingEvents(record, (hsm) => unreadTimesOfHsm(this.explored, hsm)),
     });
   }
 
@@ -229,7 +238,7 @@ export class ExplorerModel {
   /** Call after `replay`. On a large log this is the slowest step. */
   *checkRules(rules = defaultRules.rules, safety?: GroupSafety): Steps<Overview> {
     this.safety = safety;
-    const verdict = yield* this.verdictUnder(rules);
+    const verdict = yield* this.computeVerdict(rules);
     if (verdict === undefined) return this.current;
     const located = yield* this.locate(verdict);
     this.explored = { ...this.explored, verdict, ...located };
@@ -240,18 +249,18 @@ export class ExplorerModel {
   }
 
   /** Applies rules without showing the result. Undefined while the logs cannot be judged. */
-  *verdictUnder(rules: RuleSet): Steps<Verdict | undefined> {
+  *computeVerdict(rules: RuleSet): Steps<Verdict | undefined> {
     const { logSet: set, safety } = this;
     if (set === undefined || set.refusal !== undefined) return undefined;
     const isPart = (this.explored.state.unread ?? []).length > 0;
-    return yield* verdictOf(set, rules, { isPart, safety });
+    return yield* auditLogs(set, rules, { isPart, safety });
   }
 
   /** Applies new facts, clears the caches and repeats the search. */
-  private *refresh(known: Partial<Explored>): Steps<Overview> {
+  private *refresh(known: Partial<ExplorerFacts>): Steps<Overview> {
     const counts = yield* countKinds(this.explored.events);
     this.explored = { ...this.explored, ...known, counts };
-    this.known = undefined;
+    this.cachedValues = undefined;
     this.cachedSelections = [];
     return yield* this.search(this.current.search);
   }
@@ -260,20 +269,20 @@ export class ExplorerModel {
   *search(text: string, top?: TableTop): Steps<Overview> {
     const { explored } = this;
     const search = this.parse(text);
-    const number = ++this.searches;
+    const number = ++this.searchCount;
     const { order } = this.table;
-    const selection = yield* selectionOf(
+    const selection = yield* buildSelection(
       search,
       explored,
       this.foldOptions(order),
       this.cachedSelections,
       top,
     );
-    const content = yield* overviewOf(explored, selection, () => this.values);
-    if (number !== this.searches) return this.current; // superseded by a later search
-    if (order !== this.table.order || explored.clock !== this.explored.clock)
+    const content = yield* buildOverview(explored, selection, () => this.values);
+    if (number !== this.searchCount) return this.current; // superseded by a later search
+    if (order !== this.table.order || explored.format !== this.explored.format)
       return yield* this.search(text, top);
-    const whole = fingerprintOf(this.parse(''), explored.events, explored.counts.kinds);
+    const whole = fingerprintSearch(this.parse(''), explored.events, explored.counts.kinds);
     const others = this.cachedSelections.filter(
       ({ fingerprint }) => fingerprint !== selection.fingerprint,
     );
@@ -282,7 +291,7 @@ export class ExplorerModel {
     );
     const { open } = this.table;
     const isSame = text === this.current.search;
-    this.table = this.tableOf(selection, order, isSame ? open : new Set());
+    this.table = this.buildTable(selection, order, isSame ? open : new Set());
     return (this.current = this.withLayout(content));
   }
 
@@ -290,27 +299,27 @@ export class ExplorerModel {
   *finishTable(): Steps<void> {
     const { selection, order } = this.table;
     if (selection.topLines === undefined) return;
-    const whole = yield* foldedWhole(selection, this.explored, this.foldOptions(order));
+    const whole = yield* foldAllMatches(selection, this.explored, this.foldOptions(order));
     if (selection !== this.table.selection) return;
     this.cachedSelections = this.cachedSelections.map((one) => (one === selection ? whole : one));
-    this.table = this.tableOf(whole, order, this.table.open);
+    this.table = this.buildTable(whole, order, this.table.open);
     this.current = this.withLayout(this.current, this.current.version);
   }
 
   /** Returns the table. If only its top is folded and lacks this line, folds the rest synchronously. */
-  private tableWith(line: number): ExplorerTable {
+  private ensureLine(line: number): ExplorerTable {
     if (line >= this.table.length) atOnce(this.finishTable());
     return this.table;
   }
 
   /** Typed times are relative to now if events can still arrive, otherwise to the last audit event. */
   private get searchClock(): SearchClock {
-    const { clock, state, events } = this.explored;
-    const now = clock.now() * 1000;
-    const [first, last] = timeEnds(this.explored) ?? [now, now];
+    const { format, state, events } = this.explored;
+    const now = format.now() * 1000;
+    const [first, last] = findTimeEnds(this.explored) ?? [now, now];
     if (state.live !== 'unavailable') return { ...clockOfNow(now), first };
     const lastEvent = events.timeAt(events.length - 1);
-    return clockOfLogs({ first, last: isMoment(lastEvent) ? lastEvent : last }, now);
+    return clockOfLogs({ first, last: isInDateRange(lastEvent) ? lastEvent : last }, now);
   }
 
   /**
@@ -318,73 +327,76 @@ export class ExplorerModel {
    * @param zone an IANA name; undefined for UTC
    */
   setZone(zone: string | undefined): void {
-    this.explored = { ...this.explored, clock: new Clock({ ...this.options, zone }) };
+    this.explored = { ...this.explored, format: new TimeFormatter({ ...this.options, zone }) };
     this.cachedSelections = [];
   }
 
   sort(order: Overview['order']): Overview {
     const { selection, open } = this.table;
     this.cachedSelections = [];
-    const sorted = atOnce(foldedWhole(selection, this.explored, this.foldOptions(order)));
-    this.table = this.tableOf(sorted, order, open);
+    const sorted = atOnce(foldAllMatches(selection, this.explored, this.foldOptions(order)));
+    this.table = this.buildTable(sorted, order, open);
     return (this.current = this.withLayout(this.current));
   }
 
   /** Expands or collapses a fold. */
   fold(line: number, isOpen: boolean): Overview {
-    const place = this.tableWith(line).openedBy(line);
-    if (place === undefined) return this.current;
+    const position = this.ensureLine(line).foldKeyAt(line);
+    if (position === undefined) return this.current;
     const open = new Set(this.table.open);
-    if (isOpen) open.add(place);
-    else open.delete(place);
-    this.table = this.tableOf(this.table.selection, this.table.order, open);
+    if (isOpen) open.add(position);
+    else open.delete(position);
+    this.table = this.buildTable(this.table.selection, this.table.order, open);
     return (this.current = this.withLayout(this.current));
   }
 
   /** Up to `count` lines, starting at the zero-based `first`. */
-  lines(first: number, count: number): readonly Line[] {
-    return this.tableWith(first + count - 1).lines(first, count);
+  lines(first: number, count: number): readonly TableLine[] {
+    return this.ensureLine(first + count - 1).lines(first, count);
   }
 
   /** The given lines as plain text. */
   copy(lines: readonly number[]): string {
-    return lines.flatMap((line) => this.lines(line, 1).map(lineText)).join('\n');
+    return lines.flatMap((line) => this.lines(line, 1).map(formatTableLine)).join('\n');
   }
 
   /** The first lines of the table as plain text. */
-  *text(most: number): Steps<string> {
-    const table = this.tableWith(Infinity);
+  *text(maxLines: number): Steps<string> {
+    const table = this.ensureLine(Infinity);
     const lines: string[] = [];
     const add = (from: number, to: number): void => {
       for (const [at, line] of table.lines(from, to - from).entries()) {
         const isWhole = line.kind === 'event' && line.fold !== 'open';
-        lines.push(lineText(line), ...errorText(isWhole ? table.clientRow(from + at) : undefined));
+        lines.push(
+          formatTableLine(line),
+          ...formatErrorLines(isWhole ? table.clientRow(from + at) : undefined),
+        );
       }
     };
-    yield* inBatches(0, Math.min(most, table.length), add, 32);
+    yield* inBatches(0, Math.min(maxLines, table.length), add, 32);
     return lines.join('\n');
   }
 
   /** Undefined for a heading, a gap or a note. */
-  details(line: number): Details | undefined {
-    return this.tableWith(line).details(line);
+  details(line: number): EventDetails | undefined {
+    return this.ensureLine(line).details(line);
   }
 
   /** The client rows that a search finds, unfolded. */
-  *findClients(search: string): Steps<ShownClients> {
+  *findClients(search: string): Steps<VisibleClientRows> {
     const { clients } = this.explored;
     const { found, counts } = yield* findClientRows(clients, this.parse(search));
     return { rows: clients.rows, found, count: counts.reduce((sum, count) => sum + count, 0) };
   }
 
   clientRow(line: number): ClientRow | undefined {
-    return this.tableWith(line).clientRow(line);
+    return this.ensureLine(line).clientRow(line);
   }
 
   /** The line of an event or a gap by its `id`; undefined if the search does not show it. */
   lineOf(id: string): number | undefined {
     if (this.table.excludes(id)) return undefined;
-    return this.tableWith(this.table.lineOf(id) ?? Infinity).lineOf(id);
+    return this.ensureLine(this.table.lineOf(id) ?? Infinity).lineOf(id);
   }
 
   /** Whether `lineOf` would have to finish the table first. */
@@ -395,13 +407,13 @@ export class ExplorerModel {
 
   /** All shown events, and the index of the given line's event among them. */
   events(line: number | undefined): ReturnType<ExplorerTable['events']> {
-    return this.tableWith(Infinity).events(line);
+    return this.ensureLine(Infinity).events(line);
   }
 
   /** Parses a search, resolving relative times, labels and incidents against these logs. */
   parse(text: string): Search {
     const { logs, names } = this.explored;
-    const search = withIncidents(parseSearch(text, this.searchClock), this.explored);
+    const search = resolveIncidentTerms(parseSearch(text, this.searchClock), this.explored);
     const awaitsReplay = names === undefined && logs.some(({ listings }) => listings?.length);
     return awaitsReplay ? search : withLabels(search, names);
   }
@@ -413,12 +425,12 @@ export class ExplorerModel {
   withTerm(term: string, not = false): string {
     const { search } = this.current;
     const wanted = not ? 'not' : 'only';
-    return withTerm(search, term, stateOf(search, term) === wanted ? 'none' : wanted);
+    return withTerm(search, term, findTermState(search, term) === wanted ? 'none' : wanted);
   }
 
   /** The current search with its time range replaced by one from the menu. */
   withTime(term: string): string {
-    return allOf(withoutTime(this.parse(this.current.search)), term);
+    return joinSearches(withoutTime(this.parse(this.current.search)), term);
   }
 
   /** The current search with a range selected in the chart, Unix ms. */
@@ -430,11 +442,11 @@ export class ExplorerModel {
   }
 
   suggest(text: string, caret: number): Suggestions {
-    return suggestions(text, caret, this.values);
+    return suggestCompletions(text, caret, this.values);
   }
 
   /** All values in the logs, regardless of the search. */
   private get values(): readonly KnownValue[] {
-    return (this.known ??= knownValues(this.explored));
+    return (this.cachedValues ??= collectKnownValues(this.explored));
   }
 }

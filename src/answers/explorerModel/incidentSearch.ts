@@ -1,14 +1,14 @@
 import * as l10n from '@vscode/l10n';
 import type { IncidentCondition, Search, SearchFault, Term } from '../../log/search/search';
-import { idOf, idOfRow } from './columns/eventIds';
-import type { Explored } from './explored';
-import type { OpenIncident, LocatedIncidents } from './overview/openIncidents';
+import { eventIdAt, eventIdOfRow } from './columns/eventIds';
+import type { ExplorerFacts } from './explored';
+import type { LocatedIncident, LocatedIncidents } from './overview/openIncidents';
 
 /** Finds an incident by its id, or else by one that it had before the log grew. */
-export function incidentWith(
+export function findIncidentById(
   id: string | undefined,
   { incidents, reviewed }: LocatedIncidents,
-): OpenIncident | undefined {
+): LocatedIncident | undefined {
   if (id === undefined) return undefined;
   const all = [...incidents, ...reviewed];
   return (
@@ -18,15 +18,15 @@ export function incidentWith(
 }
 
 /** Looks up the `incident:` terms of a search. An unknown id is a fault and matches nothing. */
-export function withIncidents(search: Search, explored: Explored): Search {
+export function resolveIncidentTerms(search: Search, explored: ExplorerFacts): Search {
   const { verdict, clients, events, state } = explored;
   let faults: readonly SearchFault[] = search.faults;
   const terms = search.terms.map((term): Term => {
     const { wanted, from, to } = term;
     if (wanted.kind !== 'incident') return term;
     faults = faults.filter((fault) => fault.from !== from);
-    const located = incidentWith(wanted.id, explored);
-    const isKnown = located !== undefined || clients.rows.failureWith(wanted.id) !== undefined;
+    const located = findIncidentById(wanted.id, explored);
+    const isKnown = located !== undefined || clients.rows.findFailure(wanted.id) !== undefined;
     const isSettled = !state.isReading && (verdict !== undefined || events.length === 0);
     if (!isKnown && isSettled)
       faults = [...faults, { from, to, isLeftOut: false, sentence: unknownMessage(explored) }];
@@ -36,21 +36,23 @@ export function withIncidents(search: Search, explored: Explored): Search {
 }
 
 function eventsAt(
-  places: readonly number[],
-  { logs, events }: Explored,
+  positions: readonly number[],
+  { logs, events }: ExplorerFacts,
 ): NonNullable<IncidentCondition['events']> {
   let known: ReadonlySet<string | number> | undefined;
   const timesAndIds = () =>
-    new Set(places.flatMap((place) => [events.timeAt(place), idOf(logs, events, place)]));
+    new Set(
+      positions.flatMap((position) => [events.timeAt(position), eventIdAt(logs, events, position)]),
+    );
   return {
-    places,
+    positions,
     // The time rules out nearly every event, and is far cheaper than the id.
     has: (table, row) =>
-      (known ??= timesAndIds()).has(table.time(row)) && known.has(idOfRow(table, row)),
+      (known ??= timesAndIds()).has(table.time(row)) && known.has(eventIdOfRow(table, row)),
   };
 }
 
-function unknownMessage({ verdict }: Explored): string {
+function unknownMessage({ verdict }: ExplorerFacts): string {
   return verdict?.isPart === true
     ? l10n.t('The loaded part of the logs has no such incident. In Findings, choose Read the rest.')
     : l10n.t(

@@ -1,17 +1,17 @@
 import * as l10n from '@vscode/l10n';
 import { shortHsm } from '../../log/event/hsmId';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
-import type { Gap } from '../../cluster/record/tables/hsms';
-import type { Clock } from './clock';
+import type { HsmGap } from '../../cluster/record/tables/hsms';
+import type { TimeFormatter } from './clock';
 import type { Search } from '../../log/search/search';
-import type { SearchedTime } from '../../log/search/searchTimes';
+import type { UsecsRange } from '../../log/search/searchTimes';
 import { timeTerms } from '../../log/search/searchText';
-import { mayFindIn } from '../../log/search/termPredicates';
-import type { Action, GapLine } from './shown';
+import { mayMatchStream } from '../../log/search/termPredicates';
+import type { PageAction, GapLine } from './shown';
 import { formatHex } from '../../log/text/exactNumber';
 
 /** A gap in an HSM's sequence numbers. */
-export interface MissingEvents extends Pick<Gap, 'hsm' | 'first' | 'last'> {
+export interface MissingEvents extends Pick<HsmGap, 'hsm' | 'first' | 'last'> {
   readonly count: number;
   /** The times of the events on either side, Unix µs. */
   readonly from: number;
@@ -22,9 +22,9 @@ export interface MissingEvents extends Pick<Gap, 'hsm' | 'first' | 'last'> {
  * The gaps of all HSMs, sorted by time. Events before an HSM's first one, or in an unread range, do
  * not count as missing. Nor do those of a guessed HSM, whose log may be an excerpt.
  */
-export function missingIn(
+export function findMissingEvents(
   { gaps, hsms }: ClusterRecord,
-  unreadOf: (hsm: string) => readonly SearchedTime[] = () => [],
+  unreadOf: (hsm: string) => readonly UsecsRange[] = () => [],
 ): readonly MissingEvents[] {
   const began = new Map(hsms.map(({ name, first }) => [name, first]));
   const certain = gaps.filter(({ isGuessed }) => isGuessed !== true);
@@ -39,16 +39,18 @@ export function missingIn(
 }
 
 /** The gaps that match a search's HSMs and overlap its time range. */
-export function missingWithin(
+export function filterGaps(
   missing: readonly MissingEvents[],
   search: Search,
 ): readonly MissingEvents[] {
   const { from, to } = search.time;
-  return missing.filter((one) => one.to >= from && one.from < to && mayFindIn(search, one.hsm));
+  return missing.filter(
+    (one) => one.to >= from && one.from < to && mayMatchStream(search, one.hsm),
+  );
 }
 
-/** An action that fetches the gaps. `gapsOfAction` parses its id. */
-export function fetchAgain(...gaps: readonly MissingEvents[]): Action {
+/** An action that fetches the gaps. `parseGapsAction` parses its id. */
+export function fetchGapsAction(...gaps: readonly MissingEvents[]): PageAction {
   const lines = gaps.map(
     ({ hsm, from, to }) => `fetch ${Math.floor(from / 1000)} ${Math.ceil(to / 1000)} ${hsm}`,
   );
@@ -56,7 +58,7 @@ export function fetchAgain(...gaps: readonly MissingEvents[]): Action {
 }
 
 /** The ranges in an action id, Unix ms; empty for other actions. */
-export function gapsOfAction(id: string): readonly Pick<MissingEvents, 'hsm' | 'from' | 'to'>[] {
+export function parseGapsAction(id: string): readonly Pick<MissingEvents, 'hsm' | 'from' | 'to'>[] {
   return Array.from(id.matchAll(/^fetch (\d+) (\d+) (.+)$/gm), ([, from, to, hsm = '']) => ({
     hsm,
     from: Number(from),
@@ -65,7 +67,7 @@ export function gapsOfAction(id: string): readonly Pick<MissingEvents, 'hsm' | '
 }
 
 /** The id of the action that goes to a gap. */
-export const showGap = 'showGap';
+export const showGapAction = 'showGap';
 
 /** The id of a gap's line. Sequence numbers recur after a reboot, so it has the time too. */
 export function gapId({ first, to, hsm }: MissingEvents, isEnd = true): string {
@@ -81,37 +83,37 @@ export function nextGap(
   search: Search,
   selected: string | undefined,
 ): { readonly id: string; readonly search: string } | undefined {
-  const gaps = missingWithin(missing, search);
+  const gaps = filterGaps(missing, search);
   const at = gaps.findIndex((one) => gapId(one) === selected);
   const gap = gaps.at(Math.max(0, at) - 1);
   return gap && { id: gapId(gap), search: timeTerms(gap.from, gap.to).join(' ') };
 }
 
 /** The table line for the start or the end of a gap. */
-export function gapLine(
+export function buildGapLine(
   missing: MissingEvents,
   isEnd: boolean,
-  clock: Clock,
+  format: TimeFormatter,
   canFetch: boolean,
 ): GapLine {
   const { hsm, count, first, last, from } = missing;
   const name = shortHsm(hsm);
   const numbers = [first, last].map((number) => formatHex(number));
   const text = !isEnd
-    ? l10n.t('Gap starts: events from {1} are missing after {0}', clock.time(from), name)
+    ? l10n.t('Gap starts: events from {1} are missing after {0}', format.time(from), name)
     : count === 1
       ? l10n.t('Gap ends: 1 event missing from {0}, number {1}', name, numbers[0] ?? '')
       : l10n.t(
           'Gap ends: {0} events missing from {1}, numbers {2} to {3}',
-          clock.count(count),
+          format.count(count),
           name,
           ...numbers,
         );
   return {
     kind: 'gap',
-    fullTime: clock.full(isEnd ? missing.to : from),
+    fullTime: format.full(isEnd ? missing.to : from),
     id: gapId(missing, isEnd),
     words: [{ text }],
-    actions: isEnd && canFetch ? [fetchAgain(missing)] : [],
+    actions: isEnd && canFetch ? [fetchGapsAction(missing)] : [],
   };
 }

@@ -1,8 +1,8 @@
 import type { Search } from '../../log/search/search';
 import type { Steps } from '../../log/slices';
-import { EventMarks } from './columns/eventMarks';
-import { kindMarks } from './columns/foundEvents';
-import type { Explored } from './explored';
+import { EventSet } from './columns/eventMarks';
+import { matchKinds } from './columns/foundEvents';
+import type { ExplorerFacts } from './explored';
 import { isDate } from './zoneDays';
 
 /** The HSMs that a search is limited to. The chart and the summary are about these alone. */
@@ -15,15 +15,15 @@ export interface SearchedHsms {
 /** @returns undefined without an `hsm:` term, or if those HSMs have no event with a time */
 export function* findSearchedHsms(
   search: Search,
-  { events, counts }: Explored,
+  { events, counts }: ExplorerFacts,
 ): Steps<SearchedHsms | undefined> {
   const terms = search.terms.filter(({ wanted }) => wanted.kind === 'hsm');
   if (terms.length === 0) return undefined;
   const { kinds, columns } = events;
-  const wanted = kindMarks(terms, events);
-  const own = new EventMarks(events.placeAt(-Number.MAX_VALUE), events.length);
+  const wanted = matchKinds(terms, events);
+  const own = new EventSet(events.positionAt(-Number.MAX_VALUE), events.length);
   yield* own.keep(columns.kinds, wanted);
-  const [first = NaN, last = NaN] = own.ends().map((place) => columns.times[place]);
+  const [first = NaN, last = NaN] = own.ends().map((position) => columns.times[position]);
   if (!isDate(first) || !isDate(last)) return undefined;
   const ownKinds = kinds.all.filter((_, kind) => wanted[kind] === 1 && counts.kinds[kind] !== 0);
   return { names: new Set(ownKinds.map(({ hsm }) => hsm)), ends: [first, last] };

@@ -4,13 +4,13 @@
  * imports.
  */
 
-export type Look = 'strong' | 'quiet' | 'failed' | 'code' | 'inferred';
+export type TextStyle = 'strong' | 'quiet' | 'failed' | 'code' | 'inferred';
 
-export interface Part {
+export interface RichTextPart {
   readonly text: string;
   /** Why a command failed. A narrow row cuts the other parts first. */
   readonly isReason?: boolean;
-  readonly look?: Look;
+  readonly look?: TextStyle;
   /** A click shows the history of this key or user: `user:payments_app`. */
   readonly term?: string;
   /** A click runs this search. For links other than keys and users. */
@@ -19,19 +19,19 @@ export interface Part {
   readonly event?: string;
   /** A click opens this page. Only from the reference tables, never from a log. */
   readonly citation?: { readonly url: string; readonly tooltip: string };
-  /** A click runs the `Action` with this id. */
+  /** A click runs the `PageAction` with this id. */
   readonly action?: string;
 }
 
 /** A sentence or a cell. */
-export type Words = readonly Part[];
+export type RichText = readonly RichTextPart[];
 
-export function textOf(words: readonly Pick<Part, 'text'>[]): string {
-  return words.map(({ text }) => text).join('');
+export function toPlainText(parts: readonly Pick<RichTextPart, 'text'>[]): string {
+  return parts.map(({ text }) => text).join('');
 }
 
 /** A button. `id` is opaque to the page. */
-export interface Action {
+export interface PageAction {
   readonly id: string;
   readonly label: string;
 }
@@ -46,7 +46,7 @@ export interface Banner {
   };
   /** `and 2 more`, on the last one if the Findings view has others. */
   readonly more?: string;
-  readonly words: Words;
+  readonly words: RichText;
   readonly level: 'critical' | 'high' | 'medium' | 'low';
   /** The search that shows its events. */
   readonly search: string;
@@ -55,8 +55,8 @@ export interface Banner {
 }
 
 /** A remark in the coverage line. */
-export interface Note {
-  readonly words: Words;
+export interface PageNote {
+  readonly words: RichText;
   readonly isWarning: boolean;
   /** Whether it is short enough to stand beside the tabs. */
   readonly isBrief?: boolean;
@@ -64,7 +64,7 @@ export interface Note {
   readonly isOnFindings?: boolean;
   /** For the tooltip. */
   readonly title?: string;
-  readonly action?: Action;
+  readonly action?: PageAction;
 }
 
 /** What the result covers. Always shown. */
@@ -73,14 +73,14 @@ export interface Coverage {
   readonly count: string;
   readonly shown: number;
   /** Separate sentences: `Both HSMs, since yesterday 03:14`, `None missing`. */
-  readonly notes: readonly Note[];
+  readonly notes: readonly PageNote[];
   /** `Read up to 03:14:20`, or the progress so far. */
   readonly readTo: string;
   readonly isReading: boolean;
 }
 
 /** A histogram of events over time. */
-export interface Chart {
+export interface EventChart {
   /** The start of the first bar and the end of the last, Unix ms. */
   readonly from: number;
   readonly to: number;
@@ -152,7 +152,7 @@ export interface Overview {
   }[];
   readonly findings: readonly Banner[];
   readonly coverage: Coverage;
-  readonly chart: Chart | undefined;
+  readonly chart: EventChart | undefined;
   readonly facets: readonly Facet[];
   /** The number of table lines. */
   readonly lines: number;
@@ -166,7 +166,7 @@ export interface Overview {
   readonly columns: readonly { readonly title: string; readonly width: number }[];
   readonly order: 'newest' | 'oldest';
   /** Shown instead of an empty table. */
-  readonly empty: { readonly words: Words; readonly actions: readonly Action[] } | undefined;
+  readonly empty: { readonly words: RichText; readonly actions: readonly PageAction[] } | undefined;
   readonly live: 'off' | 'on' | 'paused' | 'unavailable';
   /** The items of the time menu, with terms such as `since:24h`. */
   readonly times: readonly {
@@ -178,11 +178,11 @@ export interface Overview {
 
 export interface DayLine {
   readonly kind: 'day';
-  readonly words: Words;
+  readonly words: RichText;
 }
 
 /** An event or a fold. */
-export interface EventLine {
+export interface EventLineView {
   readonly kind: 'event';
   /** Stable across searches. */
   readonly id: string;
@@ -191,8 +191,8 @@ export interface EventLine {
   readonly time: string;
   /** For the tooltip and the clipboard. */
   readonly fullTime: string;
-  readonly who: Words;
-  readonly what: Words;
+  readonly who: RichText;
+  readonly what: RichText;
   /** `79×` and `since 03:05:07, every 7 s` */
   readonly repeated?: { readonly times: string; readonly words: string };
   readonly hsms: readonly { readonly name: string; readonly title: string }[];
@@ -206,7 +206,7 @@ export interface EventLine {
   /** The search for everything around its time. */
   readonly around: string;
   /** The HSMs whose events are missing at its time. */
-  readonly missing?: EventLine['hsms'];
+  readonly missing?: EventLineView['hsms'];
   /** `inner` is an event inside an open fold. */
   readonly fold: 'none' | 'closed' | 'open' | 'inner';
   /** Screen reader text. */
@@ -217,8 +217,8 @@ export interface GapLine {
   readonly kind: 'gap';
   readonly fullTime: string;
   readonly id: string;
-  readonly words: Words;
-  readonly actions: readonly Action[];
+  readonly words: RichText;
+  readonly actions: readonly PageAction[];
 }
 
 /** Something that is inferred to have happened between the events. */
@@ -226,33 +226,33 @@ export interface NoteLine {
   readonly kind: 'note';
   readonly time: string;
   readonly fullTime: string;
-  readonly words: Words;
+  readonly words: RichText;
 }
 
-export type Line = DayLine | EventLine | GapLine | NoteLine;
+export type TableLine = DayLine | EventLineView | GapLine | NoteLine;
 
-export type RawLook = 'label' | 'number' | 'constant' | 'string' | 'failed' | 'plain';
+export type RawStyle = 'label' | 'number' | 'constant' | 'string' | 'failed' | 'plain';
 
 export interface RawPart {
   readonly text: string;
-  readonly look: RawLook;
+  readonly look: RawStyle;
   /** The number by which the page asks for its hover. The parts of one field share it. */
   readonly field?: number | undefined;
 }
 
 /** The details pane for the selected line. */
-export interface Details {
+export interface EventDetails {
   readonly id: string;
   readonly title: string;
-  readonly paragraphs: readonly Words[];
+  readonly paragraphs: readonly RichText[];
   /** A wide fact runs below both the others and the raw text. */
   readonly facts: readonly {
     readonly label: string;
-    readonly value: Words;
+    readonly value: RichText;
     readonly isWide?: boolean;
   }[];
   /** `Raw text, 79 of 79` */
   readonly rawTitle: string;
   readonly raw: readonly (readonly RawPart[])[];
-  readonly actions?: readonly Action[];
+  readonly actions?: readonly PageAction[];
 }

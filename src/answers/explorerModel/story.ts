@@ -2,35 +2,39 @@ import * as l10n from '@vscode/l10n';
 import type { RuleSet } from '../../cluster/findings/rules/rule';
 import { byTime } from '../../cluster/findings/series';
 import type { Incident } from '../../cluster/findings/words/incident';
-import { noSearch, type Search, type TermCondition, within } from '../../log/search/search';
-import type { SearchedTime } from '../../log/search/searchTimes';
+import { noSearch, type Search, type TermCondition, limitToPeriod } from '../../log/search/search';
+import type { UsecsRange } from '../../log/search/searchTimes';
 import type { Steps } from '../../log/slices';
 import { printable } from '../../log/text/printable';
 import type { LogSet } from '../logSet';
-import { verdictOf } from '../questions/audit';
+import { auditLogs } from '../questions/audit';
 import type { HistorySubject } from '../questions/life';
-import type { Clock } from './clock';
+import type { TimeFormatter } from './clock';
 import { EventActions } from './columns/eventActions';
 import { EventColumns } from './columns/eventColumns';
-import { EventMarks } from './columns/eventMarks';
-import { foundEvents } from './columns/foundEvents';
-import { exploredLog } from './exploredLog';
-import { incidentEvents } from './overview/incidentEvents';
+import { EventSet } from './columns/eventMarks';
+import { findMatchingEvents } from './columns/foundEvents';
+import { toExploredLog } from './exploredLog';
+import { locateIncidentEvents } from './overview/incidentEvents';
 import { IncidentMarks } from './overview/incidentMarks';
-import { keyNotes } from './overview/lanes';
+import { buildKeyNotes } from './overview/lanes';
 import { locateIncidents } from './overview/openIncidents';
-import { type SearchSubject, subjectFinding, subjectsOf } from './overview/subjectFinding';
-import type { Words } from './shown';
+import {
+  type SearchSubject,
+  buildSubjectBanner,
+  searchSubjectsOf,
+} from './overview/subjectFinding';
+import type { RichText } from './shown';
 import { EventFolds } from './table/eventFolds';
-import type { LineContext } from './table/eventLines';
-import { type StoryLine, storyLines } from './storyLines';
+import type { TableContext } from './table/eventLines';
+import { type HistoryLine, buildHistoryLines } from './storyLines';
 
 /** What the explorer shows for a key, a user or an incident. */
-export interface Story {
+export interface EventHistory {
   /** A summary of the user or key. If several keys share a label, each has one. */
-  readonly about: readonly Words[];
+  readonly about: readonly RichText[];
   /** Oldest first. */
-  readonly lines: readonly StoryLine[];
+  readonly lines: readonly HistoryLine[];
   /** All incidents of the logs. */
   readonly incidents: readonly Incident[];
 }
@@ -39,23 +43,31 @@ export interface Story {
  * @param period limits the lines. They are still explained by all events.
  * @throws HumanError if the logs are not those of one cluster
  */
-export function* storyOf(
+export function* buildEventHistory(
   set: LogSet,
   subject: HistorySubject,
-  { rules, clock, period }: { rules: RuleSet; clock: Clock; period: SearchedTime | undefined },
-): Steps<Story> {
-  const explored = yield* exploredOf(set, clock);
+  {
+    rules,
+    format,
+    period,
+  }: { rules: RuleSet; format: TimeFormatter; period: UsecsRange | undefined },
+): Steps<EventHistory> {
+  const explored = yield* buildFacts(set, format);
   const { logs, events, record } = explored;
-  const verdict = yield* verdictOf(set, rules);
+  const verdict = yield* auditLogs(set, rules);
   const { incidents } = yield* locateIncidents(verdict, explored);
-  const incidentMarks = yield* IncidentMarks.of(incidents, events.length);
+  const incidentMarks = yield* IncidentMarks.build(incidents, events.length);
   const terms = [{ wanted: conditionOf(subject), isNot: false, from: 0, to: 0 }];
-  const search: Search = within(yield* set.withLabels({ ...noSearch, terms }), period);
-  const lines = yield* linesOf(explored, yield* foundEvents(search, logs, events), incidentMarks);
-  const notes = keyNotes(explored, search).map(({ time, line }) => ({ time, line: line() }));
+  const search: Search = limitToPeriod(yield* set.withLabels({ ...noSearch, terms }), period);
+  const lines = yield* buildLines(
+    explored,
+    yield* findMatchingEvents(search, logs, events),
+    incidentMarks,
+  );
+  const notes = buildKeyNotes(explored, search).map(({ time, line }) => ({ time, line: line() }));
   return {
-    about: subjectsOf(search).flatMap((one) =>
-      one ? [subjectFinding(one, record, explored)?.words ?? unknownWords(one)] : [],
+    about: searchSubjectsOf(search).flatMap((one) =>
+      one ? [buildSubjectBanner(one, record, explored)?.words ?? describeUnknown(one)] : [],
     ),
     lines: [...lines, ...notes].sort(byTime),
     incidents: verdict.incidents,
@@ -63,48 +75,48 @@ export function* storyOf(
 }
 
 /** The events of each incident, as the explorer shows them. The incidents must come from this set. */
-export function* incidentStories(
+export function* buildIncidentHistories(
   set: LogSet,
   incidents: readonly Incident[],
-  clock: Clock,
-): Steps<readonly Story[]> {
-  const explored = yield* exploredOf(set, clock);
-  const stories: Story[] = [];
+  format: TimeFormatter,
+): Steps<readonly EventHistory[]> {
+  const explored = yield* buildFacts(set, format);
+  const histories: EventHistory[] = [];
   for (const incident of incidents) {
-    const found = new EventMarks(0, explored.events.length);
-    found.keepPlaces((yield* incidentEvents(incident, explored)).events, false);
-    const lines = yield* linesOf(explored, found, new IncidentMarks());
-    stories.push({ about: [], lines: lines.toSorted(byTime), incidents });
+    const found = new EventSet(0, explored.events.length);
+    found.keepPositions((yield* locateIncidentEvents(incident, explored)).events, false);
+    const lines = yield* buildLines(explored, found, new IncidentMarks());
+    histories.push({ about: [], lines: lines.toSorted(byTime), incidents });
   }
-  return stories;
+  return histories;
 }
 
-function* exploredOf(set: LogSet, clock: Clock) {
+function* buildFacts(set: LogSet, format: TimeFormatter) {
   const record = yield* set.record();
   // The record has an empty table for a log without times.
   const logs = set.logs
-    .map(exploredLog)
+    .map(toExploredLog)
     .map((log, at) => ({ ...log, table: record.logs[at]?.table ?? log.table }));
   const events = new EventColumns();
   yield* events.read(logs);
   const actions = new EventActions(events);
-  yield* actions.explain(record);
-  return { logs, events, record, names: record.names, clock, locked: actions.lockouts.locked };
+  yield* actions.annotate(record);
+  return { logs, events, record, names: record.names, format, locked: actions.lockouts.locked };
 }
 
-function* linesOf(
-  explored: Pick<LineContext, 'logs' | 'record' | 'names' | 'clock' | 'locked'> & {
+function* buildLines(
+  explored: Pick<TableContext, 'logs' | 'record' | 'names' | 'format' | 'locked'> & {
     events: EventColumns;
   },
-  found: EventMarks,
+  found: EventSet,
   incidentMarks: IncidentMarks,
-): Steps<readonly StoryLine[]> {
+): Steps<readonly HistoryLine[]> {
   const order = 'oldest';
-  const folds = yield* EventFolds.of(explored, found, { order, alone: explored.locked });
-  return storyLines({ ...explored, folds, order, incidentMarks, columns: [], missing: [] });
+  const folds = yield* EventFolds.build(explored, found, { order, alone: explored.locked });
+  return buildHistoryLines({ ...explored, folds, order, incidentMarks, columns: [], missing: [] });
 }
 
-function unknownWords({ key, user }: SearchSubject): Words {
+function describeUnknown({ key, user }: SearchSubject): RichText {
   const text =
     user === undefined
       ? l10n.t('Key {0}: this log does not show that it existed.', String(key))

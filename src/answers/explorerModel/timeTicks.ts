@@ -1,4 +1,4 @@
-import type { Clock } from './clock';
+import type { TimeFormatter } from './clock';
 
 export interface TimeTick {
   /** Unix ms. */
@@ -11,7 +11,7 @@ const minute = 60 * second;
 const hour = 60 * minute;
 const day = 24 * hour;
 /** Possible tick intervals, in ms. Each is at most twice the last, so a chart has at least half of `maxTicks`. */
-const distances = [
+const intervalsMs = [
   ...[1, 2, 3, 5, 10, 15, 30].map((count) => count * second),
   ...[1, 2, 3, 5, 10, 15, 30].map((count) => count * minute),
   ...[1, 2, 3, 6, 12].map((count) => count * hour),
@@ -19,27 +19,27 @@ const distances = [
 ];
 
 /** Round times in a range of Unix ms, few enough that their labels do not overlap. */
-export function timeTicks(
+export function chooseTimeTicks(
   from: number,
   to: number,
-  clock: Clock,
+  format: TimeFormatter,
   maxTicks = 8,
 ): readonly TimeTick[] {
-  const distance = distances.find((one) => (to - from) / one <= maxTicks) ?? to - from;
-  const midnight = clock.dayStart(from * 1000) / 1000;
+  const intervalMs = intervalsMs.find((one) => (to - from) / one <= maxTicks) ?? to - from;
+  const midnight = format.dayStart(from * 1000) / 1000;
   const ticks: TimeTick[] = [];
-  const start = midnight + Math.floor((from - midnight) / distance) * distance;
-  for (let even = start; even <= to; even += distance) {
+  const start = midnight + Math.floor((from - midnight) / intervalMs) * intervalMs;
+  for (let even = start; even <= to; even += intervalMs) {
     // Midnight moves by an hour when the clocks change.
-    const time = distance >= day ? clock.dayStart((even + day / 2) * 1000) / 1000 : even;
+    const time = intervalMs >= day ? format.dayStart((even + day / 2) * 1000) / 1000 : even;
     if (time < from || time > to) continue;
-    const isMidnight = clock.dayStart(time * 1000) === time * 1000;
+    const isMidnight = format.dayStart(time * 1000) === time * 1000;
     const label =
-      distance >= day || isMidnight
-        ? clock.date(time * 1000)
-        : distance < minute
-          ? clock.time(time * 1000)
-          : clock.minute(time * 1000);
+      intervalMs >= day || isMidnight
+        ? format.date(time * 1000)
+        : intervalMs < minute
+          ? format.time(time * 1000)
+          : format.minute(time * 1000);
     ticks.push({ time, label });
   }
   return ticks;

@@ -2,7 +2,7 @@ import { getOrAdd } from '../../log/maps';
 import { partitionPoint } from '../../log/ordering/binarySearch';
 
 /** A calendar day in a time zone. */
-export interface Day {
+export interface ZoneDay {
   /** Days since 1970. */
   readonly number: number;
   /** The range [from, to), Unix µs. */
@@ -13,7 +13,7 @@ export interface Day {
 const daySeconds = 86_400;
 const dayUsecs = daySeconds * 1e6;
 /** Longer than any day, in seconds. */
-const maxDay = 27 * 3600;
+const maxDaySeconds = 27 * 3600;
 
 /** Whether a time, Unix µs, is within the range of `Date`. A damaged log can print any number. */
 export function isDate(usecs: number): boolean {
@@ -24,7 +24,7 @@ export function isDate(usecs: number): boolean {
 export class ZoneDays {
   private readonly offsetFormat: Intl.DateTimeFormat | undefined;
   /** The days that overlap each UTC day. `Intl` is too slow to ask for each event. */
-  private readonly known = new Map<number, readonly Day[]>();
+  private readonly known = new Map<number, readonly ZoneDay[]>();
 
   /** @param zone an IANA name; undefined for UTC */
   constructor(zone: string | undefined) {
@@ -35,7 +35,7 @@ export class ZoneDays {
     });
   }
 
-  dayOf(usecs: number): Day {
+  dayOf(usecs: number): ZoneDay {
     const number = Math.floor(usecs / dayUsecs);
     const from = number * dayUsecs;
     const inUtc = { number, from, to: from + dayUsecs };
@@ -50,12 +50,16 @@ export class ZoneDays {
     return `UTC${offset === '+00:00' ? '' : (offset ?? '')}`;
   }
 
-  private daysIn({ from, to }: Day): readonly Day[] {
-    const days: Day[] = [];
+  private daysIn({ from, to }: ZoneDay): readonly ZoneDay[] {
+    const days: ZoneDay[] = [];
     for (let second = from / 1e6; second < to / 1e6;) {
       const number = this.numberAt(second);
       const end = Math.max(second + 1, this.startOf(number + 1, second));
-      days.push({ number, from: this.startOf(number, second - maxDay) * 1e6, to: end * 1e6 });
+      days.push({
+        number,
+        from: this.startOf(number, second - maxDaySeconds) * 1e6,
+        to: end * 1e6,
+      });
       second = end;
     }
     return days;
@@ -65,7 +69,7 @@ export class ZoneDays {
   private startOf(day: number, second: number): number {
     const usual = day * daySeconds - this.offsetAt(second);
     if (this.numberAt(usual) === day && this.numberAt(usual - 1) < day) return usual;
-    return second + partitionPoint(maxDay, (later) => this.numberAt(second + later) < day);
+    return second + partitionPoint(maxDaySeconds, (later) => this.numberAt(second + later) < day);
   }
 
   private numberAt(second: number): number {

@@ -2,12 +2,12 @@ import { basename, dirname, resolve } from 'node:path';
 import { pipeline } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import * as l10n from '@vscode/l10n';
-import { getOrAdd, groupedBy } from '../../log/maps';
+import { getOrAdd, groupBy } from '../../log/maps';
 import { formatInteger } from '../../log/text/quantities';
-import { defaultLimits } from '../../sources/files/gunzip';
+import { defaultGunzipLimits } from '../../sources/files/gunzip';
 import { namesInPath } from '../../sources/files/pathNames';
 import type { Disk, FileIdentity } from './disk';
-import { checksumOf } from './fileVersion';
+import { hashChunks } from './fileVersion';
 import type { FileRole } from './folderFiles';
 
 export interface FoundFile {
@@ -37,7 +37,7 @@ const headBytes = 512;
  * numbers by which to count them once. If one of the two has grown since, the other is the copy.
  * @returns for each file that need not be read, the one that has all its bytes
  */
-export async function archiveCopies(
+export async function findArchiveCopies(
   found: readonly FoundFile[],
   disk: Pick<Disk, 'read'>,
   probe: (file: string) => Promise<FileRole>,
@@ -48,7 +48,7 @@ export async function archiveCopies(
   const roles = new Map<string, Promise<FileRole>>();
   const roleOf = (file: string) => getOrAdd(roles, file, () => probe(file));
   // Failed downloads are all alike. They are copies only if names or a log show one folder to be a copy of the other.
-  for (const group of groupedBy(matches, (match) => rootsOf(match).join('\0')).values()) {
+  for (const group of groupBy(matches, (match) => rootsOf(match).join('\0')).values()) {
     const [one, other] = rootsOf(group[0]);
     let isCopied = one !== stemOf(one) && (stemOf(one) === stemOf(other) || dirname(one) === other);
     for (const { copy } of group)
@@ -77,24 +77,25 @@ async function matchFiles(
     const { id, archive = '', size = 0 } = identity ?? {};
     return id === undefined ? [] : { file, archive, size, read: () => disk.read(file) };
   });
-  for (const named of groupedBy(files, nameOf).values()) {
+  for (const named of groupBy(files, comparableName).values()) {
     if (new Set(named.map(({ archive }) => archive)).size === 1) continue;
     const hasPlain = !named.every(isPacked);
     const alike: Candidate[] = [];
-    for (const one of named) alike.push(hasPlain && isPacked(one) ? await unpacked(one) : one);
+    for (const one of named)
+      alike.push(hasPlain && isPacked(one) ? await unpackCandidate(one) : one);
     // Among equals, the file on the disk is read, because an editor can open it.
     alike.sort((one, other) => other.size - one.size || one.archive.length - other.archive.length);
     const byHead = new Map<string, Candidate[]>();
     for (const one of alike) {
-      const kept = getOrAdd(byHead, await digest(one, headBytes), () => []);
+      const kept = getOrAdd(byHead, await hashPrefix(one, headBytes), () => []);
       const before = matches.length;
       let whole: string | undefined;
       for (const other of kept) {
         if (other.archive === one.archive) continue;
         if (one.size < headBytes && !isOfSameArchive(one, other)) continue;
         if (one.size > headBytes) {
-          whole ??= await digest(one);
-          if (whole !== (await digest(other, one.size))) continue;
+          whole ??= await hashPrefix(one);
+          if (whole !== (await hashPrefix(other, one.size))) continue;
         }
         matches.push({ copy: one.file, original: other.file });
       }
@@ -114,7 +115,7 @@ export function copiesMessage(count: number): string {
 }
 
 /** A file's stream and name, without the characters that differ between code pages, or that Windows replaces. */
-function nameOf({ file }: Candidate): string {
+function comparableName({ file }: Candidate): string {
   const name = basename(file, '.gz')
     .normalize()
     .replace(/[^a-z\d]/gi, '');
@@ -136,16 +137,16 @@ function isPacked({ file }: Candidate): boolean {
 }
 
 /** Presents a gzip file as its content. A damaged one stays as it is, so that it is read and reported. */
-function unpacked(one: Candidate): Promise<Candidate> {
+function unpackCandidate(one: Candidate): Promise<Candidate> {
   const read = () => pipeline(one.read(), createGunzip({ chunkSize: 1 << 18 }), () => undefined);
-  const most = defaultLimits.ratio * one.size;
-  return checksumOf(read(), most).then(
+  const most = defaultGunzipLimits.ratio * one.size;
+  return hashChunks(read(), most).then(
     ({ bytes: size }) => (size < most ? { ...one, size, read } : one),
     () => one,
   );
 }
 
 /** Hashes the first `length` bytes. An unreadable file equals no other. */
-async function digest(one: Candidate, length = one.size): Promise<string> {
-  return (await checksumOf(one.read(), length).catch(() => undefined))?.sha256 ?? one.file;
+async function hashPrefix(one: Candidate, length = one.size): Promise<string> {
+  return (await hashChunks(one.read(), length).catch(() => undefined))?.sha256 ?? one.file;
 }

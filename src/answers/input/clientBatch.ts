@@ -2,7 +2,7 @@ import type { EventSource } from '../../log/export/exportedEvent';
 import type { Search } from '../../log/search/search';
 import { atOnce } from '../../log/slices';
 import type { ClientPiece } from '../../log/client/indexing/clientPiece';
-import { matchingClientRows } from '../../log/client/clientSearch';
+import { matchClientRows } from '../../log/client/clientSearch';
 import type { ClientSource } from '../../sources/files/clientPieces';
 import type { ClientLine } from '../../log/client/lines/clientLine';
 import { DamagedFile } from './inputErrors';
@@ -12,7 +12,7 @@ import { assertMemory } from './memory';
 const jitterMs = 5000;
 
 /** @throws DamagedFile, or the error of the file system, after all lines that could be read */
-export async function* clientBatches(
+export async function* readClientBatches(
   source: ClientSource,
 ): AsyncGenerator<ClientBatch, void, undefined> {
   let before = NaN;
@@ -51,7 +51,7 @@ function timeAfter(times: Float64Array, before: number): number {
 }
 
 /** A client log line and its location. */
-export interface PlacedClientLine {
+export interface LocatedClientLine {
   readonly line: ClientLine;
   readonly source: EventSource;
 }
@@ -74,7 +74,7 @@ export class ClientBatch {
     readonly wanted?: Uint8Array,
   ) {
     this.whole = wanted === undefined ? this : new ClientBatch(piece, file, before);
-    this.rows = wanted && rowsOf(wanted);
+    this.rows = wanted && listMarkedRows(wanted);
   }
 
   get length(): number {
@@ -96,7 +96,7 @@ export class ClientBatch {
    */
   select({ terms, time: { from, to } }: Pick<Search, 'terms' | 'time'>): ClientBatch {
     const { piece } = this;
-    const wanted = atOnce(matchingClientRows(piece, terms));
+    const wanted = atOnce(matchClientRows(piece, terms));
     if (from !== -Infinity || to !== Infinity) {
       for (let row = 0; row < piece.length; row++) {
         const ms = piece.time(row);
@@ -111,7 +111,7 @@ export class ClientBatch {
     return this.rows?.[row] ?? row;
   }
 
-  readonly client = (at: number): PlacedClientLine => {
+  readonly client = (at: number): LocatedClientLine => {
     const { piece } = this;
     const row = this.rowInPiece(at);
     const offset = piece.bytes.offset + (piece.columns.starts[row] ?? 0);
@@ -140,7 +140,7 @@ export class ClientBatch {
   }
 }
 
-function rowsOf(wanted: Uint8Array): Uint32Array {
+function listMarkedRows(wanted: Uint8Array): Uint32Array {
   const rows = new Uint32Array(wanted.length);
   let count = 0;
   for (let row = 0; row < wanted.length; row++) if (wanted[row] === 1) rows[count++] = row;

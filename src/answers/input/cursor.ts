@@ -1,8 +1,8 @@
-import { compareKeys, orderKey, type EventRun, type OrderKey } from './timeOrder';
+import { compareKeys, orderKey, type BatchRun, type OrderKey } from './timeOrder';
 
 /** The merge's position in one file. */
-export class Cursor {
-  private runs: readonly EventRun[] = [];
+export class FileCursor {
+  private runs: readonly BatchRun[] = [];
   private at = 0;
   private row = 0;
   isDone = false;
@@ -15,10 +15,10 @@ export class Cursor {
   constructor(
     private key: OrderKey,
     private readonly index: number,
-    private readonly source: AsyncIterator<readonly EventRun[], void>,
+    private readonly source: AsyncIterator<readonly BatchRun[], void>,
   ) {}
 
-  isBefore(other: Cursor): boolean {
+  isBefore(other: FileCursor): boolean {
     return (compareKeys(this.key, other.key) || this.index - other.index) < 0;
   }
 
@@ -30,7 +30,7 @@ export class Cursor {
   /**
    * Takes buffered events that precede the other cursor's next one. Undefined if none are buffered.
    */
-  nextRun(other: Cursor | undefined): EventRun | undefined {
+  nextRun(other: FileCursor | undefined): BatchRun | undefined {
     const run = this.runs[this.at];
     if (run === undefined) return undefined;
     const { batch, to } = run;

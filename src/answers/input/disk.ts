@@ -8,10 +8,10 @@ import { isFirehoseObject, readFirehoseObject } from '../../sources/files/fireho
 import { LogSeries } from '../../log/table/indexLog';
 import { Archives } from '../../sources/files/archives/archives';
 import { type ClientSource, openClientFile } from '../../sources/files/clientPieces';
-import { storedChunks, type StoredFile } from '../../sources/files/fileBytes';
+import { readStoredChunks, type StoredFile } from '../../sources/files/fileBytes';
 import { openRawFile, type RawFile } from '../../sources/files/indexedFile';
 import { readListingFile } from '../../sources/files/listingFile';
-import { logFiles } from '../../sources/files/logFiles';
+import { listLogFiles } from '../../sources/files/logFiles';
 import { type OpenedLog, openLog, type OpenLogOptions } from '../../sources/files/openLog';
 import { DamagedArchive } from './inputErrors';
 
@@ -39,7 +39,7 @@ export interface Disk {
    * Expands an operand: a file to itself, a folder or archive to its files, recursively and sorted by name.
    * @param beside all file operands
    */
-  filesOf(word: string, beside?: readonly string[]): Promise<readonly string[]>;
+  filesOf(operand: string, beside?: readonly string[]): Promise<readonly string[]>;
   /**
    * Returns undefined if the path is inaccessible. Without this method, every path counts as a
    * different file.
@@ -79,7 +79,7 @@ export interface NodeDisk extends Disk {
 
 const filesPerPause = 128;
 
-export function nodeDisk({ standardInput, ...abortable }: DiskOptions = {}): NodeDisk {
+export function createNodeDisk({ standardInput, ...abortable }: DiskOptions = {}): NodeDisk {
   const series = new LogSeries();
   const archives = new Archives(abortable.signal);
   const firehoseObjects = new Set<string>();
@@ -97,7 +97,7 @@ export function nodeDisk({ standardInput, ...abortable }: DiskOptions = {}): Nod
   }
   async function* read(file: string): AsyncIterable<Uint8Array> {
     if (!existsSync(file)) await archives.open(file);
-    yield* storedChunks(archives.at(file)?.member ?? file, abortable.signal);
+    yield* readStoredChunks(archives.at(file)?.member ?? file, abortable.signal);
   }
   function identify(file: string): FileIdentity | undefined {
     const { root = file, member } = archives.at(file) ?? {};
@@ -111,9 +111,9 @@ export function nodeDisk({ standardInput, ...abortable }: DiskOptions = {}): Nod
     firehoseObjects,
     close: () => archives.close(),
     read: (file) => (file === '-' && standardInput ? standardInput() : read(file)),
-    async filesOf(word, beside) {
+    async filesOf(operand, beside) {
       const files: string[] = [];
-      for await (const file of logFiles(word, beside, archives, noteFirehoseObject)) {
+      for await (const file of listLogFiles(operand, beside, archives, noteFirehoseObject)) {
         if (files.push(file) % filesPerPause === 0) await hostSlicing.pause();
         abortable.signal?.throwIfAborted();
       }

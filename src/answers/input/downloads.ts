@@ -1,7 +1,7 @@
 /** A download that says it is incomplete is incomplete, unless other files make up for it. */
 import * as l10n from '@vscode/l10n';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
-import { hsmOf } from '../../cluster/record/replay/startEvents';
+import { hsmOfRow } from '../../cluster/record/replay/startEvents';
 import type { Page } from '../../log/containers/notes/pages';
 import { hsmIdIn } from '../../log/event/hsmId';
 import { getOrAdd } from '../../log/maps';
@@ -11,11 +11,11 @@ import type { EventTable } from '../../log/table/eventTable';
 import { formatInteger } from '../../log/text/quantities';
 import type { NamedLog } from '../namedLog';
 import type { Note } from '../note';
-import { foundRows } from '../timeline';
+import { findRowsByLog } from '../timeline';
 import { markFullPages } from './fullPages';
 
 /** A page, or a whole file without pages, with the HSMs and the times of its events. */
-interface Part extends Page {
+interface DownloadPart extends Page {
   readonly file: string;
   readonly table: EventTable;
   readonly hsms: readonly string[];
@@ -25,12 +25,12 @@ interface Part extends Page {
 }
 
 /** How far CloudWatch's time of an event may be from the HSM's, in µs. */
-const maxSkew = 60e6;
+const maxSkewUsecs = 60e6;
 
 /** Digits in a file's name that number no page. */
 const noPageNumber = /hsm-\w{11}|(?:hsm|day|week)\W?\d+|(?:\d{4}[-_])?\d\d[-_]\d\d(?!\d)|\d{8,}/gi;
 
-export function* incompleteDownloads(
+export function* findIncompleteDownloads(
   logs: readonly NamedLog[],
   record: ClusterRecord,
 ): Steps<readonly Note[]> {
@@ -43,14 +43,14 @@ export function* incompleteDownloads(
     !!page.stop || isShort(page) || (page.to === 0 && page.rows !== undefined);
   if (!pagesByLog.flat().some(isDoubtful)) return [];
   const downloads = new Downloads(record);
-  const distinct = yield* foundRows(logs, { duplicates: 'drop' }, undefined);
+  const distinct = yield* findRowsByLog(logs, { duplicates: 'drop' }, undefined);
   for (const [number, log] of logs.entries()) {
     downloads.add(log, number, pagesByLog[number] ?? [], distinct[number]);
     yield;
   }
   const notes = new Map<string, Note>();
   for (const part of downloads.sorted()) {
-    const sentence = downloads.lackOf(part);
+    const sentence = downloads.describeLack(part);
     if (sentence) notes.set(part.file, { code: 'next-page', file: part.file, sentence });
     yield;
   }
@@ -62,13 +62,13 @@ export function tokenMessage(): string {
 }
 
 class Downloads {
-  private readonly parts: Part[] = [];
+  private readonly parts: DownloadPart[] = [];
   /** The first answer in each file, by `pageName`. */
-  private readonly numbered = new Map<string, Part>();
+  private readonly numbered = new Map<string, DownloadPart>();
   /** The times of each HSM's events, without duplicates. */
   private readonly times = new Map<string, number[]>();
   /** The cache of `findOpenPages`. */
-  private openPages: ReadonlySet<Part> | undefined;
+  private openPages: ReadonlySet<DownloadPart> | undefined;
 
   constructor(private readonly record: ClusterRecord) {}
 
@@ -82,13 +82,13 @@ class Downloads {
     if (log === undefined) return;
     const { table } = log;
     for (const row of distinct)
-      if (table.time(row)) getOrAdd(this.times, hsmOf(log, row), () => []).push(table.time(row));
+      if (table.time(row)) getOrAdd(this.times, hsmOfRow(log, row), () => []).push(table.time(row));
     for (const page of marked) {
       const hsms = new Set<string>(page.to === 0 && name && hsmIdIn(name) ? [name] : page.hsms);
       let [first, last, trend] = [Infinity, -Infinity, 0];
       for (let row = page.from; row < Math.min(page.to, table.length); row++) {
         const time = table.time(row);
-        hsms.add(hsmOf(log, row));
+        hsms.add(hsmOfRow(log, row));
         if (time < first) [first, trend] = [time, trend - 1];
         if (time > last) [last, trend] = [time, trend + 1];
       }
@@ -99,17 +99,17 @@ class Downloads {
     }
   }
 
-  sorted(): readonly Part[] {
+  sorted(): readonly DownloadPart[] {
     for (const times of this.times.values()) times.sort((one, other) => one - other);
     return this.parts;
   }
 
   /** What a part lacks; undefined if it is complete, or other parts make up for it. */
-  lackOf(part: Part): string | undefined {
+  describeLack(part: DownloadPart): string | undefined {
     const { stop, rows = 0, total = 0, times, hsms } = part;
     if (times !== undefined) {
       const named = hsms.length > 0 ? hsms : this.times.keys();
-      const count = this.count(named, times.first - maxSkew, times.last + maxSkew);
+      const count = this.count(named, times.first - maxSkewUsecs, times.last + maxSkewUsecs);
       if (count >= total) return undefined;
       return l10n.t('its rows have no messages. Run the query again with the field @message.');
     }
@@ -134,7 +134,7 @@ class Downloads {
   }
 
   /** The full pages from which no run of adjoining pages leads to one that is not full. */
-  private findOpenPages(): ReadonlySet<Part> {
+  private findOpenPages(): ReadonlySet<DownloadPart> {
     const open = new Set(
       this.parts.filter((part) => part.stop === 'full' && !this.isLastFullPage(part)),
     );
@@ -151,9 +151,9 @@ class Downloads {
   }
 
   /** At the end of a stream, `get-log-events` returns no events, and the token that it was given. */
-  private isLastFullPage(page: Part): boolean {
+  private isLastFullPage(page: DownloadPart): boolean {
     const next = this.next(page);
-    const follows = (one: Part): boolean =>
+    const follows = (one: DownloadPart): boolean =>
       one === next ||
       sharesHsm(one, page) ||
       !!one.tokens?.some((own) => page.tokens?.includes(own));
@@ -162,7 +162,7 @@ class Downloads {
   }
 
   /** If pages are missing before the next event, that leaves a gap in the sequence numbers. */
-  private isContinued(part: Part): boolean {
+  private isContinued(part: DownloadPart): boolean {
     if (isEmpty(part)) return this.isPassed(part);
     const { hsms, first, last } = part;
     const [from, to] = part.isNewestFirst ? [0, first - 1] : [last + 1, Infinity];
@@ -172,7 +172,7 @@ class Downloads {
   }
 
   /** An unfinished query may lack rows at either end. */
-  private isFinished(part: Part): boolean {
+  private isFinished(part: DownloadPart): boolean {
     if (isEmpty(part)) return this.isPassed(part);
     const others = this.sharingHsm(part).filter(({ stop }) => stop !== 'query');
     const { first, last } = spanOf(others);
@@ -181,7 +181,7 @@ class Downloads {
   }
 
   /** The pages of one search have the same total. Its other rows follow those that were saved. */
-  private hasAllRows(part: Part): boolean {
+  private hasAllRows(part: DownloadPart): boolean {
     const { total = 0 } = part;
     if (isEmpty(part))
       return this.parts.some((one) => one.total === total && !isEmpty(one)) || this.isPassed(part);
@@ -193,7 +193,7 @@ class Downloads {
   }
 
   /** Whether a complete answer covers the same time. A mere copy of the events proves nothing. */
-  private isRepeated(part: Part): boolean {
+  private isRepeated(part: DownloadPart): boolean {
     return this.sharingHsm(part).some((one) => {
       const isComplete = !one.stop && !isShort(one) && (one.rows ?? -1) >= (part.total ?? 0);
       const isEarlierPage = one.file === part.file && one.to <= part.to;
@@ -202,20 +202,20 @@ class Downloads {
   }
 
   /** Whether an empty answer has a next one, or stands between logs whose sequence numbers would show a loss. */
-  private isPassed(part: Part): boolean {
+  private isPassed(part: DownloadPart): boolean {
     if (this.next(part) !== undefined) return true;
-    const shape = ({ file }: Part): string => file.replace(/(hsm-?\w{1,11})|\d/g, '$1#');
+    const shape = ({ file }: DownloadPart): string => file.replace(/(hsm-?\w{1,11})|\d/g, '$1#');
     const alike = this.parts.filter((one) => !isEmpty(one) && shape(one) === shape(part));
     return alike.some(({ file }) => file < part.file) && alike.some(({ file }) => file > part.file);
   }
 
   /** The answer after this one: in its file, or in the file with the next number. */
-  private next(part: Part): Part | undefined {
+  private next(part: DownloadPart): DownloadPart | undefined {
     const after = this.parts[this.parts.indexOf(part) + 1];
     return after?.file === part.file ? after : this.numbered.get(pageName(part.file, 1));
   }
 
-  private sharingHsm(part: Part): readonly Part[] {
+  private sharingHsm(part: DownloadPart): readonly DownloadPart[] {
     return this.parts.filter((one) => sharesHsm(one, part));
   }
 
@@ -226,16 +226,16 @@ class Downloads {
   }
 }
 
-function sharesHsm(one: Part, other: Part): boolean {
+function sharesHsm(one: DownloadPart, other: DownloadPart): boolean {
   return one.hsms.some((hsm) => other.hsms.includes(hsm));
 }
 
-function mayShareHsm(one: Part, other: Part): boolean {
+function mayShareHsm(one: DownloadPart, other: DownloadPart): boolean {
   return sharesHsm(one, other) || [one, other].some(({ hsms }) => !hsms.some(hsmIdIn));
 }
 
 /** Whether `later` goes on beyond `earlier`, with no event missing between them. */
-function leadsInto(earlier: Part, later: Part): boolean {
+function leadsInto(earlier: DownloadPart, later: DownloadPart): boolean {
   if (later.last < earlier.last || !mayShareHsm(earlier, later)) return false;
   const [last, next] = [earlier.table.sequence(earlier.to - 1), later.table.sequence(later.from)];
   const isSameBoot =
@@ -246,7 +246,7 @@ function leadsInto(earlier: Part, later: Part): boolean {
     return next === undefined ? last === undefined : next === 0n && sharesHsm(earlier, later);
   }
   // Overlapping parts adjoin, unless one is only a copy of events of a full page.
-  const isCopy = (one: Part, page: Part): boolean =>
+  const isCopy = (one: DownloadPart, page: DownloadPart): boolean =>
     one.stop !== 'full' && one.first >= page.first && one.last <= page.last;
   return sharesHsm(earlier, later) && !isCopy(earlier, later) && !isCopy(later, earlier);
 }
@@ -259,7 +259,7 @@ function isEmpty({ from, to }: Page): boolean {
   return from === to;
 }
 
-function spanOf(parts: readonly Part[]): Pick<Part, 'first' | 'last'> {
+function spanOf(parts: readonly DownloadPart[]): Pick<DownloadPart, 'first' | 'last'> {
   return {
     first: parts.reduce((least, { first }) => Math.min(least, first), Infinity),
     last: parts.reduce((most, { last }) => Math.max(most, last), -Infinity),

@@ -1,12 +1,12 @@
 import type { LogEvent } from '../../log/event/auditEvent';
 import type { EventOrigin, EventSource } from '../../log/export/exportedEvent';
 import type { WritableEvents } from '../../log/print/eventWriter';
-import type { Who } from '../../log/event/who';
+import type { SenderView } from '../../log/event/who';
 import { AuditLog } from '../../log/table/auditLog';
 import type { EventTable } from '../../log/table/eventTable';
-import type { EventPlace, LogPart, NonEvents } from '../../log/table/logPart';
+import type { EventLocation, LogPart, NonEvents } from '../../log/table/logPart';
 import { streamsOf } from '../../log/table/pieceTally';
-import { selectedTable } from '../../log/table/selectedTable';
+import { selectTableRows } from '../../log/table/selectedTable';
 import type { ClientBatch } from './clientBatch';
 
 /** What a command reads at a time: audit events, or the lines of a client log. */
@@ -22,7 +22,7 @@ export interface BatchContext {
   /** For fetched events: the ARN of their log stream or group, if it is known. */
   readonly arn?: string | undefined;
   /** Who sent a row's command, if the output needs it. */
-  readonly who?: ((row: number) => Who) | undefined;
+  readonly who?: ((row: number) => SenderView) | undefined;
   /** Whether a row arrived late, so that newer events may precede it. */
   readonly isLate?: ((row: number) => boolean) | undefined;
   /** The batch that this one was selected from. */
@@ -87,9 +87,9 @@ export class EventBatch implements WritableEvents {
 
   origin(row: number): EventOrigin {
     const { file, cluster } = this.context;
-    const place = this.part.placeOf(row);
-    const source = file === undefined ? undefined : sourceOf(file, place);
-    return { cluster: place.cluster ?? cluster, stream: this.stream(row), source };
+    const location = this.part.locationOf(row);
+    const source = file === undefined ? undefined : toEventSource(file, location);
+    return { cluster: location.cluster ?? cluster, stream: this.stream(row), source };
   }
 
   withWho(who: BatchContext['who']): EventBatch {
@@ -105,8 +105,8 @@ export class EventBatch implements WritableEvents {
     return new EventBatch(
       {
         ...part,
-        log: new AuditLog(part.log.content, selectedTable(this.table, rows)),
-        placeOf: (row) => part.placeOf(rows[row] ?? 0),
+        log: new AuditLog(part.log.content, selectTableRows(this.table, rows)),
+        locationOf: (row) => part.locationOf(rows[row] ?? 0),
         rest: { ...part.rest, texts: [] },
       },
       { ...context, who: who && ((row) => who(rows[row] ?? 0)), whole: this.whole },
@@ -114,7 +114,7 @@ export class EventBatch implements WritableEvents {
   }
 }
 
-export function sourceOf(file: string, place: EventPlace): EventSource {
-  const { offset, length = 0, line = 0, record = 0 } = place;
+export function toEventSource(file: string, location: EventLocation): EventSource {
+  const { offset, length = 0, line = 0, record = 0 } = location;
   return offset === undefined ? { file, record } : { file, line, offset, length };
 }

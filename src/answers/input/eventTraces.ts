@@ -6,16 +6,16 @@ import { awsCliError, endsInError } from '../../log/containers/notes/pages';
 import { hsmIdIn } from '../../log/event/hsmId';
 import { callCell } from '../../log/listings/otherOutput';
 import type { StrayText } from '../../log/table/logPart';
-import { otherPlaces } from '../../log/table/otherText';
+import { findStrayRanges } from '../../log/table/otherText';
 import type { LogText } from '../../log/text/logText';
 import type { EventBatch } from './eventBatch';
 
-function anyOf(...parts: readonly RegExp[]): RegExp {
-  return new RegExp(parts.map(({ source }) => `(${source})`).join('|'), 'gi');
+function anyOf(...eventFragments: readonly RegExp[]): RegExp {
+  return new RegExp(eventFragments.map(({ source }) => `(${source})`).join('|'), 'gi');
 }
 
 /** An event's own labels with values, in any syntax: its command, its number, its handles or user, and its time. */
-const fields = anyOf(
+const eventLabels = anyOf(
   /op_?code\W{0,9}[:=>]\W{0,9}(?:CN_|\d)|HSM.(?:Return|Error)\W{0,3}:|MGMT_(?:CMD|\w{3,20}_LOG)/,
   /(?:seq(?:uence)?[ _-]?(?:no|num(?:ber)?)?|reboot[ _-]?counter)\W{0,9}[:=>]\W{0,9}\d/,
   /(?:session|key|object)[ _-]?handle\W{0,9}[:=>]\W{0,9}\d|\nUser Name\s*: \w/,
@@ -24,15 +24,15 @@ const fields = anyOf(
 );
 
 /** Four table rows with events. Excludes our own tables: aligned columns, whole hours, or µs with a zone. */
-const rows =
+const eventRows =
   /^(?:(?![-*|]|.{0,400} {2})(?=.{0,400}\bCN_[A-Z]).{0,400}?\d[ T]\d\d:(?!00:00)\d\d:\d\d(?!\.\d{6}[Z+-]).{0,400}\r?\n){4}/m;
 
 /** A command type and a session handle in cells, or an entry of an HSM's log stream with any message. */
-const entries =
+const streamEntries =
   /CN_MGMT_CMD[^]{0,200}\b0x[\da-f]{7}\b|logStream\w*\W{1,9}hsm-\w{11,17}\W{1,32}(?:message|timestamp)\W/;
 
 /** Fragments of an event. In text between events they are enough to raise suspicion. */
-const parts = anyOf(
+const eventFragments = anyOf(
   /\bop_?code\W{0,3}[:=>]|CN_[A-Z][A-Z_]{3}/,
   /seq(?:uence)?[ _-]?(?:no|num(?:ber)?)?\W{0,3}[:=>]/,
   /(?:session|key|object)[ _-]?handle\W{0,3}[:=>]/,
@@ -43,7 +43,7 @@ const parts = anyOf(
 );
 
 /** An event has several traces within this many characters, whereas prose mentions them further apart. */
-const maxApart = 300;
+const maxTraceDistance = 300;
 
 /** A line of a script, a prompt or an alarm that asks for events. */
 const request = /^(?=.{0,400}$).*(?:aws logs \w+-|cloudhsm-logs \w+ .*--|filter.?pattern).*/gim;
@@ -55,7 +55,7 @@ function hasSeveral(traces: RegExp, text: string): boolean {
   let last = { trace: 0, index: -Infinity };
   for (const match of text.replace(request, '').replaceAll('\0', '').matchAll(traces)) {
     const [trace, { index }] = [match.lastIndexOf(match[0]), match];
-    if (trace !== last.trace && index - last.index < maxApart) return true;
+    if (trace !== last.trace && index - last.index < maxTraceDistance) return true;
     last = { trace, index };
   }
   return false;
@@ -64,8 +64,8 @@ function hasSeveral(traces: RegExp, text: string): boolean {
 /** Whether a piece of a file has the trace of an audit event or of a call in CloudTrail, in any encoding. */
 export function hasEventTrace(text: string): boolean {
   const hasCalls = callCell.test(text) && /\d[ T]\d\d:\d\d:\d\d/.test(text);
-  const hasRows = text.includes('CN_') && rows.test(text);
-  return hasCalls || hasRows || entries.test(text) || hasSeveral(fields, text);
+  const hasRows = text.includes('CN_') && eventRows.test(text);
+  return hasCalls || hasRows || streamEntries.test(text) || hasSeveral(eventLabels, text);
 }
 
 /** Base64 of gzip, of a Time line and of JSON. */
@@ -88,7 +88,8 @@ export function mayHideEvents(text: LogText, from = 0, to = text.length): boolea
   );
   for (let at = from; at < to; at += sliceLength) {
     const slice = text.slice(at, Math.min(to, at + sliceLength + 1024));
-    if (hasSeveral(parts, slice) || standIn.test(slice) || callCell.test(slice)) return true;
+    if (hasSeveral(eventFragments, slice) || standIn.test(slice) || callCell.test(slice))
+      return true;
     if (encodedEvents.test(slice) || (!isCertificate && base64.test(slice)) || isBinary(slice))
       return true;
   }
@@ -99,7 +100,7 @@ export function mayHideEvents(text: LogText, from = 0, to = text.length): boolea
  * Finds stray text that could hide an event. Only HSMs write to their log streams, so there and in
  * their exports any text but a client log counts.
  */
-export function strayFaults(batch: EventBatch, isOfGroup: boolean): readonly Fault[] {
+export function findStrayFaults(batch: EventBatch, isOfGroup: boolean): readonly Fault[] {
   const { log, rest, table, context } = batch;
   if (rest.places === 0) return [];
   const isSuspect = (text: LogText, stream = '', from = 0, to = text.length): boolean => {
@@ -109,13 +110,13 @@ export function strayFaults(batch: EventBatch, isOfGroup: boolean): readonly Fau
     const isRecord = isOfGroup || hsmIdIn(stream) ? head !== '' : /^\{\s*"/.test(head);
     return (isRecord || mayHideEvents(text, from, to)) && !looksLikeClientLog(head);
   };
-  const places = [...otherPlaces(log)].filter((place) => place !== undefined);
+  const strayRanges = [...findStrayRanges(log)].filter((range) => range !== undefined);
   // A container takes its stray text out, and keeps only the start of the first places.
-  const isTakenOut = places.length < rest.places || rest.texts[0]?.stream !== undefined;
+  const isTakenOut = strayRanges.length < rest.places || rest.texts[0]?.stream !== undefined;
   const unseen = isTakenOut && rest.places > rest.texts.length ? [{ before: table.length }] : [];
   const suspects: readonly Pick<StrayText, 'before' | 'stream' | 'time'>[] = isTakenOut
     ? [...rest.texts.filter(({ text, stream }) => isSuspect(text, stream)), ...unseen]
-    : places
+    : strayRanges
         .filter(({ start, end }) => isSuspect(log.content, '', start, end))
         .map(({ row }) => ({ before: row }));
   const faults = new Map<string, Fault>();

@@ -1,4 +1,4 @@
-import { unwrappedPart } from '../../log/containers/unwrappedPart';
+import { indexUnwrapped } from '../../log/containers/unwrappedPart';
 import { strayLength, type StrayText } from '../../log/table/logPart';
 import type { StreamEvent } from '../../sources/fetch/eventMerge';
 import type { LogStream } from '../../sources/logGroup';
@@ -10,7 +10,7 @@ export interface PrintedEvent extends StreamEvent {
 }
 
 /** Fetched entries as a batch. Those that are not audit events become stray text. */
-export function fetchedBatch(entries: readonly PrintedEvent[]): EventBatch {
+export function indexFetchedEvents(entries: readonly PrintedEvent[]): EventBatch {
   const events = entries.map(({ event: { message }, stream: { name, cluster } }, record) => ({
     kind: 'audit' as const,
     message,
@@ -19,8 +19,8 @@ export function fetchedBatch(entries: readonly PrintedEvent[]): EventBatch {
     source: undefined,
     record,
   }));
-  const part = unwrappedPart({ events, foreign: [], bytes: 0, places: 0, skipped: 0 });
-  const entryOf = (row: number): number => part.placeOf(row).record ?? 0;
+  const part = indexUnwrapped({ events, foreign: [], bytes: 0, places: 0, skipped: 0 });
+  const entryOf = (row: number): number => part.locationOf(row).record ?? 0;
   const texts: StrayText[] = [];
   let row = 0;
   for (const { message, stream, record } of events) {

@@ -2,7 +2,7 @@
 import { awsCliError } from '../../log/containers/notes/pages';
 import type { Disk } from './disk';
 import { hasEventTrace } from './eventTraces';
-import type { Content } from './inputErrors';
+import type { EventlessContent } from './inputErrors';
 
 /** How gzip, zip, bzip2, xz, zstd, lz4, 7z and RAR begin. The zip of a document is left out. */
 const compressed =
@@ -36,14 +36,17 @@ function mayHoldEvents(text: string): boolean {
 }
 
 /** What a failed download leaves: almost nothing, the start of a response, a web page, or a short error. */
-const failure =
+const failedDownload =
   /^\W*(?:(?:null|none|timestamp\W+message)\W*)?$|^\{\s*"events":|^\s*<(?:!doctype )?html|^(?![^]{4096})(?:Traceback|\s*(?:.*\n){0,2}.*(?:error|exception|denied|expired|forbidden|invalid|unauthori[sz]ed|unable to|time[d ]*out|not (?:found|recognized)|no such|could not|usage:|enter MFA))/i;
 
-export async function contentOf(file: string, disk: Pick<Disk, 'open' | 'read'>): Promise<Content> {
+export async function classifyContent(
+  file: string,
+  disk: Pick<Disk, 'open' | 'read'>,
+): Promise<EventlessContent> {
   const opened = await disk.open(file, { isMixed: true });
   try {
     const head = Buffer.from(opened.head).toString('latin1', 0, 4096);
-    if (head.startsWith('PK\x03\x04')) return await documentContent(file, disk);
+    if (head.startsWith('PK\x03\x04')) return await classifyDocument(file, disk);
     const decoded = Buffer.from(/^[\w+/\r\n]*/.exec(head)?.[0] ?? '', 'base64').toString('latin1');
     // Brotli has no magic number.
     if (file.endsWith('.br') || packed.test(head) || isNoise(head) || isNoise(decoded))
@@ -56,19 +59,19 @@ export async function contentOf(file: string, disk: Pick<Disk, 'open' | 'read'>)
     }
     if (head.trimStart().search(awsCliError) === 0 || head.startsWith('version https://git-lfs'))
       return 'stand-in';
-    return failure.test(head) ? 'failure' : 'other';
+    return failedDownload.test(head) ? 'failure' : 'other';
   } finally {
     await opened.close();
   }
 }
 
-async function documentContent(file: string, disk: Pick<Disk, 'read'>): Promise<Content> {
-  const { documentText } = await import(
+async function classifyDocument(file: string, disk: Pick<Disk, 'read'>): Promise<EventlessContent> {
+  const { readZippedDocument } = await import(
     /* webpackChunkName: "archives" */ '../../sources/files/archives/documentText.js'
   );
   let text = '';
   try {
-    for await (const piece of documentText(disk.read(file)))
+    for await (const piece of readZippedDocument(disk.read(file)))
       if (mayHoldEvents((text = text.slice(-2048) + piece))) return 'events';
     return 'other';
   } catch {

@@ -5,17 +5,17 @@ import { namesInPath } from '../../sources/files/pathNames';
 import type { Checksum } from '../namedLog';
 import type { ClientFiles } from './clientFiles';
 import { DamagedFile, ListingPipe } from './inputErrors';
-import { pipedListing } from './pipedListing';
+import { readPipedListing } from './pipedListing';
 import type { Listing } from '../../log/listings/listing';
 import type { OpenedLog } from '../../sources/files/openLog';
 import type { Disk, RawInput, FileIdentity } from './disk';
 import { assertMemory } from './memory';
-import { ChangedEncoding, utf16Start } from '../../sources/files/textEncoding';
-import { irregularEvents } from '../../log/event/irregularity';
+import { ChangedEncoding, findUtf16Start } from '../../sources/files/textEncoding';
+import { findIrregularEvents } from '../../log/event/irregularity';
 import { type Batch, EventBatch } from './eventBatch';
 import type { LogPart } from '../../log/table/logPart';
 import { FileVersion } from './fileVersion';
-import { skipCheckpoint, skipReport, unlessEventless } from './folderFiles';
+import { skipCheckpoint, skipReport, readUnlessEventless } from './folderFiles';
 import { headLength } from '../../log/containers/containers';
 
 /** Records of a container are indexed this many at a time, unless they arrive through a pipe. */
@@ -55,12 +55,12 @@ export class FileReader {
   /** See `LogFile.batches`. */
   batches(maxKept = 0): Batches {
     if (this.isOnce) return this.readStream();
-    if (this.kept !== undefined) return reopened(this.kept.bytes, this.kept.batches);
+    if (this.kept !== undefined) return yieldWhileOpen(this.kept.bytes, this.kept.batches);
     // What an earlier pass has learned must apply to this one.
     if (this.wasOpened) this.version.assertSameFile();
     this.wasOpened = true;
     const read = (): Batches => this.readFromDisk(maxKept);
-    return this.options.isInFolder ? unlessEventless(this.file, this.disk, read) : read();
+    return this.options.isInFolder ? readUnlessEventless(this.file, this.disk, read) : read();
   }
 
   /** See `LogFile.beginChecksum`. */
@@ -77,10 +77,10 @@ export class FileReader {
   readFromDisk(maxKept = 0): Batches {
     const part = this.disk.readFirehoseObject?.(this.file);
     if (part !== undefined) {
-      this.version.wasRead();
+      this.version.markRead();
       return [this.createBatch(part)];
     }
-    const lines = this.options.clients?.ifLikely(this.file);
+    const lines = this.options.clients?.readIfLikely(this.file);
     if (lines !== undefined) return lines;
     const raw = this.disk.openRaw(this.file);
     return raw === undefined ? this.readStream() : this.readInPlace(raw, maxKept);
@@ -102,9 +102,9 @@ export class FileReader {
       events += batch.length;
       if (events <= maxKept) batches.push(batch);
       yield batch;
-      utf16Offset ??= otherEncodingIn(part);
+      utf16Offset ??= findUtf16Offset(part);
     }
-    this.version.wasRead(raw.bytes.size);
+    this.version.markRead(raw.bytes.size);
     if (utf16Offset !== undefined)
       throw new DamagedFile([new ChangedEncoding(utf16Offset).message]);
     // A small file is one part, which would keep its text in memory too.
@@ -124,7 +124,7 @@ export class FileReader {
       }
       for await (const part of opened.parts(isOnce ? 1 : minBatchEvents))
         yield this.createBatch(part);
-      this.version.wasRead();
+      this.version.markRead();
       const { reading, isCompressed } = opened;
       if (reading.damages.size > 0)
         throw new DamagedFile(damageNotes(reading), [...reading.damages.keys()], isCompressed);
@@ -138,7 +138,7 @@ export class FileReader {
     const { onPiped } = this.options;
     const opened = await this.disk.open(this.file, { onBytes: this.onBytes });
     if (!this.isOnce || onPiped === undefined) return opened;
-    const { listing, again } = await pipedListing(opened);
+    const { listing, again } = await readPipedListing(opened);
     if (listing && !onPiped(this.file, { ...listing, sha256: this.checksum?.().sha256 }))
       throw new ListingPipe();
     return again;
@@ -155,7 +155,10 @@ function skipRawReport({ bytes }: RawInput): void {
 }
 
 /** Yields batches that are already indexed. The file is open meanwhile, so that it survives rotation. */
-function* reopened(bytes: ReopenedBytes, batches: readonly EventBatch[]): Iterable<EventBatch> {
+function* yieldWhileOpen(
+  bytes: ReopenedBytes,
+  batches: readonly EventBatch[],
+): Iterable<EventBatch> {
   try {
     bytes.reopen();
     yield* batches;
@@ -165,10 +168,10 @@ function* reopened(bytes: ReopenedBytes, batches: readonly EventBatch[]): Iterab
 }
 
 /** The offset at which a file switches to UTF-16, as happens when PowerShell appends to it. */
-function otherEncodingIn({ log, placeOf }: LogPart): number | undefined {
-  for (const { row } of irregularEvents(log.table)) {
-    const at = utf16Start(log.eventText(row));
-    if (at !== undefined) return (placeOf(row).offset ?? 0) + at;
+function findUtf16Offset({ log, locationOf }: LogPart): number | undefined {
+  for (const { row } of findIrregularEvents(log.table)) {
+    const at = findUtf16Start(log.eventText(row));
+    if (at !== undefined) return (locationOf(row).offset ?? 0) + at;
   }
   return undefined;
 }

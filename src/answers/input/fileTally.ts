@@ -1,15 +1,15 @@
 import * as l10n from '@vscode/l10n';
 import type { Fault } from '../../cluster/findings/activity/faults';
-import { irregularEvents, type Irregularity } from '../../log/event/irregularity';
+import { findIrregularEvents, type Irregularity } from '../../log/event/irregularity';
 import { appendCompactly, getOrAdd } from '../../log/maps';
 import { isInUtf16, isOtherEncoding, otherEncodingMessage } from '../../log/text/otherEncoding';
 import { countLineEnds } from '../../log/text/linePlaces';
 import { printable } from '../../log/text/printable';
-import { withoutSecrets } from '../../log/text/secrets';
+import { maskSecrets } from '../../log/text/secrets';
 import { hasClientText } from './eventlessFiles';
 import type { EventBatch } from './eventBatch';
-import { strayFaults } from './eventTraces';
-import { type Span, spansOf } from './readSpans';
+import { findStrayFaults } from './eventTraces';
+import { type SequenceSpan, findSequenceSpans } from './readSpans';
 
 /** The start of a raw event, and of a JSON record that may hold one. */
 const eventStart = /Time\s*:\s*\d\d\/\d\d\/\d\d/;
@@ -45,7 +45,7 @@ export class FileTally {
   hasClientText = false;
   /** Whether it is the answer of an API, which may rightly be empty. */
   isPage = false;
-  spans: Span[] = [];
+  spans: SequenceSpan[] = [];
   /** Its stray text that could be events. */
   readonly strays: Fault[] = [];
   /** The number of places with stray text, and how many of them the batches quote. */
@@ -74,7 +74,7 @@ export class FileTally {
     this.skipped += skipped;
     this.ofOtherGroups += ofOtherGroups;
     if (needsSpans)
-      for (const span of spansOf(batch)) this.spans = appendCompactly(this.spans, span);
+      for (const span of findSequenceSpans(batch)) this.spans = appendCompactly(this.spans, span);
     yield* this.addStrayText(batch);
     yield* this.addIrregularEvents(batch);
   }
@@ -82,7 +82,7 @@ export class FileTally {
   private *addStrayText(batch: EventBatch): Iterable<UnreadEvents> {
     const { texts, places, bytes } = batch.rest;
     const isOfGroup = batch.context.file === undefined;
-    this.strays.push(...strayFaults(batch, isOfGroup));
+    this.strays.push(...findStrayFaults(batch, isOfGroup));
     const [first] = texts;
     if (first !== undefined && this.quotedPlaces === 0) {
       this.firstLine = first.line;
@@ -104,7 +104,7 @@ export class FileTally {
 
   private *addIrregularEvents(batch: EventBatch): Iterable<UnreadEvents> {
     const isBeginning = this.events === batch.length;
-    for (const { row, doubt } of irregularEvents(batch.log.table)) {
+    for (const { row, doubt } of findIrregularEvents(batch.log.table)) {
       // Output of `tail` starts in the middle of an event.
       const isCut = isBeginning && row === 0 && Number.isNaN(batch.time(row));
       const kind = doubt === 'no-command' && isCut && this.events > 1 ? 'cut-beginning' : doubt;
@@ -138,7 +138,7 @@ export function strayTextMessage({
   firstLine,
   firstText,
 }: Omit<FileResult, 'file'>): string {
-  const shown = printable(withoutSecrets(firstText), 60);
+  const shown = printable(maskSecrets(firstText), 60);
   if (places === 1) {
     return firstLine === undefined
       ? l10n.t('text in it is not an audit event and is left out: “{0}”.', shown)

@@ -28,7 +28,7 @@ export class FileVersion {
    * Call when the file has been read to its end.
    * @param size the number of bytes, if the reader knows it
    */
-  wasRead(size?: number): void {
+  markRead(size?: number): void {
     const now = size === undefined ? this.disk.identify?.(this.path)?.size : undefined;
     this.size ??= size ?? (now === this.first?.size ? (now ?? Infinity) : undefined);
   }
@@ -65,7 +65,11 @@ export class FileVersion {
       for await (const batch of this.reader.readFromDisk()) {
         if (batch.client !== undefined) break;
         const end = Math.min(length, same + batch.length);
-        for (let row = 0; same < end && factsOf(batch.table, row) === factsOf(table, same); row++)
+        for (
+          let row = 0;
+          same < end && fingerprintEvent(batch.table, row) === fingerprintEvent(table, same);
+          row++
+        )
           same++;
         if (same < end || same === length) break;
       }
@@ -80,7 +84,7 @@ export class FileVersion {
   async checksum(): Promise<Checksum | undefined> {
     const { size } = this;
     if (size === undefined) return undefined;
-    return checksumOf(this.disk.read(this.path), size).finally(() => this.assertSameFile());
+    return hashChunks(this.disk.read(this.path), size).finally(() => this.assertSameFile());
   }
 
   private changed(): ChangedFile {
@@ -92,7 +96,7 @@ export class FileVersion {
 }
 
 /** Hashes the first `size` bytes. */
-export async function checksumOf(
+export async function hashChunks(
   chunks: AsyncIterable<Uint8Array>,
   size: number,
 ): Promise<Checksum> {
@@ -107,7 +111,7 @@ export async function checksumOf(
 }
 
 /** Joins all fields of an event that an answer can depend on. */
-function factsOf(table: EventTable, row: number): string {
+function fingerprintEvent(table: EventTable, row: number): string {
   const keys: unknown[] = [];
   table.visitKeys(row, (key) => keys.push(key));
   return [

@@ -8,9 +8,9 @@ import { ChangedEncoding } from '../../sources/files/textEncoding';
 import type { Disk } from './disk';
 import type { Batch } from './eventBatch';
 import { hasClientText } from './eventlessFiles';
-import { contentOf } from './fileContent';
+import { classifyContent } from './fileContent';
 import { DamagedFile, SkippedClientLog, SkippedFile, type SkippedRecords } from './inputErrors';
-import { hsmOf } from './logPlaces';
+import { hsmOfFileName } from './logPlaces';
 
 /** An `unknown` file gives no events, but may hold some. An `other` file holds none. */
 export type FileRole = 'audit-log' | 'client-log' | 'listing' | 'unknown' | 'other';
@@ -59,7 +59,7 @@ export function skipCheckpoint(head: Uint8Array): void {
 }
 
 /** Damage that hides whether a file is a log. */
-const hiding: readonly Damage[] = ['gzip', 'checksum', 'bomb', 'packed'];
+const hidingDamage: readonly Damage[] = ['gzip', 'checksum', 'bomb', 'packed'];
 
 /** Logs in a form that is not read. Other text can resemble them. */
 const otherForms: readonly Damage[] = ['lines', 'python'];
@@ -69,7 +69,7 @@ const otherForms: readonly Damage[] = ['lines', 'python'];
  * @param read reads the file from its start
  * @throws SkippedFile for any other file that can be read
  */
-export async function* unlessEventless(
+export async function* readUnlessEventless(
   file: string,
   disk: Disk,
   read: () => AsyncIterable<Batch> | Iterable<Batch>,
@@ -118,17 +118,17 @@ async function assertIsDamagedLog(
 ): Promise<void> {
   const { kinds = [], notes = [] } = damage instanceof DamagedFile ? damage : {};
   const isKnown = kinds.includes('table') || kinds.includes('azure');
-  const content = isKnown ? 'other' : await contentOf(file, disk);
+  const content = isKnown ? 'other' : await classifyContent(file, disk);
   const isOtherForm =
     damage instanceof ChangedEncoding || kinds.some((one) => otherForms.includes(one));
   const cause = (isKnown || content === 'events') && notes.join(' ');
   const reason = cause || l10n.t('there is no complete audit event in it.');
   if (content !== 'events') throw new SkippedFile(reason, content, records);
-  if (!isOtherForm && hsmOf(file) === undefined) throw new SkippedFile(reason, content);
+  if (!isOtherForm && hsmOfFileName(file) === undefined) throw new SkippedFile(reason, content);
 }
 
 function isHiding({ kinds, isCompressed }: DamagedFile): boolean {
-  return kinds.some((kind) => hiding.includes(kind) || (kind === 'cut' && isCompressed));
+  return kinds.some((kind) => hidingDamage.includes(kind) || (kind === 'cut' && isCompressed));
 }
 
 /** Whether an event has its time, its command, and its number or result. An empty page counts too. */

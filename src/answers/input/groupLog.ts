@@ -1,43 +1,43 @@
 import * as l10n from '@vscode/l10n';
 import type { Retention } from '../../cluster/checkpoints/retention';
-import { FetchedRange } from '../../sources/fetch/fetchedRange';
+import { OrderedFetch } from '../../sources/fetch/fetchedRange';
 import { unreadMessages } from '../../sources/fetch/fetchMessages';
 import { HumanError } from '../../sources/humanError';
-import { type LogSource, allStreams } from '../../sources/logSource';
+import { type LogSource, listAllStreams } from '../../sources/logSource';
 import type { Cluster } from '../../sources/logGroup';
 import { allTime } from '../../sources/timeRange';
 import type { ExpiringLog } from '../questions/filedLogs';
-import { fetchedBatch } from './fetchedBatch';
+import { indexFetchedEvents } from './fetchedBatch';
 import { UnfetchedParts } from './inputErrors';
 
 /**
  * Presents all streams of a log group as a file that can be read once. Nothing comes from a cache.
- * @param tell receives what is wrong, but does not end the reading
+ * @param warn receives what is wrong, but does not end the reading
  */
 export function uncachedGroup(
   source: LogSource,
   cluster: Cluster,
   signal: AbortSignal,
-  tell: (sentence: string) => void,
+  warn: (sentence: string) => void,
 ): ExpiringLog {
   return {
     name: cluster.name,
     isOnce: true,
-    retention: () => groupRetention(source, cluster, tell),
+    retention: () => fetchGroupRetention(source, cluster, warn),
     async *batches() {
-      const streams = await allStreams(source, cluster, signal);
-      const fetched = new FetchedRange({ source, streams, range: allTime, signal });
-      for await (const events of fetched.events()) yield fetchedBatch(events);
+      const streams = await listAllStreams(source, cluster, signal);
+      const fetched = new OrderedFetch({ source, streams, range: allTime, signal });
+      for await (const events of fetched.events()) yield indexFetchedEvents(events);
       if (fetched.unread.length > 0) throw new UnfetchedParts(unreadMessages(fetched.unread));
     },
   };
 }
 
 /** Asks AWS for a log group's retention. A failed call is reported, and gives undefined. */
-export async function groupRetention(
+export async function fetchGroupRetention(
   source: LogSource,
   cluster: Cluster,
-  tell: (sentence: string) => void,
+  warn: (sentence: string) => void,
 ): Promise<Retention | undefined> {
   try {
     const settings = await source.settings?.(cluster);
@@ -45,7 +45,7 @@ export async function groupRetention(
     return settings && { days: settings.retentionDays ?? Infinity, at };
   } catch (error) {
     if (!(error instanceof HumanError)) throw error;
-    tell(
+    warn(
       l10n.t(
         'The retention period is unknown, so expired events count as missing. {0}',
         error.message,

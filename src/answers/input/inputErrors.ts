@@ -30,13 +30,13 @@ export interface SkippedRecords {
  * What a file without events holds. `events`: their trace, or packed bytes. `stand-in`: the AWS CLI's error or a
  * Git LFS pointer. `failure`: what any other failed download leaves. `known`: something recognised as no audit log.
  */
-export type Content = 'events' | 'stand-in' | 'failure' | 'known' | 'other';
+export type EventlessContent = 'events' | 'stand-in' | 'failure' | 'known' | 'other';
 
 /** A file in a folder gave no events. The message says why. */
 export class SkippedFile extends Error {
   constructor(
     reason: string,
-    readonly content: Content = 'known',
+    readonly content: EventlessContent = 'known',
     readonly records: SkippedRecords = { skipped: 0, ofOtherGroups: 0 },
   ) {
     super(reason);

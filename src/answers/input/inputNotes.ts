@@ -18,9 +18,9 @@ import type { Batch, EventBatch } from './eventBatch';
 import { type FileResult, FileTally, strayTextMessage, unlistedTextMessage } from './fileTally';
 import type { LogFile } from './logFile';
 import type { Disk } from './disk';
-import { faultOf, type Note, type NoteCode } from '../note';
+import { faultOfNote, type Note, type NoteCode } from '../note';
 import { OutOfMemory } from './memory';
-import { archiveAround } from '../../sources/files/archives/archives';
+import { findEnclosingArchive } from '../../sources/files/archives/archives';
 import { ChangedFile } from '../../sources/files/fileBytes';
 import { readErrorMessage } from '../../sources/files/readErrors';
 import { SkippedFiles } from './skippedFiles';
@@ -56,7 +56,7 @@ export class InputNotes {
   /** The files that are listings, including empty ones. */
   private readonly listingFiles: string[] = [];
   /** The listings that are read as client logs, because there is no other input. */
-  private readonly alone: NamedListing[] = [];
+  private readonly listingsReadAsLogs: NamedListing[] = [];
   /** For each file that only resembles a listing, a sentence on what it is. */
   private readonly otherOutputs = new Map<string, string>();
   private hasAuditEvents = false;
@@ -142,7 +142,7 @@ export class InputNotes {
   listedAlone(file: string, listing: Listing): void {
     // One key in a transcript does not make it a list.
     if (listing.isClientLog && listing.pages.length + listing.users.length === 0) return;
-    this.alone.push({ ...listing, file, time: undefined });
+    this.listingsReadAsLogs.push({ ...listing, file, time: undefined });
     const problems = listing.isClientLog ? [] : listing.problems;
     for (const sentence of [...problems, loneListingMessage(false)])
       this.add('listing', file, sentence);
@@ -150,7 +150,7 @@ export class InputNotes {
 
   /** The lists of keys and users, if there is no audit log to apply them to. */
   get loneListings(): readonly NamedListing[] {
-    const all = this.hasAuditEvents ? [] : [...this.listings, ...this.alone];
+    const all = this.hasAuditEvents ? [] : [...this.listings, ...this.listingsReadAsLogs];
     return all.filter((one) => !isTrailListing(one));
   }
 
@@ -179,11 +179,13 @@ export class InputNotes {
       this.skipped.add(this.folders.get(file) ?? file, file, skipped);
       return;
     }
-    const archive = error instanceof DamagedArchive ? (archiveAround(file) ?? file) : undefined;
+    const archive =
+      error instanceof DamagedArchive ? (findEnclosingArchive(file) ?? file) : undefined;
     if (archive !== undefined && !join(this.folders.get(file) ?? file).startsWith(join(archive)))
       this.damagedArchives.add(archive);
     const tally = this.tallyOf(file);
-    const reasons = error instanceof DamagedFile ? error.notes : [readUpTo(tally, error, file)];
+    const reasons =
+      error instanceof DamagedFile ? error.notes : [describeReadError(tally, error, file)];
     const isOfData = error instanceof DamagedFile && !(error instanceof UnfetchedParts);
     for (const reason of reasons) {
       tally.unread.push(reason);
@@ -195,7 +197,7 @@ export class InputNotes {
    * Reports a file that changed after it was indexed.
    * @throws any error other than a `ChangedFile`
    */
-  changed(error: unknown): void {
+  reportChangedFile(error: unknown): void {
     if (!(error instanceof ChangedFile)) throw error;
     this.failed(error.path, error);
   }
@@ -206,11 +208,12 @@ export class InputNotes {
    */
   reportIrregularities(shown: readonly Irregularity[] = []): void {
     for (const [file, { irregularities = [], events }] of this.files) {
-      for (const [doubt, { count, line }] of irregularities) {
+      for (const [irregularity, { count, line }] of irregularities) {
         // Newer firmware and log collectors add their own labels.
-        if (shown.includes(doubt) || (doubt === 'other-label' && count * 4 > events)) continue;
-        const code = doubt === 'no-command' ? doubt : 'irregular';
-        this.add(code, file, irregularityMessage(doubt, count, line));
+        if (shown.includes(irregularity) || (irregularity === 'other-label' && count * 4 > events))
+          continue;
+        const code = irregularity === 'no-command' ? irregularity : 'irregular';
+        this.add(code, file, irregularityMessage(irregularity, count, line));
       }
     }
   }
@@ -231,7 +234,7 @@ export class InputNotes {
   }
 
   /** Reports events that occur more than once, if there are any. */
-  repeated(events: number): void {
+  reportDuplicates(events: number): void {
     if (events === 0) return;
     const sentence =
       events === 1
@@ -257,7 +260,7 @@ export class InputNotes {
   }
 
   private addNote(note: Note): void {
-    const fault = faultOf(note);
+    const fault = faultOfNote(note);
     if (fault !== undefined) this.faults.push(fault);
     this.show(note);
   }
@@ -270,17 +273,17 @@ export class InputNotes {
 
   /**
    * Reports files with no events or with stray text.
-   * @param saysBetween whether the output already shows stray text
+   * @param showsStrayText whether the output already shows stray text
    * @param hasOthers whether audit logs are read elsewhere, to which the listings apply
    */
-  end(saysBetween: boolean, hasOthers = false): void {
+  end(showsStrayText: boolean, hasOthers = false): void {
     const hasEvents = this.events > 0;
     for (const [file, tally] of this.files) {
       const folder = this.folders.get(file);
       if (folder !== undefined) this.skipped.addRecords(folder, tally);
       else
         for (const sentence of skippedRecordsMessages(tally)) this.add('skipped', file, sentence);
-      if (tally.events > 0) this.reportOtherText(tally, saysBetween);
+      if (tally.events > 0) this.reportOtherText(tally, showsStrayText);
       else if (tally.unread.length === 0 && !this.mayBeEventless(file, tally, hasEvents))
         this.reportEventless(tally);
     }
@@ -295,13 +298,13 @@ export class InputNotes {
     this.identifyFaults();
   }
 
-  private reportOtherText(tally: FileTally, saysBetween: boolean): void {
+  private reportOtherText(tally: FileTally, showsStrayText: boolean): void {
     const { file, places } = tally;
     const other = this.otherOutputs.get(file);
     if (other !== undefined && this.clientStems.has(stemOf(file))) this.add('listing', file, other);
     for (const fault of tally.strays) this.faults.push(fault);
-    if (!saysBetween && places > 0) this.add('stray', file, strayTextMessage(tally));
-    if (saysBetween && places > tally.quotedPlaces)
+    if (!showsStrayText && places > 0) this.add('stray', file, strayTextMessage(tally));
+    if (showsStrayText && places > tally.quotedPlaces)
       this.add('stray', file, unlistedTextMessage(tally));
   }
 
@@ -316,7 +319,7 @@ export class InputNotes {
   /** The damaged archive in a folder that a file is, or is in. */
   findDamagedArchive(file: string | undefined): string | undefined {
     if (file === undefined || this.damagedArchives.size === 0) return undefined;
-    const archive = archiveAround(file) ?? file;
+    const archive = findEnclosingArchive(file) ?? file;
     return this.damagedArchives.has(archive) ? archive : undefined;
   }
 
@@ -324,7 +327,7 @@ export class InputNotes {
   private identifyFaults(): void {
     const { damagedArchives, faults } = this;
     const files = damagedArchives.size > 0 ? [...this.folders.keys()] : [];
-    const soundArchives = distinct(files.map(archiveAround)).filter(
+    const soundArchives = distinct(files.map(findEnclosingArchive)).filter(
       (one) => !damagedArchives.has(one),
     );
     for (const [at, fault] of faults.entries()) {
@@ -356,7 +359,7 @@ export class InputNotes {
   }
 }
 
-function readUpTo({ events }: FileTally, error: unknown, file: string): string {
+function describeReadError({ events }: FileTally, error: unknown, file: string): string {
   const reason = readErrorMessage(error, file);
   // A file changes after its events were counted.
   return events === 0 || error instanceof ChangedFile

@@ -3,7 +3,7 @@ import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import type { ListedHsm } from '../../log/client/links/hsmAddress';
 import type { Checksum } from '../namedLog';
 import type { Note } from '../note';
-import { archiveCopies, copiesMessage, type FoundFile } from './archiveCopies';
+import { findArchiveCopies, copiesMessage, type FoundFile } from './archiveCopies';
 import { ClientFiles } from './clientFiles';
 import { SkippedClientLog, SkippedFile } from './inputErrors';
 import { withGuessedHsms } from './guessedFiles';
@@ -72,14 +72,14 @@ interface OtherInputs {
  * by several paths is read once. A file in a folder is skipped when it is read, if it turns out to
  * be no log. One that is given itself is skipped only if it is a checkpoint.
  * A listing of keys or users goes to the notes, and is returned too only if it is also a client log.
- * @param otherwise the stream name to use if neither the content nor the file name gives one
+ * @param defaultStream the stream name to use if neither the content nor the file name gives one
  * @param hasClients whether to read client logs; otherwise they count as files without events
  * @param notes is notified of duplicates, and of files found in folders
  */
-export async function namedLogs(
-  words: readonly string[],
+export async function resolveLogFiles(
+  operands: readonly string[],
   disk: Disk,
-  otherwise: string | undefined,
+  defaultStream: string | undefined,
   notes: OperandNotes,
   hasClients = false,
   {
@@ -92,7 +92,7 @@ export async function namedLogs(
   const logs: LogFile[] = [];
   const clients = hasClients ? new ClientFiles(disk) : undefined;
   const seen = new Set<string>();
-  const given = new Set(words);
+  const given = new Set(operands);
   const listings = new Map<LogFile, Listing>();
   /**
    * With no log to apply it to, the output of the CloudHSM CLI is also a client log.
@@ -105,14 +105,14 @@ export async function namedLogs(
     else notes.listed(file, listing);
     return isLog || listing.isOtherOutput === true || (showsClients && listing.isClientLog);
   }
-  const isOnlyInput = !hasOthers && words.length === 1;
+  const isOnlyInput = !hasOthers && operands.length === 1;
   const onPiped =
     isStreamed && isOnlyInput
       ? undefined
       : (file: string, listing: Listing) => take(file, listing, isOnlyInput);
   const found: FoundFile[] = [];
-  for (const word of words) {
-    for (const file of await disk.filesOf(word, words)) {
+  for (const operand of operands) {
+    for (const file of await disk.filesOf(operand, operands)) {
       const identity = file === '-' ? undefined : disk.identify?.(file);
       const { id } = identity ?? { id: file };
       if (id !== undefined && seen.has(id)) {
@@ -120,18 +120,18 @@ export async function namedLogs(
         continue;
       }
       if (id !== undefined) seen.add(id);
-      if (file !== word) notes.foundIn(word, file);
+      if (file !== operand) notes.foundIn(operand, file);
       found.push({ file, identity });
     }
   }
-  const copies = await archiveCopies(found, disk, (file) => probeFile(file, disk));
+  const copies = await findArchiveCopies(found, disk, (file) => probeFile(file, disk));
   for (const [copy, file] of copies) notes.copies.set(copy, file);
   if (copies.size > 0) notes.add('repeated', undefined, copiesMessage(copies.size));
   for (const { file, identity } of found) {
     if (copies.has(file)) continue;
     const isInFolder = !given.has(file);
-    const options = { otherwise, identity, clients, isInFolder, onPiped };
-    const log = logFile(file, disk, options);
+    const options = { otherwise: defaultStream, identity, clients, isInFolder, onPiped };
+    const log = createLogFile(file, disk, options);
     logs.push(log);
     const listing = identity?.id === undefined ? undefined : disk.readListing?.(file);
     if (listing !== undefined) listings.set(log, listing);
@@ -142,7 +142,7 @@ export async function namedLogs(
     const listing = listings.get(log);
     return listing === undefined || take(log.name, listing, isAlone);
   });
-  return withGuessedHsms(read, otherwise);
+  return withGuessedHsms(read, defaultStream);
 }
 
 /** Reads as much of a regular file as shows what it is. */
@@ -155,7 +155,7 @@ export async function probeFile(file: string, disk: Disk): Promise<FileRole> {
     isInFolder: true,
   };
   try {
-    for await (const batch of logFile(file, disk, options).batches())
+    for await (const batch of createLogFile(file, disk, options).batches())
       if (batch.length > 0) return batch.client === undefined ? 'audit-log' : 'client-log';
   } catch (error) {
     if (error instanceof SkippedClientLog) return 'client-log';
@@ -169,7 +169,7 @@ export async function probeFile(file: string, disk: Disk): Promise<FileRole> {
   return 'unknown';
 }
 
-function logFile(name: string, disk: Disk, options: FileReaderOptions): LogFile {
+function createLogFile(name: string, disk: Disk, options: FileReaderOptions): LogFile {
   const reader = new FileReader(name, disk, options);
   const { isOnce, version } = reader;
   const batches = reader.batches.bind(reader);

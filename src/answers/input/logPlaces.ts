@@ -2,11 +2,11 @@
 import { basename } from 'node:path';
 import { hsmIdIn, isUsualHsmId } from '../../log/event/hsmId';
 import { dayInName } from '../../log/listings/listing';
-import { groupedBy } from '../../log/maps';
+import { groupBy } from '../../log/maps';
 import { partitionPoint } from '../../log/ordering/binarySearch';
 import { hsmInPath, namesInPath } from '../../sources/files/pathNames';
-import type { Content } from './inputErrors';
-import { runsOf, runsThrough, type Span, type Times } from './readSpans';
+import type { EventlessContent } from './inputErrors';
+import { joinSequenceSpans, runsThrough, type SequenceSpan, type Times } from './readSpans';
 
 /** What differs between the names of a series: ids, numbers, months, weekdays and single letters. */
 const ids = /(?<=hsm-|cluster-)[a-z\d]{11,20}|[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/g;
@@ -28,7 +28,7 @@ function patternOf(file: string): string {
 }
 
 /** Words usual in a download's name. `audit` needs `log`: an empty `audit-#.json` may be our own pending output. */
-const words =
+const downloadWords =
   /cloudhsm|cloudwatch|hsm(?:audit)?|aws|cluster|audit(?=.*log)|logs?|events|export|insights|viewer|results?|day|page|part/g;
 
 /** Whether a pattern names an HSM's log, or has only those words and an extension. A sidecar file has others. */
@@ -36,27 +36,27 @@ function isOfDownload(pattern: string): boolean {
   if (/^\.|err|^#\.txt|^(?:log|result)s?\./.test(pattern)) return false;
   const rest = pattern
     .replace(/\.(?:(?:nd)?jsonl?|txt|[ct]sv|zip|tar|tgz)$/, '')
-    .replace(words, '');
+    .replace(downloadWords, '');
   return !/\p{L}/u.test(rest) || /hsm-#.*\.log$/.test(pattern);
 }
 
 /** The HSM that a file is named after. */
-export function hsmOf(file: string): string | undefined {
+export function hsmOfFileName(file: string): string | undefined {
   return hsmIdIn(namesInPath(file).stream ?? basename(file));
 }
 
 export interface ReadFile {
   readonly file: string;
-  readonly spans: readonly Span[];
+  readonly spans: readonly SequenceSpan[];
 }
 
 type FileTimes = Times & Pick<ReadFile, 'file'>;
 
-export class LogPlaces {
+export class ExpectedLogs {
   private readonly order = new Intl.Collator('en', { numeric: true });
   /** By pattern and HSM, in the order of their names. */
   private readonly series = new Map<string, ReadonlyMap<string | undefined, FileTimes[]>>();
-  private readonly runs: readonly Span[];
+  private readonly runs: readonly SequenceSpan[];
   /** The HSMs that have events. */
   private readonly hsms: ReadonlySet<string | undefined>;
   private readonly idsInPaths: ReadonlySet<string | undefined>;
@@ -68,14 +68,14 @@ export class LogPlaces {
       spans.map(({ from, to }) => ({ file, from, to })),
     );
     this.lastYear = new Date((all.at(-1)?.to ?? NaN) / 1000).getUTCFullYear();
-    this.runs = runsOf(logs.flatMap(({ spans }) => spans));
+    this.runs = joinSequenceSpans(logs.flatMap(({ spans }) => spans));
     this.hsms = new Set(this.runs.map(({ hsm = '' }) => hsmIdIn(hsm)));
     this.idsInPaths = new Set(all.map(({ file }) => hsmInPath(file)));
     all.sort((one, other) => this.order.compare(one.file, other.file));
-    for (const [pattern, spans] of groupedBy(all, ({ file }) => patternOf(file)))
+    for (const [pattern, spans] of groupBy(all, ({ file }) => patternOf(file)))
       this.series.set(
         pattern,
-        groupedBy(spans, ({ file }) => this.ownerOf(file)),
+        groupBy(spans, ({ file }) => this.ownerOf(file)),
       );
   }
 
@@ -83,7 +83,7 @@ export class LogPlaces {
    * Whether a file should hold events that no other is known to have.
    * @param name its path below the folder that was given
    */
-  lacks(file: string, name: string, content: Content): boolean {
+  isMissingLog(file: string, name: string, content: EventlessContent): boolean {
     const id = hsmInPath(file);
     const isAllOfHsm = isUsualHsmId(id) && !this.hsms.has(id) && !this.idsInPaths.has(id);
     // A downloader may call its temporary file anything.
@@ -93,19 +93,19 @@ export class LogPlaces {
     const isBare = isOfDownload(pattern) || /^hsm-#\.\w+$/.test(pattern);
     if (hsm !== undefined && isBare && runs.length === 0) return true;
     const isInSeries = this.series.has(pattern) || pattern === 'hsm-#.log';
-    const isInPlace =
+    const isExpected =
       content === 'stand-in' ||
       // Editors and databases leave empty files that are named by just a number or a word.
       (content === 'failure' && isOfDownload(pattern) && !/^(?:#|[a-z]+)$/.test(pattern)) ||
-      (isInSeries && (content !== 'known' || hsmOf(file) !== undefined));
-    if (!isInPlace) return false;
+      (isInSeries && (content !== 'known' || hsmOfFileName(file) !== undefined));
+    if (!isExpected) return false;
     return ![this.daysIn(name), this.pauseAt(file)].some((one) => one && runsThrough(runs, one));
   }
 
   /** The HSM that a file belongs to. The id of its folder counts only if events carry that id. */
   private ownerOf(file: string): string | undefined {
     const id = hsmInPath(file);
-    return this.hsms.has(id) ? id : hsmOf(file);
+    return this.hsms.has(id) ? id : hsmOfFileName(file);
   }
 
   /** The days that a path names. A date without a year gets that of the last log. */

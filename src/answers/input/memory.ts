@@ -7,7 +7,7 @@ import * as l10n from '@vscode/l10n';
  */
 const youngBytes = 48 << 20;
 /** Node.js gives up before the heap is full, and a table that grows needs room for its copy. */
-const mostUsed = 0.8;
+const maxHeapShare = 0.8;
 
 /** Ends the whole command, not just the current file. */
 export class OutOfMemory extends Error {
@@ -20,7 +20,7 @@ export class OutOfMemory extends Error {
  */
 export function assertMemory(): void {
   const { used_heap_size: used, heap_size_limit: limit } = getHeapStatistics();
-  if (used < (limit - youngBytes) * mostUsed) return;
+  if (used < (limit - youngBytes) * maxHeapShare) return;
   throw new OutOfMemory(heapLimitMessage());
 }
 

@@ -2,7 +2,7 @@ import { MergeHeap } from '../../log/ordering/mergeHeap';
 import { replacedFileError } from '../../sources/files/fileBytes';
 import { TextSpill } from '../../sources/files/textSpill';
 import { OutOfMemory } from './memory';
-import { Cursor } from './cursor';
+import { FileCursor } from './cursor';
 import type { Batch } from './eventBatch';
 import type { LogFile } from './logFile';
 import {
@@ -10,8 +10,8 @@ import {
   compareKeys,
   maxRuns,
   orderKey,
-  sortedRuns,
-  type EventRun,
+  sortIntoRuns,
+  type BatchRun,
   type OrderKey,
 } from './timeOrder';
 
@@ -34,30 +34,30 @@ const maxKeptEvents = 1_000_000;
  * A first pass checks whether each file is already sorted. For pipes and unsorted files the columns
  * stay in memory, but not the text.
  */
-export async function* mergedEvents(
+export async function* mergeFileEvents(
   files: readonly LogFile[],
   watcher: MergeWatcher,
-): AsyncGenerator<readonly EventRun[], void, undefined> {
+): AsyncGenerator<readonly BatchRun[], void, undefined> {
   const spill = new TextSpill();
   try {
-    const cursors: Cursor[] = [];
+    const cursors: FileCursor[] = [];
     for (const file of files) {
       const sorted = new SortedFile(file, watcher, spill);
       const least = await sorted.scan(maxKeptEvents / files.length);
-      if (least !== undefined) cursors.push(new Cursor(least, cursors.length, sorted.read()));
+      if (least !== undefined) cursors.push(new FileCursor(least, cursors.length, sorted.read()));
     }
     // Only the heap keeps the cursors, so that a finished file's last batch is freed.
-    yield* runsOf(new MergeHeap(cursors.splice(0)));
+    yield* drainHeap(new MergeHeap(cursors.splice(0)));
     await watcher.flush();
   } finally {
     spill.close();
   }
 }
 
-async function* runsOf(
-  heap: MergeHeap<Cursor>,
-): AsyncGenerator<readonly EventRun[], void, undefined> {
-  let runs: EventRun[] = [];
+async function* drainHeap(
+  heap: MergeHeap<FileCursor>,
+): AsyncGenerator<readonly BatchRun[], void, undefined> {
+  let runs: BatchRun[] = [];
   for (let cursor = heap.least; cursor !== undefined; cursor = heap.least) {
     const run = cursor.nextRun(heap.second);
     if (run !== undefined) runs.push(run);
@@ -109,7 +109,7 @@ class SortedFile {
   }
 
   /** The second pass. */
-  async *read(): AsyncGenerator<readonly EventRun[], void, undefined> {
+  async *read(): AsyncGenerator<readonly BatchRun[], void, undefined> {
     let left = this.length;
     try {
       for await (const runs of this.isOrdered ? this.readAsWritten() : this.readAndSort()) {
@@ -122,19 +122,19 @@ class SortedFile {
     }
   }
 
-  private async *readAsWritten(): AsyncIterable<readonly EventRun[]> {
+  private async *readAsWritten(): AsyncIterable<readonly BatchRun[]> {
     for await (const batch of this.file.isOnce ? this.kept : this.file.batches()) {
       if (batch.length > 0) yield [{ batch, from: 0, to: batch.length }];
     }
   }
 
-  private async *readAndSort(): AsyncIterable<readonly EventRun[]> {
+  private async *readAndSort(): AsyncIterable<readonly BatchRun[]> {
     try {
       if (!this.file.isOnce) for await (const batch of this.file.batches()) this.keep(batch);
     } catch (error) {
       if (!this.isReported(error)) throw error;
     }
-    yield* sortedRuns(this.kept);
+    yield* sortIntoRuns(this.kept);
   }
 
   private keep(batch: Batch): void {

@@ -1,9 +1,13 @@
 import * as l10n from '@vscode/l10n';
 import type { Listing } from '../../log/listings/listing';
-import { otherOutput } from '../../log/listings/otherOutput';
+import { recogniseOtherOutput } from '../../log/listings/otherOutput';
 import { readListing } from '../../log/listings/readListing';
 import { mayBeTrail } from '../../log/listings/trailListing';
-import { maxListingBytes, savedText, tooLarge } from '../../sources/files/listingFile';
+import {
+  maxListingBytes,
+  decodeSavedBytes,
+  oversizedListing,
+} from '../../sources/files/listingFile';
 import type { OpenedLog } from '../../sources/files/openLog';
 import { DamagedFile } from './inputErrors';
 
@@ -11,11 +15,12 @@ import { DamagedFile } from './inputErrors';
  * Reads a pipe to its end if it begins like a listing.
  * @returns the listing, and the pipe with the text that was taken from it
  */
-export async function pipedListing(
+export async function readPipedListing(
   opened: OpenedLog,
 ): Promise<{ readonly listing: Listing | undefined; readonly again: OpenedLog }> {
-  const head = savedText(Buffer.from(opened.head)).text;
-  if (readListing(head) === undefined) return { listing: otherOutput(head), again: opened };
+  const head = decodeSavedBytes(Buffer.from(opened.head)).text;
+  if (readListing(head) === undefined)
+    return { listing: recogniseOtherOutput(head), again: opened };
   const chunks: Uint8Array[] = [];
   const source = opened.text()[Symbol.asyncIterator]();
   let size = 0;
@@ -29,8 +34,8 @@ export async function pipedListing(
     yield* chunks;
     yield* { [Symbol.asyncIterator]: () => source };
   }
-  const whole = size > maxListingBytes ? undefined : savedText(Buffer.concat(chunks));
-  const listing = whole ? readListing(whole.text, whole.isCut) : tooLarge(head);
+  const whole = size > maxListingBytes ? undefined : decodeSavedBytes(Buffer.concat(chunks));
+  const listing = whole ? readListing(whole.text, whole.isCut) : oversizedListing(head);
   // An archive of many log groups may begin with CloudTrail's.
   if (listing === undefined && !mayBeTrail(head)) throw new DamagedFile([mixedMessage()]);
   return { listing, again: { ...opened, text } };

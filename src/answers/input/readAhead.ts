@@ -5,13 +5,13 @@ import type { Batch } from './eventBatch';
 import type { LogFile } from './logFile';
 
 /** A log that can be read ahead of the pass that reports its errors. */
-export interface HeldFile extends LogFile {
+export interface ReadAheadFile extends LogFile {
   /** For a pipe, reads up to this many batches and keeps them. */
   readAhead?(batches: number): Promise<void>;
 }
 
 /** Lets a pipe be read ahead. What was read, an error included, is then repeated by `batches`. */
-export function heldFile(file: LogFile): HeldFile {
+export function withReadAhead(file: LogFile): ReadAheadFile {
   if (!file.isOnce) return file;
   const kept: Batch[] = [];
   const rest = (async function* () {
@@ -40,7 +40,9 @@ export function heldFile(file: LogFile): HeldFile {
 }
 
 /** A first pass that keeps only the columns of the audit events: enough for a replay. */
-export async function columnsOf(files: readonly HeldFile[]): Promise<readonly NamedLog[]> {
+export async function readColumnsOnly(
+  files: readonly ReadAheadFile[],
+): Promise<readonly NamedLog[]> {
   const logs: NamedLog[] = [];
   for (const file of files) {
     await file.readAhead?.(Infinity);

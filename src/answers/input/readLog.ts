@@ -1,4 +1,4 @@
-import { type Page, type PageClaims, textClaims } from '../../log/containers/notes/pages';
+import { type Page, type PageClaims, parseTextClaims } from '../../log/containers/notes/pages';
 import { lastAtOrBefore } from '../../log/ordering/binarySearch';
 import { AuditLog } from '../../log/table/auditLog';
 import { EventTable } from '../../log/table/eventTable';
@@ -10,7 +10,7 @@ import type { Batch, EventBatch } from './eventBatch';
 import type { InputNotes } from './inputNotes';
 import type { LogFile } from './logFile';
 
-export interface ReadOptions {
+export interface ReadLogOptions {
   /** Keeps the text that cannot be read again from its file. */
   readonly spill: TextSpill;
   /** Receives every batch, and the log so far unless the file is a client log. */
@@ -24,13 +24,13 @@ export interface ReadOptions {
 export async function readLog(
   file: LogFile,
   notes: InputNotes,
-  { spill, onBatch }: ReadOptions,
+  { spill, onBatch }: ReadLogOptions,
 ): Promise<NamedLog | undefined> {
   const { name } = file;
   const result = notes.begin(name);
   const piped = file.beginChecksum?.();
   const read: {
-    parts?: FileParts;
+    parts?: PartJoiner;
     log?: NamedLog;
     isClient?: boolean;
     claims?: PageClaims | undefined;
@@ -39,12 +39,13 @@ export async function readLog(
     new ReadInput(file, notes, isFile, table, piped);
   await notes.readAll(file, (batch) => {
     if (batch.client === undefined) {
-      const parts = (read.parts ??= new FileParts(batch.part, spill));
+      const parts = (read.parts ??= new PartJoiner(batch.part, spill));
       const hasText = batch.context.file !== undefined && batch.log.content.length > 0;
       // Only a query's status stands at the beginning.
-      if (hasText && read.claims?.stop !== 'query') read.claims = textClaims(batch.log.content);
+      if (hasText && read.claims?.stop !== 'query')
+        read.claims = parseTextClaims(batch.log.content);
       parts.add(batch.part);
-      read.log ??= namedLog(
+      read.log ??= createNamedLog(
         parts,
         batch,
         file,
@@ -60,7 +61,7 @@ export async function readLog(
   if (read.log !== undefined)
     return {
       ...read.log,
-      placeOf: read.parts?.finalPlaceOf,
+      locationOf: read.parts?.finalLocationOf,
       pages: pages.length > 0 ? pages : undefined,
     };
   if (read.isClient === true) return undefined;
@@ -68,13 +69,13 @@ export async function readLog(
   return { log, name: undefined, fileName: name, input: inputOf(log.table, true) };
 }
 
-function namedLog(
-  parts: FileParts,
+function createNamedLog(
+  parts: PartJoiner,
   { context }: EventBatch,
   { name: fileName, readAt, lapses }: LogFile,
   input: LogInput,
 ): NamedLog {
-  const { log, clusters, placeOf } = parts;
+  const { log, clusters, locationOf } = parts;
   const { stream: name, cluster, arn } = context;
   return {
     log,
@@ -90,7 +91,7 @@ function namedLog(
       time: ((from + to) / 2) * 1000,
     })),
     isOnDisk: true,
-    placeOf,
+    locationOf,
     pages: undefined,
   };
 }
@@ -130,15 +131,15 @@ class ReadInput implements LogInput {
 }
 
 /** Joins the parts of a file as they are read. */
-class FileParts {
+class PartJoiner {
   readonly log: AuditLog;
   readonly clusters = new Set<string>();
   readonly pages: Page[] = [];
   /** Undefined if the log's text is the file itself. */
-  readonly placeOf: LogPart['placeOf'] | undefined;
+  readonly locationOf: LogPart['locationOf'] | undefined;
   private readonly joined: JoinedLogs | undefined;
   private readonly firstRows: number[] = [];
-  private readonly places: LogPart['placeOf'][] = [];
+  private readonly locators: LogPart['locationOf'][] = [];
 
   constructor(
     { inFile }: LogPart,
@@ -146,26 +147,26 @@ class FileParts {
   ) {
     this.joined = inFile === undefined ? new JoinedLogs() : undefined;
     this.log = this.joined?.log ?? new AuditLog(inFile?.text ?? '', new EventTable());
-    this.placeOf =
+    this.locationOf =
       this.joined &&
       ((row) => {
         const part = lastAtOrBefore(this.firstRows, row);
-        return this.places[part]?.(row - (this.firstRows[part] ?? 0)) ?? {};
+        return this.locators[part]?.(row - (this.firstRows[part] ?? 0)) ?? {};
       });
   }
 
-  /** `placeOf` once all parts are added. A file of one part need not keep this object. */
-  get finalPlaceOf(): LogPart['placeOf'] | undefined {
-    return this.places.length === 1 ? this.places[0] : this.placeOf;
+  /** `locationOf` once all parts are added. A file of one part need not keep this object. */
+  get finalLocationOf(): LogPart['locationOf'] | undefined {
+    return this.locators.length === 1 ? this.locators[0] : this.locationOf;
   }
 
-  add({ log, inFile, placeOf, rest, clusters = [] }: LogPart): void {
+  add({ log, inFile, locationOf, rest, clusters = [] }: LogPart): void {
     for (const page of rest.pages ?? []) this.pages.push(page);
     for (const cluster of clusters) this.clusters.add(cluster);
     if (inFile !== undefined) this.log.table.addMoved(log.table, inFile.offset, inFile.line);
     else if (log.content.length > 0) {
       this.firstRows.push(this.log.length);
-      this.places.push(placeOf);
+      this.locators.push(locationOf);
       this.joined?.add(log);
     }
     this.spill.add(log.content);

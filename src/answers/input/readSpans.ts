@@ -9,7 +9,7 @@ export interface Times {
 }
 
 /** Events of one boot of an HSM, from the sequence number `first` to `last`. */
-export interface Span extends Times {
+export interface SequenceSpan extends Times {
   readonly hsm: string | undefined;
   readonly boot: string;
   readonly first: number;
@@ -18,15 +18,15 @@ export interface Span extends Times {
 }
 
 /** The sequence ranges of a batch. Looks only at the ends of each piece, whose events may be in either order. */
-export function* spansOf({ table, context }: EventBatch): Iterable<Span> {
+export function* findSequenceSpans({ table, context }: EventBatch): Iterable<SequenceSpan> {
   for (const { piece, rows } of table.parts()) {
-    for (const { number, at, events } of tallyOf(piece, rows).starts) {
+    for (const { number, at, events } of tallyOf(piece, rows).boots) {
       const ends = [at, piece.reboots.lastIndexOf(number, rows - 1)];
       const sorted = (column: ArrayLike<number>) =>
         Float64Array.from(ends, (row) => column[row] ?? NaN).sort();
       const [first = NaN, last = NaN] = sorted(piece.sequences);
       const [from = NaN, to = NaN] = sorted(piece.times);
-      const { stream: hsm = context.stream, counter } = piece.vocabulary.start(number) ?? {};
+      const { stream: hsm = context.stream, counter } = piece.vocabulary.boot(number) ?? {};
       if (counter === undefined) continue;
       yield {
         hsm,
@@ -42,8 +42,8 @@ export function* spansOf({ table, context }: EventBatch): Iterable<Span> {
 }
 
 /** Joins the spans whose sequence numbers follow each other. */
-export function runsOf(spans: readonly Span[]): readonly Span[] {
-  const runs: Span[] = [];
+export function joinSequenceSpans(spans: readonly SequenceSpan[]): readonly SequenceSpan[] {
+  const runs: SequenceSpan[] = [];
   for (const span of spans.toSorted((a, b) => a.boot.localeCompare(b.boot) || a.first - b.first)) {
     const run = runs.at(-1);
     const goesOn = run?.boot === span.boot && span.first <= run.last + 1;
@@ -57,7 +57,7 @@ export function runsOf(spans: readonly Span[]): readonly Span[] {
  * Whether the sequence numbers of every HSM run from before some time until after it. An HSM that
  * logged within a day of it counts, because its log may break off there.
  */
-export function runsThrough(runs: readonly Span[], { from, to }: Times): boolean {
+export function runsThrough(runs: readonly SequenceSpan[], { from, to }: Times): boolean {
   const near = runs.filter((run) => run.to > from - day && run.from < to + day);
   const through = near.filter((run) => !run.hasGap && run.from <= from && run.to >= to);
   const hsms = new Set(through.map(({ hsm, boot }) => hsm ?? boot));

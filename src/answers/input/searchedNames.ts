@@ -9,7 +9,7 @@ export function asksForNames({ terms }: Search): boolean {
   return terms.some(({ wanted: { kind } }) => kind === 'user' || kind === 'by' || kind === 'word');
 }
 
-function namesIn({ terms }: Search): readonly TextTest[] {
+function buildNameTests({ terms }: Search): readonly TextTest[] {
   return terms.flatMap(({ wanted }) => {
     if (wanted.kind === 'user' || wanted.kind === 'by') return userTest(wanted.values);
     return wanted.kind === 'word' ? fragmentTest(wordValue(wanted.word)) : [];
@@ -27,7 +27,7 @@ export class SearchedNames {
   private isThere = false;
 
   constructor(search: Search) {
-    this.asked = namesIn(search);
+    this.asked = buildNameTests(search);
   }
 
   /** Whether a matching name occurs in this table or an earlier one. */

@@ -4,9 +4,9 @@ import { formatSome } from '../../cluster/findings/phrases';
 import { getOrAdd } from '../../log/maps';
 import { skippedRecordsMessages } from '../../log/containers/notes/readingNotes';
 import { formatInteger } from '../../log/text/quantities';
-import { type Note, shownName } from '../note';
+import { type Note, formatFileName } from '../note';
 import type { SkippedFile, SkippedRecords } from './inputErrors';
-import { hsmOf, LogPlaces, type ReadFile } from './logPlaces';
+import { hsmOfFileName, ExpectedLogs, type ReadFile } from './logPlaces';
 
 interface Folder {
   /** Summed over its files, of which an archive may have thousands. */
@@ -36,7 +36,7 @@ export class SkippedFiles {
 
   /** @param read the folders that hold a log. Any other is reported as having no events. */
   *notes(read: ReadonlySet<string | undefined>, logs: readonly ReadFile[]): Iterable<Note> {
-    let places: LogPlaces | undefined;
+    let expected: ExpectedLogs | undefined;
     for (const [folder, { records, files }] of this.folders) {
       const about = (sentence: string, file = folder): Note => ({
         code: 'skipped',
@@ -46,17 +46,17 @@ export class SkippedFiles {
       yield* skippedRecordsMessages(records).map((sentence) => about(sentence));
       const harmless = new Map<string, Note>();
       for (const [file, { content, message }] of files) {
-        places ??= new LogPlaces(logs);
+        expected ??= new ExpectedLogs(logs);
         const name = relative(folder, file) || basename(file);
-        const code = hsmOf(file) ? 'unknown-log' : 'unknown-file';
+        const code = hsmOfFileName(file) ? 'unknown-log' : 'unknown-file';
         if (content === 'events')
           yield { code, file, sentence: l10n.t('it may be a log, but {0}', message) };
-        else if (places.lacks(file, name, content))
+        else if (expected.isMissingLog(file, name, content))
           yield { code, file, sentence: failedDownloadMessage() };
         else harmless.set(name, about(l10n.t('skipped: {0}', message), file));
       }
       for (const name of harmless.keys()) this.names.push(name);
-      const some = [formatInteger(harmless.size), formatSome([...harmless.keys()], shownName)];
+      const some = [formatInteger(harmless.size), formatSome([...harmless.keys()], formatFileName)];
       // Without any log, the user needs the reasons.
       if (harmless.size < 2 || !read.has(folder)) yield* [...harmless.values()].slice(0, 5);
       if (harmless.size > 1)

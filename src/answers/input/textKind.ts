@@ -1,10 +1,10 @@
-import { wrappingContainer } from '../../log/containers/containers';
+import { detectWrappingContainer } from '../../log/containers/containers';
 import { awsCliYaml } from '../../log/containers/text/awsCliYaml';
 import { eventClue } from '../../log/embedded/eventClue';
 import { AuditLog } from '../../log/table/auditLog';
 import { looksLikeAuditLog } from '../../log/text/looksLikeAuditLog';
-import { recordGunzip } from '../../sources/files/gunzip';
-import { unwrappedText } from './unwrappedText';
+import { gunzipRecord } from '../../sources/files/gunzip';
+import { unwrapDocument } from './unwrappedText';
 
 /** A raw log has an event within so many characters. */
 const rawHeadLength = 4096;
@@ -19,18 +19,18 @@ const documents: readonly (string | undefined)[] = [
 ];
 
 /** Whether a text starts as a log that the audit language suits. */
-export function isRawLog(text: string): boolean {
+export function isRawLogText(text: string): boolean {
   return (
     looksLikeAuditLog(text.slice(0, rawHeadLength)) &&
-    !documents.includes(wrappingContainer(text)?.name)
+    !documents.includes(detectWrappingContainer(text)?.name)
   );
 }
 
 /** Whether the explorer would find an event in a text. A note that names an opcode has no event's time. */
 export function holdsEvents(text: string): boolean {
   // This answer is not worth loading the YAML library.
-  if (wrappingContainer(text) === awsCliYaml) return eventClue.test(text);
-  const { table } = unwrappedText(text, { gunzip: recordGunzip })?.log ?? AuditLog.of(text);
+  if (detectWrappingContainer(text) === awsCliYaml) return eventClue.test(text);
+  const { table } = unwrapDocument(text, { gunzip: gunzipRecord })?.log ?? AuditLog.of(text);
   for (let row = 0; row < table.length; row++)
     if (table.opcode(row) !== undefined && Number.isFinite(table.time(row))) return true;
   return false;

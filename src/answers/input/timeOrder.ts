@@ -4,7 +4,7 @@ import { atOnce } from '../../log/slices';
 import type { Batch } from './eventBatch';
 
 /** Rows [from, to) of a batch. */
-export interface EventRun {
+export interface BatchRun {
   readonly batch: Batch;
   readonly from: number;
   readonly to: number;
@@ -52,10 +52,10 @@ export function compareKeys(one: OrderKey, other: OrderKey): number {
 }
 
 /** The events of a file's batches, stably sorted by key. */
-export function* sortedRuns(batches: readonly Batch[]): Generator<readonly EventRun[]> {
+export function* sortIntoRuns(batches: readonly Batch[]): Generator<readonly BatchRun[]> {
   let length = 0;
   const firsts = batches.map((batch) => (length += batch.length) - batch.length);
-  const placeOf = (event: number): { readonly batch: Batch; readonly from: number } => {
+  const findBatchRow = (event: number): { readonly batch: Batch; readonly from: number } => {
     const index = lastAtOrBefore(firsts, event);
     const batch = batches[index];
     const from = event - (firsts[index] ?? 0);
@@ -77,15 +77,15 @@ export function* sortedRuns(batches: readonly Batch[]): Generator<readonly Event
     }
   }
   const keyOf = (one: number): OrderKey => {
-    const { batch, from } = placeOf(leaders[one] ?? 0);
+    const { batch, from } = findBatchRow(leaders[one] ?? 0);
     return orderKey(batch, from, beforeAll);
   };
   const order = atOnce(orderByTime(times, (one, other) => compareKeys(keyOf(one), keyOf(other))));
   for (let at = 0; at < length;) {
-    const runs: EventRun[] = [];
+    const runs: BatchRun[] = [];
     while (at < length && runs.length < maxRuns) {
       const first = order[at] ?? 0;
-      const { batch, from } = placeOf(first);
+      const { batch, from } = findBatchRow(first);
       let to = from + 1;
       while (to < batch.length && order[at + to - from] === first + to - from) to++;
       runs.push({ batch, from, to });

@@ -1,11 +1,11 @@
 import * as l10n from '@vscode/l10n';
 import type { SenderLookup } from '../../cluster/record/senderLookup';
-import { nobody, type Who } from '../../log/event/who';
+import { noSender, type SenderView } from '../../log/event/who';
 import { EventTable } from '../../log/table/eventTable';
 import type { Batch, EventBatch } from './eventBatch';
 import type { LogFile } from './logFile';
 import { LogSet } from '../logSet';
-import { clusterLog, type NamedLog } from '../namedLog';
+import { toRecordLog, type NamedLog } from '../namedLog';
 import { AuditLog } from '../../log/table/auditLog';
 import { FormerNames } from '../../log/search/formerNames';
 import type { SearchedLog } from '../../log/search/termPredicates';
@@ -15,7 +15,7 @@ import type { Steps } from '../../log/slices';
 export type RunAtOnce = <Result>(steps: Steps<Result>, task: string) => Result;
 
 /** Attributes commands to users, based on the events added so far. */
-export class WhoLogs {
+export class SenderAttribution {
   /** The columns of each file's batches, without their text. */
   private readonly logs: NamedLog[];
   private who: SenderLookup | undefined;
@@ -60,25 +60,25 @@ export class WhoLogs {
   }
 
   hsmOf(log: number, row: number): string | undefined {
-    return row < this.lengthOf(log) ? (this.who ??= this.ask()).hsmOf(log, row) : undefined;
+    return row < this.lengthOf(log) ? (this.who ??= this.replay()).hsmOf(log, row) : undefined;
   }
 
   get formerNames(): FormerNames {
-    return (this.former ??= new FormerNames(this.logs.map(clusterLog)));
+    return (this.former ??= new FormerNames(this.logs.map(toRecordLog)));
   }
 
   private lengthOf(log: number): number {
     return this.tableOf(log)?.length ?? 0;
   }
 
-  private of(log: number, row: number): Who {
+  private of(log: number, row: number): SenderView {
     // The file has grown since the first pass.
-    if (row >= this.lengthOf(log)) return nobody;
-    const who = (this.who ??= this.ask());
-    return this.needsEvidence ? who.of(log, row) : who.withoutEvidence(log, row);
+    if (row >= this.lengthOf(log)) return noSender;
+    const who = (this.who ??= this.replay());
+    return this.needsEvidence ? who.find(log, row) : who.findWithoutEvidence(log, row);
   }
 
-  private ask(): SenderLookup {
+  private replay(): SenderLookup {
     this.set = new LogSet([...this.logs], this.set);
     return this.run(this.set.senderLookup(), l10n.t('Finding who sent each command'));
   }
@@ -93,12 +93,12 @@ export type ReplayedFile = LogFile &
  * reveal who sent earlier ones, so a second pass knows more.
  * @param needsEvidence whether to include the login, and the original of a replicated event
  */
-export function whoFiles(
+export function withSenders(
   files: readonly LogFile[],
   needsEvidence: boolean,
   run: RunAtOnce,
 ): readonly ReplayedFile[] {
-  const logs = new WhoLogs(
+  const logs = new SenderAttribution(
     files.map(({ name }) => name),
     needsEvidence,
     run,

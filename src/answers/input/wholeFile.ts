@@ -1,5 +1,5 @@
 /** Reads the small files that accompany logs: rules, checkpoints, manifests. */
-import { textOf } from '../../sources/files/textEncoding';
+import { decodeFileText } from '../../sources/files/textEncoding';
 import type { Disk } from './disk';
 
 export const headBytes = 1024;
@@ -15,7 +15,8 @@ export async function readWhole(
   for await (const chunk of disk.read(file)) {
     chunks.push(Buffer.from(chunk));
     const endsHead = length < headBytes && (length += chunk.length) >= headBytes;
-    if (endsHead && !isExpected(textOf(Buffer.concat(chunks).subarray(0, headBytes)))) break;
+    if (endsHead && !isExpected(decodeFileText(Buffer.concat(chunks).subarray(0, headBytes))))
+      break;
   }
   return Buffer.concat(chunks);
 }

@@ -1,8 +1,8 @@
 import { getOrAdd } from '../../log/maps';
 import type { CheckOptions } from '../../cluster/check/findings';
-import { DistinctEvents, writerOf } from '../../log/ordering/distinctEvents';
-import { noSearch, type Search, within } from '../../log/search/search';
-import type { SearchedTime } from '../../log/search/searchTimes';
+import { DistinctEvents, logIdentityOf } from '../../log/ordering/distinctEvents';
+import { noSearch, type Search, limitToPeriod } from '../../log/search/search';
+import type { UsecsRange } from '../../log/search/searchTimes';
 import { atOnce } from '../../log/slices';
 import { LogSeries } from '../../log/table/indexLog';
 import type { LogTimes } from '../../log/time/timeInput';
@@ -13,7 +13,7 @@ import type { InputNotes } from '../input/inputNotes';
 import type { LogFile } from '../input/logFile';
 import type { RunAtOnce } from '../input/whoLogs';
 import { LogSet } from '../logSet';
-import { CheckedStream, type PlacedFinding, type ReportedFindings } from './checkedStream';
+import { CheckedStream, type LocatedCheckFinding, type CheckFindingFilter } from './checkedStream';
 import type { CheckCode } from '../../cluster/check/checks';
 
 export interface CheckRequest extends CheckOptions {
@@ -22,15 +22,15 @@ export interface CheckRequest extends CheckOptions {
   /** Limits the findings to a search and a period. Both may be relative to the logs' times. */
   readonly select?: (times: LogTimes) => {
     search: Search | undefined;
-    period: SearchedTime | undefined;
+    period: UsecsRange | undefined;
   };
   readonly onBatch?: (batch: Batch) => void;
   readonly onChecked?: (events: number, all: number) => void;
   readonly run?: RunAtOnce;
 }
 
-export interface Checked {
-  readonly findings: readonly PlacedFinding[];
+export interface CheckAnswer {
+  readonly findings: readonly LocatedCheckFinding[];
   /** Without duplicates. */
   readonly events: number;
   /** The number of events that match the search and the period, if either is given. */
@@ -38,11 +38,11 @@ export interface Checked {
 }
 
 /** Tests the integrity of logs. All files of a log stream are checked together. */
-export async function checkOf(
+export async function checkFiles(
   files: readonly LogFile[],
   notes: InputNotes,
   { stream: given, select, onBatch, onChecked, run = atOnce, ...options }: CheckRequest = {},
-): Promise<Checked> {
+): Promise<CheckAnswer> {
   const streams = new Map<string, CheckedStream>();
   const streamOf = (stream: string | undefined, file: string): CheckedStream => {
     // A file whose stream is unknown is checked on its own.
@@ -57,7 +57,7 @@ export async function checkOf(
       onBatch?.(batch);
       if (batch.client !== undefined) return;
       if (select !== undefined) times.add(batch);
-      distinct.add(batch.log, writerOf(batch.context.stream ?? file.name));
+      distinct.add(batch.log, logIdentityOf(batch.context.stream ?? file.name));
       spill.add(batch.log.content);
       for (const stream of addToStreams(batch, (name) => streamOf(name, file.name))) {
         stream.isKnown &&= batch.isNamed || (given !== undefined && stream.name === given);
@@ -67,24 +67,24 @@ export async function checkOf(
   const { search, period } = select?.(times) ?? {};
   let matches = 0;
   const isReported =
-    (search ?? period) && reportedFindings(search, period, (count) => (matches += count));
+    (search ?? period) && createFindingFilter(search, period, (count) => (matches += count));
   const series = new LogSeries();
   const { events } = notes;
   let checked = 0;
-  const check = (stream: CheckedStream): readonly PlacedFinding[] => {
+  const check = (stream: CheckedStream): readonly LocatedCheckFinding[] => {
     onChecked?.(checked, events);
     checked += stream.length;
     try {
       return stream.check(options, series, isReported);
     } catch (error) {
-      notes.changed(error);
+      notes.reportChangedFile(error);
       return [];
     }
   };
   const found = new Map(Array.from(streams.values(), (stream) => [stream, check(stream)]));
-  const findings = withArchiveAsOne(found, check);
+  const findings = recheckArchiveAsOne(found, check);
   spill.close();
-  notes.repeated(distinct.repeats);
+  notes.reportDuplicates(distinct.repeats);
   return { findings, events: events - distinct.repeats, ...(isReported && { matches }) };
 }
 
@@ -103,19 +103,20 @@ const signsOfMixing: readonly CheckCode[] = [
  * Rechecks the files that name no stream as one log, if they look like the objects of an archive.
  * Each of those mixes HSMs but may be too short to show it, so alone it would have false gaps.
  */
-function withArchiveAsOne(
-  found: ReadonlyMap<CheckedStream, readonly PlacedFinding[]>,
-  check: (stream: CheckedStream) => readonly PlacedFinding[],
-): readonly PlacedFinding[] {
-  const has = (codes: readonly CheckCode[], findings: readonly PlacedFinding[] = []): boolean =>
-    findings.some(({ finding }) => codes.includes(finding.code));
+function recheckArchiveAsOne(
+  found: ReadonlyMap<CheckedStream, readonly LocatedCheckFinding[]>,
+  check: (stream: CheckedStream) => readonly LocatedCheckFinding[],
+): readonly LocatedCheckFinding[] {
+  const has = (
+    codes: readonly CheckCode[],
+    findings: readonly LocatedCheckFinding[] = [],
+  ): boolean => findings.some(({ finding }) => codes.includes(finding.code));
   const unnamed = [...found.keys()].filter(({ name }) => name === undefined);
   const [, other] = unnamed.filter((stream) => has(signsOfMixing, found.get(stream)));
   const areParts =
     unnamed.filter((stream) => has(['late-start'], found.get(stream))).length > maxHsms;
   const [first] = unnamed;
-  const together =
-    first && (areParts || other) && check(CheckedStream.together(unnamed, first.run));
+  const together = first && (areParts || other) && check(CheckedStream.combine(unnamed, first.run));
   if (together === undefined || !(areParts || has(['mixed-streams'], together)))
     return [...found.values()].flat();
   const named = [...found].flatMap(([{ name }, findings]) => (name === undefined ? [] : findings));
@@ -141,16 +142,18 @@ function addToStreams(
 }
 
 /** Selects findings by search and period. A finding spans its event and the related one, as a gap does. */
-function reportedFindings(
+function createFindingFilter(
   search: Search | undefined,
-  period: SearchedTime | undefined,
+  period: UsecsRange | undefined,
   onMatches: (count: number) => void,
-): ReportedFindings {
+): CheckFindingFilter {
   return (log, name) => {
     const found = (wanted: Search): Uint32Array | undefined =>
-      atOnce(new LogSet([{ log, name }]).found({ search: wanted, duplicates: 'keep' }))[0];
+      atOnce(new LogSet([{ log, name }]).findRows({ search: wanted, duplicates: 'keep' }))[0];
     const rows = search && new Set(found(search));
-    onMatches((period ? found(within(search ?? noSearch, period))?.length : rows?.size) ?? 0);
+    onMatches(
+      (period ? found(limitToPeriod(search ?? noSearch, period))?.length : rows?.size) ?? 0,
+    );
     return ({ row, related = row }) => {
       // A finding without a time may belong to any period.
       const times = [log.table.time(row), log.table.time(related)];

@@ -2,24 +2,24 @@ import * as l10n from '@vscode/l10n';
 import { lastAtOrBefore } from '../../log/ordering/binarySearch';
 import type { CheckOptions, CheckFinding } from '../../cluster/check/findings';
 import type { AuditLog } from '../../log/table/auditLog';
-import { checkLog, checkSteps } from '../../cluster/check/checkLog';
+import { checkLog, checkLogInSteps } from '../../cluster/check/checkLog';
 import type { EventOrigin } from '../../log/export/exportedEvent';
 import type { EventBatch } from '../input/eventBatch';
 import { assertMemory } from '../input/memory';
-import { JoinedTexts, joinedLog } from '../../log/table/joinedLog';
+import { JoinedTexts, joinLogs } from '../../log/table/joinedLog';
 import type { LogSeries } from '../../log/table/indexLog';
 import { TextSpill } from '../../sources/files/textSpill';
 import type { RunAtOnce } from '../input/whoLogs';
 
 /** A finding with the file location of its event. */
-export interface PlacedFinding {
+export interface LocatedCheckFinding {
   readonly finding: CheckFinding;
   readonly origin: EventOrigin;
   readonly related: EventOrigin | undefined;
   readonly sequence: bigint | undefined;
 }
 
-export type ReportedFindings = (
+export type CheckFindingFilter = (
   log: AuditLog,
   stream: string | undefined,
 ) => (finding: CheckFinding) => boolean;
@@ -45,7 +45,7 @@ export class CheckedStream {
   ) {}
 
   /** Combines the files that name no stream. */
-  static together(streams: readonly CheckedStream[], run: RunAtOnce): CheckedStream {
+  static combine(streams: readonly CheckedStream[], run: RunAtOnce): CheckedStream {
     const all = new CheckedStream(undefined, run);
     all.isKnown = false;
     for (const { pieces } of streams) for (const piece of pieces) all.pieces.push(piece);
@@ -71,35 +71,35 @@ export class CheckedStream {
   check(
     options: CheckOptions,
     series: LogSeries,
-    reported?: ReportedFindings,
-  ): readonly PlacedFinding[] {
+    reported?: CheckFindingFilter,
+  ): readonly LocatedCheckFinding[] {
     const spill = new TextSpill();
     try {
-      return this.findingsOf(this.joined(series, spill), options, reported);
+      return this.checkJoined(this.joinPieces(series, spill), options, reported);
     } finally {
       spill.close();
     }
   }
 
-  private findingsOf(
-    { log, originOf: origin }: PlacedLog,
+  private checkJoined(
+    { log, originOf: origin }: LocatedLog,
     options: CheckOptions,
-    reported: ReportedFindings | undefined,
-  ): readonly PlacedFinding[] {
+    reported: CheckFindingFilter | undefined,
+  ): readonly LocatedCheckFinding[] {
     const own: CheckOptions = { ...options, oneStream: this.isKnown ? 'known' : 'assumed' };
     const found =
       log.length < fewEvents
         ? checkLog(log, own)
-        : this.run(checkSteps(log, own), l10n.t('Checking the events'));
-    const told = reported === undefined ? found : found.filter(reported(log, this.name));
-    const findings = told.map((finding) => ({
+        : this.run(checkLogInSteps(log, own), l10n.t('Checking the events'));
+    const selected = reported === undefined ? found : found.filter(reported(log, this.name));
+    const findings = selected.map((finding) => ({
       finding,
       origin: origin(finding.row),
       related: finding.related === undefined ? undefined : origin(finding.related),
       sequence: log.table.sequence(finding.row),
     }));
     // The order of files is arbitrary, so a decrease between two files means nothing.
-    return withRunsFolded(
+    return foldLongRuns(
       findings.filter(
         ({ finding, origin, related }) =>
           finding.code !== 'sequence-decrease' || origin.source?.file === related?.source?.file,
@@ -108,12 +108,12 @@ export class CheckedStream {
   }
 
   /** Joins the pieces into one log without copying whole batches. */
-  private joined(series: LogSeries, spill: TextSpill): PlacedLog {
-    const parts = this.pieces.map((piece) => logOf(piece, series, spill));
+  private joinPieces(series: LogSeries, spill: TextSpill): LocatedLog {
+    const parts = this.pieces.map((piece) => indexPiece(piece, series, spill));
     let length = 0;
     const firstRows = parts.map(({ log }) => (length += log.length) - log.length);
     return {
-      log: joinedLog(parts.map(({ log }) => log)),
+      log: joinLogs(parts.map(({ log }) => log)),
       originOf(row) {
         const part = lastAtOrBefore(firstRows, row);
         return parts[part]?.originOf(row - (firstRows[part] ?? 0)) ?? {};
@@ -125,7 +125,7 @@ export class CheckedStream {
 /** A run of at least this many findings of one kind is folded into one. */
 const minRunLength = 1000;
 
-function withRunsFolded(findings: readonly PlacedFinding[]): readonly PlacedFinding[] {
+function foldLongRuns(findings: readonly LocatedCheckFinding[]): readonly LocatedCheckFinding[] {
   // The latest run of each kind. Kinds may alternate, as restarts and their missing beginnings do.
   const latest = new Map<string, { readonly first: number; lastRow: number; length: number }>();
   const runs = findings.map(({ finding: { code, severity, row } }, at) => {
@@ -138,22 +138,22 @@ function withRunsFolded(findings: readonly PlacedFinding[]): readonly PlacedFind
     run.length++;
     return run;
   });
-  return findings.flatMap((placed, at) => {
+  return findings.flatMap((located, at) => {
     const run = runs[at];
-    if (run === undefined || run.length < minRunLength) return placed;
+    if (run === undefined || run.length < minRunLength) return located;
     if (at !== run.first) return [];
-    const { finding } = placed;
+    const { finding } = located;
     const more = l10n.t('{0} more findings of this kind follow in a row.', run.length - 1);
-    return { ...placed, finding: { ...finding, sentence: `${finding.sentence} ${more}` } };
+    return { ...located, finding: { ...finding, sentence: `${finding.sentence} ${more}` } };
   });
 }
 
-interface PlacedLog {
+interface LocatedLog {
   readonly log: AuditLog;
   readonly originOf: (row: number) => EventOrigin;
 }
 
-function logOf({ batch, rows }: Piece, series: LogSeries, spill: TextSpill): PlacedLog {
+function indexPiece({ batch, rows }: Piece, series: LogSeries, spill: TextSpill): LocatedLog {
   if (rows === undefined) return { log: batch.log, originOf: (row) => batch.origin(row) };
   assertMemory();
   const texts = new JoinedTexts(
@@ -161,5 +161,5 @@ function logOf({ batch, rows }: Piece, series: LogSeries, spill: TextSpill): Pla
     series,
   );
   spill.add(texts.log.content);
-  return { log: texts.log, originOf: (row) => batch.origin(rows[texts.textOf(row)] ?? 0) };
+  return { log: texts.log, originOf: (row) => batch.origin(rows[texts.textIndexOf(row)] ?? 0) };
 }

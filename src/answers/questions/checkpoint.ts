@@ -1,10 +1,10 @@
 import * as l10n from '@vscode/l10n';
 import { isRebuilt } from '../../cluster/checkpoints/canonicalForm';
-import { firstTime } from '../../cluster/checkpoints/dayEvents';
-import { type Checkpoint, timesOf } from '../../cluster/checkpoints/checkpoint';
-import { record, type Recorded } from '../../cluster/checkpoints/comparison';
-import { FiledEvents } from '../../cluster/checkpoints/filedEvents';
-import { clusterIn } from '../../log/containers/streamNames';
+import { findEarliestTime } from '../../cluster/checkpoints/dayEvents';
+import { type Checkpoint, checkpointTimes } from '../../cluster/checkpoints/checkpoint';
+import { hashNewEvents, type HashedBoots } from '../../cluster/checkpoints/comparison';
+import { EventsByBoot } from '../../cluster/checkpoints/filedEvents';
+import { findClusterId } from '../../log/containers/streamNames';
 import { atOnce, type StepRunner, type Steps } from '../../log/slices';
 import { TextSpill } from '../../sources/files/textSpill';
 import { HumanError } from '../../sources/humanError';
@@ -12,23 +12,29 @@ import type { Batch } from '../input/eventBatch';
 import type { InputNotes } from '../input/inputNotes';
 import type { LogSet } from '../logSet';
 import { clustersOf } from '../namedLog';
-import { assertOneCluster, type ExpiringLog, filedLogs, groupExpiry, newHash } from './filedLogs';
-import { type FiledLogs, fileLog, firstAuditText, minIdLength } from './filing';
+import {
+  assertOneCluster,
+  type ExpiringLog,
+  readGroupedLogs,
+  fetchGroupExpiry,
+  newHash,
+} from './filedLogs';
+import { type GroupedLogs, groupLogEvents, firstAuditText, minClusterIdLength } from './filing';
 import type { SavedCheckpoint } from './references';
 import { startOfDay } from './verify';
-import { allTimes, type SearchedTime } from '../../log/search/searchTimes';
+import { allTimes, type UsecsRange } from '../../log/search/searchTimes';
 
 export interface CheckpointRequest {
   /** Unix ms. */
   readonly now: number;
   readonly previous?: SavedCheckpoint | undefined;
   /** Earlier UTC days are copied from `previous` without a comparison. Later events are not added. */
-  readonly period?: SearchedTime;
+  readonly period?: UsecsRange;
   readonly onBatch?: (batch: Batch) => void;
   readonly run?: StepRunner;
 }
 
-export interface NewCheckpoint extends Pick<Recorded, 'ranges' | 'conflicts'> {
+export interface NewCheckpoint extends Pick<HashedBoots, 'ranges' | 'conflicts'> {
   readonly checkpoint: Checkpoint;
   /** The number of events that it does not cover, because they have no time. */
   readonly untimed: number;
@@ -42,23 +48,23 @@ export interface NewCheckpoint extends Pick<Recorded, 'ranges' | 'conflicts'> {
  * Hashes logs by HSM, boot and day.
  * @throws HumanError if they cannot all be read, have no events, or are not of one cluster
  */
-export async function checkpointOf(
+export async function createCheckpoint(
   files: readonly ExpiringLog[],
   notes: InputNotes,
   request: CheckpointRequest,
 ): Promise<NewCheckpoint> {
   const spill = new TextSpill();
   try {
-    const logs = await filedLogs(files, notes, spill, request.onBatch);
-    return await checkpointOfFiled(logs, files, request);
+    const logs = await readGroupedLogs(files, notes, spill, request.onBatch);
+    return await checkpointGroupedLogs(logs, files, request);
   } finally {
     spill.close();
   }
 }
 
-/** Like `checkpointOf`, for logs that have been read from `files`. */
-export async function checkpointOfFiled(
-  logs: FiledLogs,
+/** Like `createCheckpoint`, for logs that have been read from `files`. */
+export async function checkpointGroupedLogs(
+  logs: GroupedLogs,
   files: readonly ExpiringLog[],
   { now, previous, period: { from, to } = allTimes, run = atOnce }: CheckpointRequest,
 ): Promise<NewCheckpoint> {
@@ -69,10 +75,10 @@ export async function checkpointOfFiled(
     );
   }
   assertOneCluster(before?.cluster, logs.cluster);
-  const group = await groupExpiry(files, logs, before);
-  const first = firstTime(logs.boots);
-  const isSequel = group === undefined && before !== undefined && follows(first, before);
-  const steps = record(before?.boots ?? [], logs.boots, {
+  const group = await fetchGroupExpiry(files, logs, before);
+  const first = findEarliestTime(logs.boots);
+  const isSequel = group === undefined && before !== undefined && followsCheckpoint(first, before);
+  const steps = hashNewEvents(before?.boots ?? [], logs.boots, {
     newHash,
     since: from === -Infinity ? undefined : startOfDay(Math.floor(from / 1000)) * 1000,
     until: to,
@@ -98,8 +104,8 @@ export async function checkpointOfFiled(
 }
 
 /** Whether logs that begin at a time (Unix µs) follow a checkpoint, or repeat only its last day. */
-function follows(first: number, checkpoint: Checkpoint): boolean {
-  const { from, to } = timesOf(checkpoint);
+function followsCheckpoint(first: number, checkpoint: Checkpoint): boolean {
+  const { from, to } = checkpointTimes(checkpoint);
   const lastDay = startOfDay(to / 1000) * 1000;
   return first >= (from < lastDay ? lastDay : to);
 }
@@ -109,16 +115,16 @@ function follows(first: number, checkpoint: Checkpoint): boolean {
  * @param now Unix ms
  * @returns undefined if they have no events with a time, have lost their original text, or are of several clusters
  */
-export function* checkpointOfSet({ logs }: LogSet, now: number): Steps<Checkpoint | undefined> {
-  const clusters = clustersOf(logs).flatMap((name) => clusterIn(name) ?? []);
-  const [cluster, other] = new Set(clusters.filter(({ length }) => length >= minIdLength));
-  const filed = new FiledEvents();
+export function* checkpointLogSet({ logs }: LogSet, now: number): Steps<Checkpoint | undefined> {
+  const clusters = clustersOf(logs).flatMap((name) => findClusterId(name) ?? []);
+  const [cluster, other] = new Set(clusters.filter(({ length }) => length >= minClusterIdLength));
+  const filed = new EventsByBoot();
   for (const { log, name } of logs) {
     const text = firstAuditText(log);
     if (other !== undefined || (text !== undefined && isRebuilt(text))) return undefined;
-    fileLog(filed, log, name);
+    groupLogEvents(filed, log, name);
     yield;
   }
-  const { boots } = yield* record([], filed.boots, { newHash });
+  const { boots } = yield* hashNewEvents([], filed.boots, { newHash });
   return boots.length === 0 ? undefined : { cluster, made: now, previous: undefined, boots };
 }

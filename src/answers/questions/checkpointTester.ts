@@ -7,13 +7,13 @@ import { DamagedFile } from '../input/inputErrors';
 import type { InputNotes } from '../input/inputNotes';
 import { noteText } from '../note';
 import type { ExpiringLog } from './filedLogs';
-import { Filing } from './filing';
-import { assertApart, type SavedCheckpoint } from './references';
-import { eventsByVerdict, verificationOfFiled } from './verify';
+import { LogGrouper } from './filing';
+import { assertReferenceOutside, type SavedCheckpoint } from './references';
+import { countByVerdict, verifyGroupedLogs } from './verify';
 
 /** Compares logs with a checkpoint as they are read for an audit, so that both see the same events. */
 export class CheckpointTester {
-  private readonly filing = new Filing();
+  private readonly grouper = new LogGrouper();
   private readonly files = new Set<ExpiringLog>();
   private refusal: string | undefined;
 
@@ -30,7 +30,7 @@ export class CheckpointTester {
   add(file: ExpiringLog, batch: Batch): void {
     this.files.add(file);
     try {
-      this.filing.add(file, batch);
+      this.grouper.add(file, batch);
     } catch (error) {
       // Such a file can still be audited.
       if (!(error instanceof DamagedFile)) throw error;
@@ -46,16 +46,16 @@ export class CheckpointTester {
     try {
       if (this.refusal !== undefined) throw new HumanError(this.refusal);
       const files = [...this.files];
-      assertApart(saved, this.operands, files);
-      const sides = { reference: saved.checkpoint, logs: this.filing.result(notes), files };
-      const { result, events, ranges, shortened } = await verificationOfFiled(sides, {
+      assertReferenceOutside(saved, this.operands, files);
+      const sides = { reference: saved.checkpoint, logs: this.grouper.result(notes), files };
+      const { result, events, ranges, shortened } = await verifyGroupedLogs(sides, {
         against: saved,
         run,
       });
       return { ...about, result, events, ranges, shortened };
     } catch (error) {
       if (!(error instanceof HumanError) || error instanceof ChangedFile) throw error;
-      const events = eventsByVerdict([]);
+      const events = countByVerdict([]);
       return { ...about, result: 'incomplete', events, ranges: [], refusal: error.message };
     }
   }

@@ -1,5 +1,5 @@
 import { getOrAdd } from '../../log/maps';
-import { hsmOf } from '../../cluster/record/replay/startEvents';
+import { hsmOfRow } from '../../cluster/record/replay/startEvents';
 import type { ClusterRecords } from '../../cluster/record/clusterRecords';
 import { inBatches } from '../../log/batches';
 import { categoryOf } from '../../log/event/category';
@@ -7,8 +7,8 @@ import type { ShapeFacts } from '../../log/scan/shape';
 import type { Search } from '../../log/search/search';
 import type { Steps } from '../../log/slices';
 import type { LogSet } from '../logSet';
-import { keysOf } from '../../cluster/record/commands';
-import { outcomeWord } from '../../log/search/searchText';
+import { readCommandKeys } from '../../cluster/record/commands';
+import { outcomeValue } from '../../log/search/searchText';
 
 export const countFields = [
   'who',
@@ -22,12 +22,12 @@ export const countFields = [
 ] as const;
 export type CountField = (typeof countFields)[number];
 
-export const periods = ['hour', 'day', 'week', 'month'] as const;
-export type Period = (typeof periods)[number];
+export const countPeriods = ['hour', 'day', 'week', 'month'] as const;
+export type CountPeriod = (typeof countPeriods)[number];
 
 export interface CountOptions {
   readonly by: readonly CountField[];
-  readonly per?: Period | undefined;
+  readonly per?: CountPeriod | undefined;
   readonly where?: Search | undefined;
 }
 
@@ -44,7 +44,7 @@ export interface CountRow {
 }
 
 type Value = string | number | bigint | undefined;
-type Reader = (row: number) => Value;
+type FieldReader = (row: number) => Value;
 
 const noKeys: readonly never[] = [];
 
@@ -59,11 +59,11 @@ interface Group {
  * keys, and the keys of a reused handle count separately if their labels differ.
  * Rows are in time order, and within a period the largest come first.
  */
-export function* countOf(
+export function* countEventsBy(
   set: LogSet,
   { by, per, where }: CountOptions,
 ): Steps<readonly CountRow[]> {
-  const found = yield* set.found({ search: where, duplicates: 'drop' });
+  const found = yield* set.findRows({ search: where, duplicates: 'drop' });
   const senders = yield* set.senders();
   const rows: CountRow[] = [];
   const root: Group = { inside: new Map() };
@@ -92,15 +92,15 @@ export function* countOf(
   };
   for (const [number, { log }] of set.logs.entries()) {
     const { table } = log;
-    const readers = by.map((field) => readerOf(field, number, senders));
+    const readers = by.map((field) => createFieldReader(field, number, senders));
     const own = found[number] ?? new Uint32Array(0);
     const count = (from: number, to: number): void => {
       for (let at = from; at < to; at++) {
         const row = own[at] ?? 0;
         for (let field = 0; field < readers.length; field++) values[field] = readers[field]?.(row);
         const period = periodOf(table.time(row));
-        const isCopy = senders.copyOf(number, row) !== undefined;
-        const keys = keyField < 0 ? noKeys : keysOf(table, row);
+        const isCopy = senders.originalOf(number, row) !== undefined;
+        const keys = keyField < 0 ? noKeys : readCommandKeys(table, row);
         if (keys.length === 0) add(period, isCopy);
         for (const key of keys) {
           values[keyField] = key;
@@ -122,11 +122,15 @@ function groupIn({ inside }: Group, value: Value): Group {
   return getOrAdd(inside, value, () => ({ inside: new Map() }));
 }
 
-function readerOf(field: CountField, number: number, senders: ClusterRecords): Reader {
+function createFieldReader(
+  field: CountField,
+  number: number,
+  senders: ClusterRecords,
+): FieldReader {
   const log = senders.logAt(number);
   const { table } = log;
   const spelled = (name: string | undefined): string | undefined => name && senders.userName(name);
-  const ofShape = (valueOf: (facts: ShapeFacts) => string | undefined): Reader => {
+  const ofShape = (valueOf: (facts: ShapeFacts) => string | undefined): FieldReader => {
     const known = new Map<ShapeFacts | undefined, string | undefined>();
     return (row) => {
       const facts = table.facts(row);
@@ -136,7 +140,7 @@ function readerOf(field: CountField, number: number, senders: ClusterRecords): R
   };
   switch (field) {
     case 'who':
-      return (row) => spelled(senders.by(number, row, false).name);
+      return (row) => spelled(senders.senderAt(number, row, false).name);
     case 'user':
       return (row) => spelled(table.targetUser(row) ?? table.user(row));
     case 'opcode':
@@ -146,20 +150,20 @@ function readerOf(field: CountField, number: number, senders: ClusterRecords): R
     case 'key':
       return () => undefined;
     case 'hsm':
-      return (row) => hsmOf(log, row);
+      return (row) => hsmOfRow(log, row);
     case 'response':
       return ofShape(({ responseCode, responseText }) =>
         responseCode === undefined ? responseText : `${responseCode}: ${responseText ?? ''}`,
       );
     case 'outcome':
-      return (row) => outcomeWord(table.ended(row));
+      return (row) => outcomeValue(table.outcome(row));
   }
 }
 
 const hourUsecs = 3_600_000_000;
 
 /** Maps a time to the start of its period in UTC. A week starts on Monday. */
-function periodStarts(per: Period | undefined): (usecs: number) => number | undefined {
+function periodStarts(per: CountPeriod | undefined): (usecs: number) => number | undefined {
   let hour = NaN;
   let start = NaN;
   return (usecs) => {

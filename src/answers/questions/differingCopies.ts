@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
-import { contradict } from '../../cluster/check/contradiction';
+import { eventsContradict } from '../../cluster/check/contradiction';
 import type { Fault } from '../../cluster/findings/activity/faults';
 import { eachInSteps } from '../../cluster/findings/series';
-import { placeOf } from '../../cluster/record/recordLog';
+import { toEventRef } from '../../cluster/record/recordLog';
 import { hsmIdIn } from '../../log/event/hsmId';
 import { getOrAdd } from '../../log/maps';
 import type { Steps } from '../../log/slices';
@@ -21,9 +21,9 @@ interface Copy {
  * The duplicates that differ from their first copy in a name, a key or the response. Answers
  * use only one of the two, and it may be the one that was edited.
  */
-export function* differingCopiesOf(set: LogSet): Steps<readonly Fault[]> {
-  if ((yield* set.repeats()) === 0) return [];
-  const distinct = yield* set.found({ duplicates: 'drop' });
+export function* findDifferingCopies(set: LogSet): Steps<readonly Fault[]> {
+  if ((yield* set.countDuplicates()) === 0) return [];
+  const distinct = yield* set.findRows({ duplicates: 'drop' });
   const firstByTime = new Map<number, Copy | undefined>();
   function* eachEvent(visit: (copy: Copy, time: number, isFirst: boolean) => void): Steps<void> {
     for (const [number, { log }] of set.logs.entries()) {
@@ -44,14 +44,14 @@ export function* differingCopiesOf(set: LogSet): Steps<readonly Fault[]> {
     else if (first !== undefined && differs(first, copy)) {
       const { number, row } = copy;
       const hsm = streamOfRow(set.logs[number], row);
-      differing.push({ kind: 'differing-copies', hsm, time, event: placeOf(number, row) });
+      differing.push({ kind: 'differing-copies', hsm, time, event: toEventRef(number, row) });
     }
   });
   return differing;
 }
 
 /** The files that begin or end with the same event as another HSM's, as when a script fetches one stream twice. */
-export function sameLogsOf({ logs }: LogSet): readonly Fault[] {
+export function findRepeatedLogs({ logs }: LogSet): readonly Fault[] {
   const owners = new Map<string, string>();
   return logs.flatMap((named): Fault | [] => {
     const { table } = named.log;
@@ -75,7 +75,7 @@ function differs(one: Copy, other: Copy): boolean {
   const isSame = (read: Column): boolean =>
     read(one.log.table, one.row) === read(other.log.table, other.row);
   if (!identity.every(isSame) || content.every(isSame)) return false;
-  return contradict(one.log, one.row, other.log, other.row);
+  return eventsContradict(one.log, one.row, other.log, other.row);
 }
 
 type Column = (table: EventTable, row: number) => unknown;

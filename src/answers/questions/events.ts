@@ -1,19 +1,19 @@
-import { keysOf } from '../../cluster/record/commands';
-import { logOf, placeOf, rowOf, type Place } from '../../cluster/record/recordLog';
+import { readCommandKeys } from '../../cluster/record/commands';
+import { logOf, toEventRef, rowOf, type EventRef } from '../../cluster/record/recordLog';
 import { OutcomeCode } from '../../log/event/outcome';
 import type { LazyList } from '../../log/lazyList';
-import { NothingFound, withLogEnd } from '../../log/search/nothingFound';
-import { allOf, type Search } from '../../log/search/search';
-import { termOf } from '../../log/search/searchTerms';
+import { NoMatchExplainer, withLogEnd } from '../../log/search/nothingFound';
+import { joinSearches, type Search } from '../../log/search/search';
+import { formatTerm } from '../../log/search/searchTerms';
 import type { Steps } from '../../log/slices';
 import { formatHex } from '../../log/text/exactNumber';
 import { isoMicroseconds } from '../../log/time/moments';
 import type { LogSet } from '../logSet';
-import { clusterLog, streamOfRow } from '../namedLog';
+import { toRecordLog, streamOfRow } from '../namedLog';
 
 /** The facts of one event. Null means unknown; names are untrusted. */
 export interface BriefEvent {
-  /** See `eventName`. */
+  /** See `searchTextForEvent`. */
   readonly event: string;
   readonly time: string | null;
   readonly opcode: string | null;
@@ -31,20 +31,23 @@ export interface BriefEvent {
 }
 
 /** The matching events, newest first and each duplicate once. They are described on demand. */
-export function* eventsOf(set: LogSet, search: Search | undefined): Steps<LazyList<BriefEvent>> {
+export function* listBriefEvents(
+  set: LogSet,
+  search: Search | undefined,
+): Steps<LazyList<BriefEvent>> {
   const { length, logs, rows } = yield* set.timeline({ search, duplicates: 'drop' });
   const senders = yield* set.senders();
   const names = yield* set.names();
   const at = (index: number): BriefEvent => {
     const [log = 0, row = 0] = [logs[length - 1 - index], rows[length - 1 - index]];
     const { table } = senders.logAt(log);
-    const [ended, keys] = [table.ended(row), keysOf(table, row)];
-    const { name = null, sure } = senders.by(log, row, false);
-    const original = senders.copyOf(log, row);
+    const [ended, keys] = [table.outcome(row), readCommandKeys(table, row)];
+    const { name = null, sure } = senders.senderAt(log, row, false);
+    const original = senders.originalOf(log, row);
     const time = table.time(row);
     const labels = keys.map((key) => names?.label(key, time) ?? '');
     return {
-      event: eventName(set, placeOf(log, row)),
+      event: searchTextForEvent(set, toEventRef(log, row)),
       time: Number.isNaN(time) ? null : (isoMicroseconds(time) ?? null),
       opcode: table.opcode(row) ?? null,
       success: ended === OutcomeCode.unknown ? null : ended === OutcomeCode.success,
@@ -54,14 +57,14 @@ export function* eventsOf(set: LogSet, search: Search | undefined): Steps<LazyLi
       user: table.targetUser(row) ?? table.user(row),
       keys: keys.length > 0 ? keys.map(String) : undefined,
       labels: labels.some((label) => label !== '') ? labels : undefined,
-      copyOf: original === undefined ? undefined : eventName(set, original),
+      copyOf: original === undefined ? undefined : searchTextForEvent(set, original),
     };
   };
   return { length, at };
 }
 
 /** Names an event by the search that finds it: `hsm:hsm-a4tzqk7wnme start:0x107 seq:0x1b`. */
-export function eventName({ logs }: LogSet, event: Place): string {
+export function searchTextForEvent({ logs }: LogSet, event: EventRef): string {
   const [named, row] = [logs[logOf(event)], rowOf(event)];
   const table = named?.log.table;
   const values = [
@@ -69,20 +72,22 @@ export function eventName({ logs }: LogSet, event: Place): string {
     ['start', formatHex(table?.rebootCounter(row))],
     ['seq', formatHex(table?.sequence(row))],
   ] as const;
-  return allOf(...values.flatMap(([field, value]) => (value ? termOf(field, value) : [])));
+  return joinSearches(
+    ...values.flatMap(([field, value]) => (value ? formatTerm(field, value) : [])),
+  );
 }
 
 /** Why a search matches no event, with a correction if there is one; undefined if it matches some. */
 export function* whyNoEvents(set: LogSet, search: Search): Steps<string | undefined> {
-  const found = yield* set.found({ search, duplicates: 'keep' });
+  const found = yield* set.findRows({ search, duplicates: 'keep' });
   if (found.some(({ length }) => length > 0)) return undefined;
   const senders = yield* set.senders();
-  const nothing = new NothingFound(search);
+  const nothing = new NoMatchExplainer(search);
   for (const [number, named] of set.logs.entries()) {
     nothing.add({
-      ...clusterLog(named, number),
+      ...toRecordLog(named, number),
       textOf: (row) => named.log.eventText(row),
-      by: (row) => senders.by(number, row, false).name,
+      by: (row) => senders.senderAt(number, row, false).name,
     });
     yield;
   }

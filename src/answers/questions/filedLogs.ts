@@ -1,18 +1,22 @@
 import { createHash } from 'node:crypto';
 import * as l10n from '@vscode/l10n';
-import type { NewHash } from '../../cluster/checkpoints/canonicalForm';
+import type { HashFactory } from '../../cluster/checkpoints/canonicalForm';
 import type { Checkpoint, Expiry } from '../../cluster/checkpoints/checkpoint';
-import { firstTime } from '../../cluster/checkpoints/dayEvents';
-import { expiryOf, type Retention, shortening } from '../../cluster/checkpoints/retention';
+import { findEarliestTime } from '../../cluster/checkpoints/dayEvents';
+import {
+  computeExpiry,
+  type Retention,
+  describeShortening,
+} from '../../cluster/checkpoints/retention';
 import { printable } from '../../log/text/printable';
 import type { TextSpill } from '../../sources/files/textSpill';
 import { HumanError } from '../../sources/humanError';
 import type { Batch } from '../input/eventBatch';
 import type { InputNotes } from '../input/inputNotes';
 import type { LogFile } from '../input/logFile';
-import { type FiledLogs, Filing } from './filing';
+import { type GroupedLogs, LogGrouper } from './filing';
 
-export const newHash: NewHash = () => createHash('sha256');
+export const newHash: HashFactory = () => createHash('sha256');
 
 /** A file, or a log group, whose events may expire. */
 export interface ExpiringLog extends LogFile {
@@ -24,13 +28,13 @@ export interface ExpiringLog extends LogFile {
  * Reads logs for hashing. Their text stays in the files, or goes to `spill`.
  * @throws HumanError if they are of several clusters
  */
-export async function filedLogs(
+export async function readGroupedLogs(
   files: readonly LogFile[],
   notes: InputNotes,
   spill: TextSpill,
   onBatch?: (batch: Batch) => void,
-): Promise<FiledLogs> {
-  const filing = new Filing();
+): Promise<GroupedLogs> {
+  const filing = new LogGrouper();
   for (const file of files) {
     await notes.readAll(file, (batch) => {
       onBatch?.(batch);
@@ -49,17 +53,17 @@ export interface GroupExpiry {
 }
 
 /** Asks the log group among the logs for its retention; undefined if they are all files. */
-export async function groupExpiry(
+export async function fetchGroupExpiry(
   files: readonly ExpiringLog[],
-  { boots }: FiledLogs,
+  { boots }: GroupedLogs,
   saved: Checkpoint | undefined,
 ): Promise<GroupExpiry | undefined> {
   const group = files.find(({ retention }) => retention !== undefined);
   if (group === undefined) return undefined;
   const present = await group.retention?.();
   return {
-    expiry: expiryOf(saved?.expiry, present, firstTime(boots) / 1000),
-    shortened: saved && shortening(saved, present),
+    expiry: computeExpiry(saved?.expiry, present, findEarliestTime(boots) / 1000),
+    shortened: saved && describeShortening(saved, present),
   };
 }
 

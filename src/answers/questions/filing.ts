@@ -1,10 +1,10 @@
 import * as l10n from '@vscode/l10n';
 import { isRebuilt } from '../../cluster/checkpoints/canonicalForm';
-import { type FiledBoot, FiledEvents } from '../../cluster/checkpoints/filedEvents';
-import { clusterIn } from '../../log/containers/streamNames';
+import { type BootDays, EventsByBoot } from '../../cluster/checkpoints/filedEvents';
+import { findClusterId } from '../../log/containers/streamNames';
 import { TextBytes } from '../../log/scan/logBytes';
 import type { AuditLog } from '../../log/table/auditLog';
-import { Kind } from '../../log/table/eventTable';
+import { RowKind } from '../../log/table/eventTable';
 import { formatInteger } from '../../log/text/quantities';
 import { FileText } from '../../sources/files/fileText';
 import { HumanError } from '../../sources/humanError';
@@ -15,8 +15,8 @@ import type { InputNotes } from '../input/inputNotes';
 import type { LogFile } from '../input/logFile';
 
 /** Logs whose events are grouped by boot and day: one side of a comparison. */
-export interface FiledLogs {
-  readonly boots: readonly FiledBoot[];
+export interface GroupedLogs {
+  readonly boots: readonly BootDays[];
   readonly cluster: string | undefined;
   /** The number of events that belong to no day. */
   readonly untimed: number;
@@ -26,8 +26,8 @@ export interface FiledLogs {
 }
 
 /** Groups events by boot and day as their logs are read. */
-export class Filing {
-  private readonly filed = new FiledEvents();
+export class LogGrouper {
+  private readonly grouped = new EventsByBoot();
   private readonly clusters = new Set<string>();
   private readonly originals = new Set<LogFile>();
   private readonly untimed = new Map<LogFile, number>();
@@ -37,12 +37,12 @@ export class Filing {
     if (batch.client !== undefined || batch.length === 0) return;
     if (!this.originals.has(file) && hasOriginalText(batch)) this.originals.add(file);
     for (const cluster of clustersOf(batch)) this.clusters.add(cluster);
-    const untimed = fileLog(this.filed, batch.log, batch.context.stream);
+    const untimed = groupLogEvents(this.grouped, batch.log, batch.context.stream);
     if (untimed > 0) this.untimed.set(file, (this.untimed.get(file) ?? 0) + untimed);
   }
 
   /** @throws HumanError if the logs are of several clusters */
-  result(notes: InputNotes): FiledLogs {
+  result(notes: InputNotes): GroupedLogs {
     let untimed = 0;
     for (const [{ name }, count] of this.untimed) {
       untimed += count;
@@ -71,7 +71,7 @@ export class Filing {
       ({ code, file }) => code === 'damaged' && notes.findDamagedArchive(file) !== undefined,
     );
     return {
-      boots: this.filed.boots,
+      boots: this.grouped.boots,
       cluster,
       untimed,
       hasUnread: unread.length > 0,
@@ -81,19 +81,19 @@ export class Filing {
 }
 
 /** @returns the number of events without a time */
-export function fileLog(
-  filed: FiledEvents,
+export function groupLogEvents(
+  grouped: EventsByBoot,
   { content, table }: AuditLog,
   stream: string | undefined,
 ): number {
   const bytes = content instanceof FileText ? content : new TextBytes(content);
-  return filed.add(table, { content, bytes }, stream);
+  return grouped.add(table, { content, bytes }, stream);
 }
 
 /** The text of the first audit event, which shows whether a tool has rewritten the log. */
 export function firstAuditText(log: AuditLog): string | undefined {
   for (let row = 0; row < log.length; row++)
-    if (log.table.kind(row) !== Kind.certificate) return log.eventText(row);
+    if (log.table.kind(row) !== RowKind.certificate) return log.eventText(row);
   return undefined;
 }
 
@@ -114,10 +114,10 @@ function hasOriginalText(batch: EventBatch): boolean {
 }
 
 /** The length of `cluster-` and 11 characters. A shorter name in a path is a word, not an id. */
-export const minIdLength = 19;
+export const minClusterIdLength = 19;
 
 function clustersOf({ part, context }: EventBatch): readonly string[] {
-  const named = part.clusters?.flatMap((name) => clusterIn(name) ?? []) ?? [];
+  const named = part.clusters?.flatMap((name) => findClusterId(name) ?? []) ?? [];
   const { cluster = '' } = context;
-  return named.length === 0 && cluster.length >= minIdLength ? [cluster] : named;
+  return named.length === 0 && cluster.length >= minClusterIdLength ? [cluster] : named;
 }

@@ -1,20 +1,20 @@
 import { userKey } from '../../log/event/who';
-import { matchingRows } from '../../log/search/matchingRows';
+import { findMatchingRows } from '../../log/search/matchingRows';
 import { needsLabels, type Search } from '../../log/search/search';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
-import { logOf, rowOf, type Place } from '../../cluster/record/recordLog';
-import { hsmOf } from '../../cluster/record/replay/startEvents';
+import { logOf, rowOf, type EventRef } from '../../cluster/record/recordLog';
+import { hsmOfRow } from '../../cluster/record/replay/startEvents';
 import type { RecordRow, RecordTable } from '../../cluster/report/recordTable';
 import { asksForNames } from '../input/searchedNames';
 import type { LogSet } from '../logSet';
-import { searchedLog } from '../namedLog';
+import { toSearchedLog } from '../namedLog';
 import type { LabelledKey } from '../../log/listings/keyLabel';
 import { labelledTest } from '../../log/search/valueMatching';
-import { exactOf } from '../../log/text/exactNumber';
+import { toExactNumber } from '../../log/text/exactNumber';
 import { withLabels } from '../labelSearch';
 
 /** The record's events that match a search, and the users, keys and HSMs they involve. */
-export class FoundInRecord {
+export class RecordMatches {
   private readonly found: readonly Uint8Array[];
   /** The keys that the search asks for by label alone. */
   private readonly labelled: readonly LabelledKey[];
@@ -31,28 +31,29 @@ export class FoundInRecord {
     const asksWho = asksForNames(search);
     const { formerNames } = record;
     this.found = logs.map((named, index) => {
-      const log = { ...searchedLog(named, index, record.logs[index]), formerNames };
+      const log = { ...toSearchedLog(named, index, record.logs[index]), formerNames };
       const found = new Uint8Array(log.table.length);
-      const by = (row: number): string | undefined => record.by(index, row, false).name;
-      for (const row of matchingRows(search, { ...log, ...(asksWho && { by }) })) found[row] = 1;
+      const by = (row: number): string | undefined => record.senderAt(index, row, false).name;
+      for (const row of findMatchingRows(search, { ...log, ...(asksWho && { by }) }))
+        found[row] = 1;
       return found;
     });
   }
 
-  has(event: Place): boolean {
+  has(event: EventRef): boolean {
     return this.found[logOf(event)]?.[rowOf(event)] === 1;
   }
 
   /** Filters tables to the users, keys and HSMs of the matching events. */
-  in(tables: readonly RecordTable[]): readonly RecordTable[] {
-    const { users, keys, hsms } = this.involved();
+  filterTables(tables: readonly RecordTable[]): readonly RecordTable[] {
+    const { users, keys, hsms } = this.findInvolved();
     const hasUser = (name: unknown): boolean =>
       typeof name === 'string' && users.has(userKey(name));
     const isLabelled = labelledTest(this.labelled);
     const byLabel = new Set<unknown>(this.labelled.map(({ handle }) => String(handle)));
-    const isOtherLife = ({ handle, made, time = made }: RecordRow): boolean =>
+    const isOtherKey = ({ handle, made, time = made }: RecordRow): boolean =>
       byLabel.has(handle) &&
-      !isLabelled(exactOf(BigInt(handle as string)), Number(time ?? -Infinity));
+      !isLabelled(toExactNumber(BigInt(handle as string)), Number(time ?? -Infinity));
     return tables.map((table) => ({
       ...table,
       rows: table.rows.filter((row) => {
@@ -60,7 +61,7 @@ export class FoundInRecord {
           case 'users':
             return hasUser(row.name);
           case 'keys':
-            return keys.has(row.handle) && !isOtherLife(row);
+            return keys.has(row.handle) && !isOtherKey(row);
           case 'logins':
             return hasUser(row.user);
           case 'hsms':
@@ -76,7 +77,7 @@ export class FoundInRecord {
     }));
   }
 
-  private involved(): Readonly<Record<'users' | 'keys' | 'hsms', ReadonlySet<unknown>>> {
+  private findInvolved(): Readonly<Record<'users' | 'keys' | 'hsms', ReadonlySet<unknown>>> {
     const { record, found } = this;
     const users = new Set();
     const keys = new Set();
@@ -85,12 +86,12 @@ export class FoundInRecord {
       const { table } = log;
       for (let row = 0; row < table.length; row++) {
         if (found[index]?.[row] !== 1) continue;
-        const { name } = record.by(index, row, false);
+        const { name } = record.senderAt(index, row, false);
         for (const user of [name, table.user(row), table.targetUser(row)]) {
           if (user !== undefined) users.add(userKey(user));
         }
         table.visitKeys(row, (key) => keys.add(String(key)));
-        hsms.add(hsmOf(log, row));
+        hsms.add(hsmOfRow(log, row));
       }
     }
     return { users, keys, hsms };

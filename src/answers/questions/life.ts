@@ -1,42 +1,42 @@
 import * as l10n from '@vscode/l10n';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
-import { gapState } from '../../cluster/record/clusterState';
-import { namedKeysOf } from '../../cluster/record/commands';
-import type { Gap } from '../../cluster/record/tables/hsms';
+import { toGapState } from '../../cluster/record/clusterState';
+import { readPrintedKeys } from '../../cluster/record/commands';
+import type { HsmGap } from '../../cluster/record/tables/hsms';
 import { rowOf } from '../../cluster/record/recordLog';
 import {
-  lifeOf,
-  type LifeEvent,
-  type LifeSubject,
-  livesOf,
-  type SubjectLife,
+  listHistoryEvents,
+  type HistoryEvent,
+  type KeyOrUser,
+  summariseLifetimes,
+  type LifetimeSummary,
 } from '../../cluster/record/subjectLife';
-import { columns } from '../../cluster/report/columns';
+import { pickColumns } from '../../cluster/report/columns';
 import type { LazyTable, RecordRow, RecordTable } from '../../cluster/report/recordTable';
 import { gapColumns, gapsTitle } from '../../cluster/report/stateTables';
 import { OutcomeCode } from '../../log/event/outcome';
-import { lazyList } from '../../log/lazyList';
-import type { SearchedTime } from '../../log/search/searchTimes';
+import { mapLazily } from '../../log/lazyList';
+import type { UsecsRange } from '../../log/search/searchTimes';
 import type { Steps } from '../../log/slices';
 import type { LogSet } from '../logSet';
-import { isLifeOf, lastSeen } from '../../cluster/names/listedLives';
-import type { KeyLife } from '../../cluster/record/tables/keys';
-import { exactOf } from '../../log/text/exactNumber';
+import { isLabelledEntry, lastSeen } from '../../cluster/names/listedLives';
+import type { KeyEntry } from '../../cluster/record/tables/keys';
+import { toExactNumber } from '../../log/text/exactNumber';
 import { findLabel, labelSearch } from '../labelSearch';
 
 /** Decimal as in the log, or hexadecimal like the key references of newer tools. */
 const keyHandle = /^(?:\d{1,20}|0x[0-9a-f]{1,16})$/i;
 
 /** A key, a user, or the keys that have a whole label. */
-export type HistorySubject = LifeSubject | { readonly label: string; readonly user?: never };
+export type HistorySubject = KeyOrUser | { readonly label: string; readonly user?: never };
 
 /** A key as it was typed: its handle, its label, or the id of its KMS key. */
-export function keySubject(text: string): HistorySubject {
-  return keyHandle.test(text) ? { key: exactOf(BigInt(text)) } : { label: text };
+export function parseKeySubject(text: string): HistorySubject {
+  return keyHandle.test(text) ? { key: toExactNumber(BigInt(text)) } : { label: text };
 }
 
 /** A subject's lifetimes, their events, and gaps that may hide more. Columns define the JSON output. */
-export interface History {
+export interface SubjectHistory {
   /** The version of `schemas/life-N.schema.json` that the tables follow: 2 with listings. */
   readonly version: 1 | 2;
   /** Says that the label is not unique, or why no key has it. */
@@ -51,21 +51,23 @@ export interface History {
  * @param period limits the events, but not the lifetimes
  * @throws HumanError if the logs are not those of one cluster
  */
-export function* historyOf(
+export function* buildSubjectHistory(
   set: LogSet,
   subject: HistorySubject,
-  period?: SearchedTime,
-): Steps<History> {
+  period?: UsecsRange,
+): Steps<SubjectHistory> {
   const record = yield* set.record();
   const { names } = record;
   const hasListings = names.listings.length > 0;
   const found =
-    'label' in subject ? ofLabel(set, record, subject.label) : ofSubject(set, record, subject);
+    'label' in subject
+      ? findByLabel(set, record, subject.label)
+      : findBySubject(set, record, subject);
   const { events, lives, note, isUnknownLabel = false } = yield* found;
-  const isInLife = ({ from, to }: Gap): boolean =>
+  const isInLifetime = ({ from, to }: HsmGap): boolean =>
     lives.length === 0 ||
     lives.some(({ made, deleted }) => to >= (made ?? -Infinity) && from <= (deleted ?? Infinity));
-  const gaps = record.gaps.filter(isInLife).map(gapState);
+  const gaps = record.gaps.filter(isInLifetime).map(toGapState);
   const isUser = subject.user !== undefined;
   const label = { title: l10n.t('Label') };
   return {
@@ -76,7 +78,7 @@ export function* historyOf(
       name: 'lives',
       title: isUser ? l10n.t('User') : l10n.t('Key'),
       columns: isUser
-        ? columns(
+        ? pickColumns(
             'role',
             'made',
             'madeBy',
@@ -88,8 +90,17 @@ export function* historyOf(
             'sure',
           )
         : {
-            ...columns('kind', 'origin', 'made', 'madeBy', 'deleted', 'deletedBy', 'on', 'sure'),
-            ...(hasListings && { ...columns('handle'), label }),
+            ...pickColumns(
+              'kind',
+              'origin',
+              'made',
+              'madeBy',
+              'deleted',
+              'deletedBy',
+              'on',
+              'sure',
+            ),
+            ...(hasListings && { ...pickColumns('handle'), label }),
           },
       rows: lives as unknown as RecordTable['rows'],
     },
@@ -97,13 +108,13 @@ export function* historyOf(
       name: 'events',
       title: l10n.t('Events'),
       columns: {
-        ...columns('time'),
+        ...pickColumns('time'),
         opcode: { title: l10n.t('Opcode') },
         success: { title: l10n.t('Succeeded') },
-        ...columns('by', 'sure', 'user', 'keys', 'on', 'rebootCounter', 'sequence'),
+        ...pickColumns('by', 'sure', 'user', 'keys', 'on', 'rebootCounter', 'sequence'),
         ...(hasListings && { labels: label }),
       },
-      rows: lazyList(
+      rows: mapLazily(
         period ? events.filter(({ time }) => time >= period.from && time < period.to) : events,
         (event) => eventRow(record, event),
       ),
@@ -117,48 +128,59 @@ export function* historyOf(
   };
 }
 
-interface Found {
-  readonly events: readonly LifeEvent[];
-  readonly lives: readonly SubjectLife[];
+interface FoundHistory {
+  readonly events: readonly HistoryEvent[];
+  readonly lives: readonly LifetimeSummary[];
   readonly note?: string | undefined;
   readonly isUnknownLabel?: boolean;
 }
 
-function* ofSubject(set: LogSet, record: ClusterRecord, subject: LifeSubject): Steps<Found> {
-  const events = lifeOf(record, subject, yield* set.found({ duplicates: 'drop' }));
-  if (subject.user !== undefined) return { events, lives: livesOf(record, subject) };
-  return { events, lives: keyLives(record, record.keys.withHandle(subject.key)) };
+function* findBySubject(
+  set: LogSet,
+  record: ClusterRecord,
+  subject: KeyOrUser,
+): Steps<FoundHistory> {
+  const events = listHistoryEvents(record, subject, yield* set.findRows({ duplicates: 'drop' }));
+  if (subject.user !== undefined) return { events, lives: summariseLifetimes(record, subject) };
+  return { events, lives: listKeyLifetimes(record, record.keys.withHandle(subject.key)) };
 }
 
-function* ofLabel(set: LogSet, record: ClusterRecord, label: string): Steps<Found> {
+function* findByLabel(set: LogSet, record: ClusterRecord, label: string): Steps<FoundHistory> {
   const value = { text: label, typed: label, isQuoted: true };
   const { keys, sentence } = findLabel(value, record.names);
   const search = labelSearch(value, keys);
   const lives = keys.flatMap((key) =>
-    [...record.keys.withHandle(key.handle)].filter((life) => isLifeOf(key, life)),
+    [...record.keys.withHandle(key.handle)].filter((life) => isLabelledEntry(key, life)),
   );
   return {
-    events: lifeOf(record, undefined, yield* set.found({ search, duplicates: 'drop' })),
-    lives: keyLives(record, lives),
+    events: listHistoryEvents(
+      record,
+      undefined,
+      yield* set.findRows({ search, duplicates: 'drop' }),
+    ),
+    lives: listKeyLifetimes(record, lives),
     note: sentence,
     isUnknownLabel: keys.length === 0,
   };
 }
 
-function keyLives(record: ClusterRecord, keys: Iterable<KeyLife>): readonly SubjectLife[] {
+function listKeyLifetimes(
+  record: ClusterRecord,
+  keys: Iterable<KeyEntry>,
+): readonly LifetimeSummary[] {
   return [...keys].flatMap((key) => {
     const { handle } = key;
     const label = record.names.label(handle, lastSeen(key)) ?? null;
-    const lives = livesOf(record, { key: handle }, [key]);
+    const lives = summariseLifetimes(record, { key: handle }, [key]);
     return lives.map((life) => ({ ...life, handle: String(handle), label }));
   });
 }
 
-function eventRow(record: ClusterRecord, { event, time, hsms }: LifeEvent): RecordRow {
+function eventRow(record: ClusterRecord, { event, time, hsms }: HistoryEvent): RecordRow {
   const table = record.tableOf(event);
   const row = rowOf(event);
-  const [ended, by] = [table.ended(row), record.actor(event)];
-  const keys = namedKeysOf(table, row);
+  const [ended, by] = [table.outcome(row), record.senderOf(event)];
+  const keys = readPrintedKeys(table, row);
   return {
     time: Number.isNaN(time) ? null : time,
     opcode: table.opcode(row) ?? null,

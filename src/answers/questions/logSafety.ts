@@ -5,13 +5,13 @@ import { formatLength, formatName, formatSender } from '../../cluster/findings/p
 import {
   groupOfOne,
   type Observation,
-  type Observed,
+  type SourceCheck,
 } from '../../cluster/findings/detect/observations';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { printable } from '../../log/text/printable';
 import { formatUtc, formatUtcDay } from '../../log/time/moments';
 import { retentionDaysOf, retentionPolicyOf } from '../../log/trail/retentionCall';
-import { logOf, type TrailEvent } from '../../log/trail/trailEvent';
+import { affectedLogOf, type TrailEvent } from '../../log/trail/trailEvent';
 import type { GroupSettings } from '../../sources/logGroup';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 
@@ -24,12 +24,12 @@ const maxDelay = 86_400_000_000;
  * @param isPart whether the record may lack the first events of its HSMs
  * @param from the start of the audited period, Unix µs
  */
-export function observedSafety(
+export function observeLogSafety(
   safety: GroupSafety,
   record: ClusterRecord,
   isPart: boolean,
   from = -Infinity,
-): Observed {
+): SourceCheck {
   const { settings, streams, deletions, retentionChanges } = safety;
   const unlisted =
     settings.value === undefined ? l10n.t('The log group is not listed.') : undefined;
@@ -52,11 +52,11 @@ export function observedSafety(
     rules: Object.keys(reasons),
     groups: () =>
       [
-        ...weakSettings(safety),
-        ...lateStreams(safety, record),
-        ...deletions.value.map(deletion),
-        ...retentionChanges.value.map((call) => retentionChange(call, settings.value)),
-        ...savedLogCalls(record, [...deletions.value, ...retentionChanges.value]),
+        ...findWeakSettings(safety),
+        ...findLateStreams(safety, record),
+        ...deletions.value.map(describeDeletion),
+        ...retentionChanges.value.map((call) => describeRetentionChange(call, settings.value)),
+        ...observeSavedLogCalls(record, [...deletions.value, ...retentionChanges.value]),
       ].map(groupOfOne),
     notTested: Object.entries(reasons).flatMap(([rule, reason]) =>
       reason === undefined ? [] : { rule, reason: printable(reason, 1000) },
@@ -65,7 +65,7 @@ export function observedSafety(
 }
 
 /** Reports deletions and changes of retention in saved CloudTrail files, except the `known` calls. */
-export function savedLogCalls(
+export function observeSavedLogCalls(
   { names }: ClusterRecord,
   known: readonly TrailEvent[] = [],
 ): readonly Observation[] {
@@ -73,13 +73,13 @@ export function savedLogCalls(
   const doubt = l10n.t('The logs do not name their cluster, so this may be about another one.');
   return (names.calls?.onLog ?? []).flatMap(({ event, isTied }) => {
     const one = event.name.startsWith('DeleteLog')
-      ? deletion(event)
-      : retentionChange(event, undefined);
+      ? describeDeletion(event)
+      : describeRetentionChange(event, undefined);
     return ids.has(event.id) ? [] : isTied ? one : { ...one, sentence: `${one.sentence} ${doubt}` };
   });
 }
 
-function* weakSettings({ logGroup: subject, settings }: GroupSafety): Iterable<Observation> {
+function* findWeakSettings({ logGroup: subject, settings }: GroupSafety): Iterable<Observation> {
   const {
     retentionDays = Infinity,
     retentionPolicy,
@@ -114,7 +114,10 @@ function* weakSettings({ logGroup: subject, settings }: GroupSafety): Iterable<O
 }
 
 /** Finds streams that are newer than their first printed time. CloudWatch's event times can be forged. */
-function* lateStreams({ streams }: GroupSafety, { hsms }: ClusterRecord): Iterable<Observation> {
+function* findLateStreams(
+  { streams }: GroupSafety,
+  { hsms }: ClusterRecord,
+): Iterable<Observation> {
   for (const { name: hsm, creationTime = NaN } of streams.value) {
     const time = creationTime * 1000;
     const first = hsms.find(({ name }) => name === hsm)?.first ?? NaN;
@@ -129,8 +132,8 @@ function* lateStreams({ streams }: GroupSafety, { hsms }: ClusterRecord): Iterab
   }
 }
 
-function deletion(call: TrailEvent): Observation {
-  const stream = logOf(call)?.stream;
+function describeDeletion(call: TrailEvent): Observation {
+  const stream = affectedLogOf(call)?.stream;
   const what =
     stream === undefined
       ? l10n.t('the log group')
@@ -141,12 +144,15 @@ function deletion(call: TrailEvent): Observation {
     : l10n.t('{0} deleted {1}', formatSender(call.who), what);
   return {
     rule: 'log-deleted',
-    ...ofCall(call, headline),
+    ...describeCall(call, headline),
     level: isRefused ? 'medium' : undefined,
   };
 }
 
-function retentionChange(call: TrailEvent, settings: GroupSettings | undefined): Observation {
+function describeRetentionChange(
+  call: TrailEvent,
+  settings: GroupSettings | undefined,
+): Observation {
   const who = formatSender(call.who);
   const policy = retentionPolicyOf(call);
   const present = settings === undefined ? NaN : (settings.retentionDays ?? Infinity);
@@ -170,12 +176,12 @@ function retentionChange(call: TrailEvent, settings: GroupSettings | undefined):
   const level = days >= minRetentionDays ? 'low' : undefined;
   return {
     rule: 'retention-changed',
-    ...ofCall(call, call.rejection === undefined ? done : tried),
+    ...describeCall(call, call.rejection === undefined ? done : tried),
     level,
   };
 }
 
-function ofCall(
+function describeCall(
   { name, time, id, address, rejection }: TrailEvent,
   headline: string,
 ): Omit<Observation, 'rule'> {

@@ -6,7 +6,7 @@ import { isMasked } from '../../log/text/masking';
 import type { LogSet } from '../logSet';
 
 /** One fault for all logs in which a data protection policy has replaced values. */
-export function maskedValues({ logs }: LogSet): readonly Fault[] {
+export function findMaskingFaults({ logs }: LogSet): readonly Fault[] {
   const seen = new Set<Shape>();
   return logs.some(({ log }) => hasMaskedValues(log, seen)) ? [{ kind: 'masked' }] : [];
 }

@@ -9,9 +9,9 @@ import {
 } from '../../cluster/checkpoints/checkpointFile';
 import { printable } from '../../log/text/printable';
 import { readErrorMessage } from '../../sources/files/readErrors';
-import { textOf } from '../../sources/files/textEncoding';
+import { decodeFileText } from '../../sources/files/textEncoding';
 import { HumanError } from '../../sources/humanError';
-import { savedText } from '../../sources/files/listingFile';
+import { decodeSavedBytes } from '../../sources/files/listingFile';
 import type { Disk } from '../input/disk';
 import { DamagedFile } from '../input/inputErrors';
 import type { InputNotes } from '../input/inputNotes';
@@ -22,7 +22,7 @@ import { newHash } from './filedLogs';
 
 const manifestName = 'manifest.json';
 /** The largest checkpoint after decompression, in bytes: nearly a million blocks. */
-const maxUnpacked = 1 << 28;
+const maxUnpackedBytes = 1 << 28;
 
 interface Reference {
   /** The file or folder with the reference's own logs, if it has any. */
@@ -36,7 +36,7 @@ export interface SavedCheckpoint extends Reference {
 }
 
 /** Another copy of the logs. It has notes of its own, since it may name the same files. */
-export interface Copy extends Reference {
+export interface ReferenceCopy extends Reference {
   readonly files: readonly LogFile[];
   readonly notes: InputNotes;
 }
@@ -46,12 +46,12 @@ export interface Copy extends Reference {
  * @param notes receives the problems in reading a copy
  * @param copies resolves the name to logs
  */
-export async function referenceOf(
+export async function openReference(
   name: string,
   disk: Pick<Disk, 'read' | 'identify'>,
   notes: InputNotes,
   copies: () => Promise<readonly LogFile[]>,
-): Promise<SavedCheckpoint | Copy> {
+): Promise<SavedCheckpoint | ReferenceCopy> {
   if (await isCheckpoint(name, disk)) return readCheckpoint(name, disk);
   const files = await copies();
   await checkEvidence(name, disk, notes);
@@ -62,7 +62,7 @@ export async function referenceOf(
  * @param operands the names that were resolved to `logs`
  * @throws HumanError if `logs` include the reference's own files, which would hide a loss of events
  */
-export function assertApart(
+export function assertReferenceOutside(
   { place }: Reference,
   operands: readonly string[],
   logs: readonly LogFile[],
@@ -70,8 +70,8 @@ export function assertApart(
   if (place === undefined) return;
   const isWithin = (name: string): boolean => {
     // On Windows this ignores case, and is absolute for another drive.
-    const way = path.relative(place, name);
-    return way.split(path.sep)[0] !== '..' && !path.isAbsolute(way);
+    const relative = path.relative(place, name);
+    return relative.split(path.sep)[0] !== '..' && !path.isAbsolute(relative);
   };
   if (!logs.some(({ name }) => isWithin(name)) || operands.every(isWithin)) return;
   throw new HumanError(
@@ -84,7 +84,7 @@ export function assertApart(
 
 /** @throws HumanError if a log is on both sides, under whatever name */
 export function assertNotItself(
-  reference: SavedCheckpoint | Copy,
+  reference: SavedCheckpoint | ReferenceCopy,
   logs: readonly LogFile[],
   disk: Pick<Disk, 'identify'>,
 ): void {
@@ -104,7 +104,7 @@ async function isCheckpoint(file: string, disk: Pick<Disk, 'read' | 'identify'>)
   if (file === '-' || disk.identify?.(file)?.isPipe === true) return true;
   return readWhole(file, disk, () => false)
     .then((head) =>
-      beginsCheckpoint(savedText(head.subarray(0, headBytes)).text.slice(0, headBytes)),
+      beginsCheckpoint(decodeSavedBytes(head.subarray(0, headBytes)).text.slice(0, headBytes)),
     )
     .catch(() => false); // reading it as a log reports the error
 }
@@ -123,8 +123,8 @@ export async function readCheckpoint(
     const hash = newHash();
     hash.update(bytes);
     const folder = path.dirname(file);
-    const place = (await manifestIn(folder, disk)) === undefined ? undefined : folder;
-    const checkpoint = parseCheckpoint(savedText(bytes, maxUnpacked).text);
+    const place = (await readManifest(folder, disk)) === undefined ? undefined : folder;
+    const checkpoint = parseCheckpoint(decodeSavedBytes(bytes, maxUnpackedBytes).text);
     return { checkpoint, sha256: hash.digest('hex'), place };
   } catch (cause) {
     const sentence =
@@ -142,9 +142,9 @@ async function checkEvidence(
   disk: Pick<Disk, 'read'>,
   notes: InputNotes,
 ): Promise<void> {
-  const text = await manifestIn(folder, disk);
+  const text = await readManifest(folder, disk);
   if (text === undefined) return;
-  const sources = sourcesIn(text);
+  const sources = parseSources(text);
   const damaged = (file: string, sentence: string): void =>
     notes.failed(file, new DamagedFile([sentence]));
   if (sources === undefined)
@@ -172,16 +172,16 @@ async function checkEvidence(
 }
 
 /** Undefined if the folder is not an evidence export. */
-async function manifestIn(folder: string, disk: Pick<Disk, 'read'>): Promise<string | undefined> {
+async function readManifest(folder: string, disk: Pick<Disk, 'read'>): Promise<string | undefined> {
   const isManifest = (head: string): boolean => head.includes('"cloudhsm-evidence/');
   const text = await readWhole(path.join(folder, manifestName), disk, isManifest).then(
-    textOf,
+    decodeFileText,
     () => '',
   );
   return isManifest(text) ? text : undefined;
 }
 
-function sourcesIn(
+function parseSources(
   manifest: string,
 ): readonly { readonly file: string; readonly sha256: unknown }[] | undefined {
   try {

@@ -3,10 +3,10 @@ import type { CheckpointTest } from '../../cluster/checkpoints/checkpointTest';
 import type { StepRunner } from '../../log/slices';
 import { TextSpill } from '../../sources/files/textSpill';
 import type { InputNotes } from '../input/inputNotes';
-import { checkpointOfFiled } from './checkpoint';
-import { type ExpiringLog, filedLogs } from './filedLogs';
+import { checkpointGroupedLogs } from './checkpoint';
+import { type ExpiringLog, readGroupedLogs } from './filedLogs';
 import type { SavedCheckpoint } from './references';
-import { verificationOfFiled } from './verify';
+import { verifyGroupedLogs } from './verify';
 
 interface RenewalRequest {
   /** The name of the checkpoint's file. */
@@ -27,22 +27,22 @@ export interface Renewal {
  * Verifies logs against a checkpoint and makes the next one, from one reading.
  * @throws HumanError if a side has no events, or the sides are not of one cluster
  */
-export async function renewalOf(
+export async function renewCheckpoint(
   files: readonly ExpiringLog[],
   notes: InputNotes,
   { name, saved, now, run }: RenewalRequest,
 ): Promise<Renewal> {
   const spill = new TextSpill();
   try {
-    const logs = await filedLogs(files, notes, spill);
+    const logs = await readGroupedLogs(files, notes, spill);
     const { checkpoint: reference, sha256 } = saved;
-    const { result, events, ranges, shortened } = await verificationOfFiled(
+    const { result, events, ranges, shortened } = await verifyGroupedLogs(
       { reference, logs, files },
       { against: saved, run },
     );
     const next = logs.hasUnread
       ? undefined
-      : await checkpointOfFiled(logs, files, { now, previous: saved, run });
+      : await checkpointGroupedLogs(logs, files, { now, previous: saved, run });
     const { made } = reference;
     return {
       test: { name, sha256, made, age: now - made, result, events, ranges, shortened },

@@ -1,13 +1,18 @@
 import * as l10n from '@vscode/l10n';
 import { logOf, rowOf } from '../../cluster/record/recordLog';
-import { hsmOf } from '../../cluster/record/replay/startEvents';
+import { hsmOfRow } from '../../cluster/record/replay/startEvents';
 import type { ReportFile, ReportRequest } from '../../cluster/report/report';
-import { reportWriter, type ReportFormat } from '../../cluster/report/reportWriter';
+import { createReportWriter, type ReportFormat } from '../../cluster/report/reportWriter';
 import type { StepRunner, Steps } from '../../log/slices';
 import type { LogSet } from '../logSet';
-import { placeIn } from '../namedLog';
-import { eventCountsOf, filesOf, subjectOf, uncountedOf } from './reportInputs';
-import { rulesHashOf } from './rulesHash';
+import { locateInSource } from '../namedLog';
+import {
+  countEventsByHsm,
+  listReportFiles,
+  findReportSubject,
+  countOmittedEvents,
+} from './reportInputs';
+import { hashRulesInEffect } from './rulesHash';
 
 export interface ReportOptions extends Pick<
   ReportRequest,
@@ -30,39 +35,40 @@ const eventsPerPiece = 4096;
  * piece is yielded before the files are known to be unchanged.
  * @throws ChangedFile
  */
-export async function* reportOf(
+export async function* generateReport(
   set: LogSet,
   { format, nameOf, paths = [], files, ...request }: ReportOptions,
   run: StepRunner,
 ): AsyncGenerator<string, void, undefined> {
   const record = await run(set.record(), l10n.t('Replaying the events'));
   const task = l10n.t('Preparing the report');
-  const listed = files ?? (await filesOf(set, nameOf, run));
-  const eventCounts = await run(eventCountsOf(set, record, request.verdict), task);
-  const uncounted = await run(uncountedOf(set), task);
-  const subject = subjectOf(set, paths);
-  const rulesHash = rulesHashOf(request.verdict);
+  const listed = files ?? (await listReportFiles(set, nameOf, run));
+  const eventCounts = await run(countEventsByHsm(set, record, request.verdict), task);
+  const uncounted = await run(countOmittedEvents(set), task);
+  const subject = findReportSubject(set, paths);
+  const rulesHash = hashRulesInEffect(request.verdict);
   const skipped = [...new Set(set.logs.map(({ input }) => input?.skipped ?? []))].flat();
   const whole = { ...request, subject, rulesHash, files: listed, skipped, eventCounts };
-  const writer = await run(reportWriter({ ...whole, uncounted }, format), task);
+  const writer = await run(createReportWriter({ ...whole, uncounted }, format), task);
   const { evidence } = writer;
   await set.assertUnchanged();
   yield* writer.head();
   function* quote(from: number): Steps<string> {
     let text = '';
-    for (const [at, place] of evidence.slice(from, from + eventsPerPiece).entries()) {
-      const named = set.logs[logOf(place)];
-      const row = rowOf(place);
-      const log = record.logs[logOf(place)];
-      if (named === undefined || log === undefined) throw new RangeError(`no log ${logOf(place)}`);
+    for (const [at, ref] of evidence.slice(from, from + eventsPerPiece).entries()) {
+      const named = set.logs[logOf(ref)];
+      const row = rowOf(ref);
+      const log = record.logs[logOf(ref)];
+      if (named === undefined || log === undefined) throw new RangeError(`no log ${logOf(ref)}`);
       const time = log.table.time(row);
-      const file = nameOf(logOf(place));
-      const { line = null, record: number = null } = file === null ? {} : placeIn(named, row);
+      const file = nameOf(logOf(ref));
+      const { line = null, record: number = null } =
+        file === null ? {} : locateInSource(named, row);
       const where = { file, line, record: line === null ? number : null };
       text += writer.event({
         event: from + at + 1,
         time: Number.isNaN(time) ? null : time,
-        hsm: hsmOf(log, row),
+        hsm: hsmOfRow(log, row),
         rebootCounter: log.table.rebootCounter(row) ?? null,
         sequence: log.table.sequence(row) ?? null,
         ...where,
@@ -81,8 +87,10 @@ export async function* reportOf(
 }
 
 /** The whole report in UTF-8. */
-export async function reportBytes(...request: Parameters<typeof reportOf>): Promise<Uint8Array> {
+export async function generateReportBytes(
+  ...request: Parameters<typeof generateReport>
+): Promise<Uint8Array> {
   const pieces: Uint8Array[] = [];
-  for await (const piece of reportOf(...request)) pieces.push(Buffer.from(piece));
+  for await (const piece of generateReport(...request)) pieces.push(Buffer.from(piece));
   return Buffer.concat(pieces);
 }

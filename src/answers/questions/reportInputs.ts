@@ -4,25 +4,28 @@ import { resolve, sep } from 'node:path';
 import { eachInSteps } from '../../cluster/findings/series';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import type { RecordLog } from '../../cluster/record/recordLog';
-import { hsmOf } from '../../cluster/record/replay/startEvents';
+import { hsmOfRow } from '../../cluster/record/replay/startEvents';
 import type { ReportFile, ReportRequest, ReportSubject } from '../../cluster/report/report';
 import { inBatches } from '../../log/batches';
 import type { StepRunner, Steps } from '../../log/slices';
 import type { AuditLog } from '../../log/table/auditLog';
 import { tallyOf, streamsOf } from '../../log/table/pieceTally';
 import { parseLogGroupArn } from '../../sources/cloudwatch/arn';
-import { type LogSet, unreadOf } from '../logSet';
+import { type LogSet, listUnreadReasons } from '../logSet';
 import { type Checksum, clustersOf, logName } from '../namedLog';
 
 /** The account and region are known only for logs that were fetched. */
-export function subjectOf({ logs }: LogSet, paths: readonly (string | null)[]): ReportSubject {
+export function findReportSubject(
+  { logs }: LogSet,
+  paths: readonly (string | null)[],
+): ReportSubject {
   const arn = logs.find((log) => log.arn !== undefined)?.arn ?? '';
   const { account, region } = parseLogGroupArn(arn.replace(/:log-stream:.*/s, '')) ?? {};
-  return { cluster: clustersOf(logs)[0], account, region, folder: folderOf(paths) };
+  return { cluster: clustersOf(logs)[0], account, region, folder: findCommonFolder(paths) };
 }
 
 /** The name of the innermost folder that holds all logs. A pipe is in none. */
-function folderOf(paths: readonly (string | null)[]): string | undefined {
+function findCommonFolder(paths: readonly (string | null)[]): string | undefined {
   const [first = [], ...others] = paths.map((one) =>
     one === null || /^(?:-$|\/dev\/|\/proc\/)/.test(one) ? [] : resolve(one, '..').split(sep),
   );
@@ -31,7 +34,7 @@ function folderOf(paths: readonly (string | null)[]): string | undefined {
 }
 
 /** @param nameOf names the source of a log; null for a log group */
-export async function filesOf(
+export async function listReportFiles(
   { logs }: LogSet,
   nameOf: (log: number) => string | null,
   run: StepRunner,
@@ -42,15 +45,22 @@ export async function filesOf(
     const own = await input?.checksum();
     const isOfEvents = own === undefined && log.length > 0;
     const { bytes = null, sha256 = null } =
-      (isOfEvents ? await run(eventsChecksum(log), '') : own) ?? {};
+      (isOfEvents ? await run(hashEvents(log), '') : own) ?? {};
     const name = nameOf(number) ?? input?.name ?? logName(named) ?? '';
-    files.push({ name, events: log.length, bytes, sha256, isOfEvents, unread: unreadOf(named) });
+    files.push({
+      name,
+      events: log.length,
+      bytes,
+      sha256,
+      isOfEvents,
+      unread: listUnreadReasons(named),
+    });
   }
   return files;
 }
 
 /** Hashes the events in UTF-8, each followed by an empty line, as Export Evidence writes a stream. */
-function* eventsChecksum(log: AuditLog): Steps<Checksum> {
+function* hashEvents(log: AuditLog): Steps<Checksum> {
   const hash = createHash('sha256');
   let bytes = 0;
   const add = (from: number, to: number): void => {
@@ -63,25 +73,25 @@ function* eventsChecksum(log: AuditLog): Steps<Checksum> {
   return { bytes, sha256: hash.digest('hex') };
 }
 
-/** The events that `eventCountsOf` leaves out in any period. */
-export function* uncountedOf(set: LogSet): Steps<ReportRequest['uncounted']> {
+/** The events that `countEventsByHsm` leaves out in any period. */
+export function* countOmittedEvents(set: LogSet): Steps<ReportRequest['uncounted']> {
   const parts = set.logs.flatMap(({ log }) => [...log.table.parts()]);
   const untimed = parts.reduce(
     (sum, one) => sum + tallyOf(one.piece, one.rows).times.withoutTime,
     0,
   );
-  return { duplicates: yield* set.repeats(), untimed };
+  return { duplicates: yield* set.countDuplicates(), untimed };
 }
 
 /** By HSM, the number of its distinct events in [from, to), Unix µs. */
-export function* eventCountsOf(
+export function* countEventsByHsm(
   set: LogSet,
   record: ClusterRecord,
   { from, to }: { readonly from: number; readonly to: number },
 ): Steps<ReadonlyMap<string, number>> {
   const counts = new Map<string, number>();
   const add = (log: RecordLog, row: number, count: number): void => {
-    const hsm = hsmOf(log, row);
+    const hsm = hsmOfRow(log, row);
     counts.set(hsm, (counts.get(hsm) ?? 0) + count);
   };
   const addRow = (log: RecordLog, row: number): void => {
@@ -89,7 +99,7 @@ export function* eventCountsOf(
     if (time >= from && time < to) add(log, row, 1);
   };
   const distinct =
-    (yield* set.repeats()) > 0 ? yield* set.found({ duplicates: 'drop' }) : undefined;
+    (yield* set.countDuplicates()) > 0 ? yield* set.findRows({ duplicates: 'drop' }) : undefined;
   for (const [number, log] of record.logs.entries()) {
     const rows = distinct?.[number];
     const isOneHsm =

@@ -7,8 +7,8 @@ import type { Verdict } from '../../cluster/findings/verdict';
  * levels, the thresholds and the exceptions. It does not depend on the logs or on the layout of the
  * rules file. Reviews are left out, so that two audits by the same rules have the same hash.
  */
-export function rulesHashOf(verdict: Verdict): string {
-  return hashOfRules(rulesInEffect(verdict));
+export function hashRulesInEffect(verdict: Verdict): string {
+  return hashRules(rulesInEffect(verdict));
 }
 
 export function rulesInEffect({ rules, rulesWithoutInput }: Verdict) {
@@ -22,7 +22,7 @@ export function rulesInEffect({ rules, rulesWithoutInput }: Verdict) {
   };
 }
 
-export function hashOfRules(inEffect: unknown): string {
+export function hashRules(inEffect: unknown): string {
   return createHash('sha256').update(JSON.stringify(inEffect, sortedMembers)).digest('hex');
 }
 

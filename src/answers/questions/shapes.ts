@@ -1,11 +1,11 @@
 /** Describes a log's format without its content, for a bug report. */
 import * as l10n from '@vscode/l10n';
-import { getOrAdd, groupedBy } from '../../log/maps';
+import { getOrAdd, groupBy } from '../../log/maps';
 import type { RecordFacts } from '../../cluster/findings/activity/recordFacts';
-import { formatCounts } from '../../cluster/findings/detect/assumptions/assumptions';
-import { sampleOf } from '../../cluster/findings/detect/assumptions/measures';
+import { formatHeldCount } from '../../cluster/findings/detect/assumptions/assumptions';
+import { sampleCommands } from '../../cluster/findings/detect/assumptions/measures';
 import { defaultRules } from '../../cluster/findings/rules/rule';
-import { distinct, eachInSteps, isMost } from '../../cluster/findings/series';
+import { distinct, eachInSteps, isMajority } from '../../cluster/findings/series';
 import { logOf, rowOf } from '../../cluster/record/recordLog';
 import { type AuditField, fieldOf, type LogEvent } from '../../log/event/auditEvent';
 import { outcomeOf } from '../../log/event/outcome';
@@ -16,10 +16,10 @@ import { responseByCode, responseByText } from '../../log/reference/responses';
 import { userTypeByName } from '../../log/reference/userTypes';
 import type { Steps } from '../../log/slices';
 import type { ShapeFacts } from '../../log/scan/shape';
-import { labels } from '../../log/text/labels';
+import { fieldLabels } from '../../log/text/labels';
 import { formatInteger } from '../../log/text/quantities';
 import type { LogSet } from '../logSet';
-import { verdictOf } from './audit';
+import { auditLogs } from './audit';
 
 /** The most shapes that are listed. A damaged log has many. */
 const maxShapes = 200;
@@ -28,14 +28,14 @@ const lookups = [opcodeByName, commandTypeByName, logTypeByName, userTypeByName]
 
 /** The words that an unknown label may show. Any other could be a name. */
 const firmwareWords: ReadonlySet<string> = new Set(
-  [...labels.map(({ text }) => text), ...opcodes.map(({ name }) => name)].flatMap((text) =>
+  [...fieldLabels.map(({ text }) => text), ...opcodes.map(({ name }) => name)].flatMap((text) =>
     text.toLowerCase().split(/[^a-z]+/),
   ),
 );
 
 /** Lists the layouts of events, with no name, handle, id or time. `version` is the product's. */
-export function* shapesOf(set: LogSet, version: string): Steps<string> {
-  const { assumptions, facts: known } = yield* verdictOf(set, defaultRules.rules);
+export function* describeShapes(set: LogSet, version: string): Steps<string> {
+  const { assumptions, facts: known } = yield* auditLogs(set, defaultRules.rules);
   const names = new Set<string | undefined>();
   const examples: { readonly event: LogEvent; count: number }[] = [];
   for (const { log } of set.logs) {
@@ -49,17 +49,17 @@ export function* shapesOf(set: LogSet, version: string): Steps<string> {
     });
   }
   const users = distinct(names).map((name) => name.toLowerCase());
-  const usual = loginLabels(set, known);
+  const usual = findLoginLabels(set, known);
   const counts = new Map<string, number>();
   for (const { event, count } of examples) {
-    const shape = linesOf(event, users, usual).join('\n  ');
+    const shape = describeFields(event, users, usual).join('\n  ');
     counts.set(shape, (counts.get(shape) ?? 0) + count);
   }
   const shapes = [...counts].sort(([, one], [, other]) => other - one);
   const more = shapes.length - maxShapes;
   const blocks = [
     `cloudhsm-logs ${version}`,
-    assumptions.map((one) => `${one.id}: ${one.result}, ${formatCounts(one)}`).join('\n'),
+    assumptions.map((one) => `${one.id}: ${one.result}, ${formatHeldCount(one)}`).join('\n'),
     ...shapes
       .slice(0, maxShapes)
       .map(([shape, count]) => `${l10n.t('Events: {0}', formatInteger(count))}\n  ${shape}`),
@@ -69,16 +69,18 @@ export function* shapesOf(set: LogSet, version: string): Steps<string> {
 }
 
 /** The labels that most successful logins have. The firmware wrote them: a user's text is not that common. */
-function loginLabels({ logs }: LogSet, facts: RecordFacts): ReadonlySet<string> {
-  const logins = sampleOf(facts, 'login').map((event) =>
+function findLoginLabels({ logs }: LogSet, facts: RecordFacts): ReadonlySet<string> {
+  const logins = sampleCommands(facts, 'login').map((event) =>
     logs[logOf(event)]?.log.eventAlone(rowOf(event)),
   );
   const all = logins.flatMap((login) => distinct(login?.fields.map(({ label }) => label) ?? []));
-  const groups = [...groupedBy(all, (label) => label).values()];
-  return new Set(groups.filter(({ length }) => length > 2 && isMost(length, logins.length)).flat());
+  const groups = [...groupBy(all, (label) => label).values()];
+  return new Set(
+    groups.filter(({ length }) => length > 2 && isMajority(length, logins.length)).flat(),
+  );
 }
 
-function linesOf(
+function describeFields(
   event: LogEvent,
   users: readonly string[],
   usual: ReadonlySet<string>,

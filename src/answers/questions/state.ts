@@ -1,12 +1,12 @@
 import { RecordFacts } from '../../cluster/findings/activity/recordFacts';
-import { type Inventory, inventoryOf } from '../../cluster/names/inventory';
-import { namedStateAt } from '../../cluster/names/namedState';
-import { inventoryTables } from '../../cluster/names/namedTables';
+import { type ClusterInventory, buildInventory } from '../../cluster/names/inventory';
+import { buildNamedState } from '../../cluster/names/namedState';
+import { buildInventoryTables } from '../../cluster/names/namedTables';
 import type { RecordTable } from '../../cluster/report/recordTable';
 import type { Search } from '../../log/search/search';
 import type { Steps } from '../../log/slices';
 import type { LogSet } from '../logSet';
-import { FoundInRecord } from './foundInRecord';
+import { RecordMatches } from './foundInRecord';
 
 export interface StateOptions {
   /** Unix µs, inclusive. By default, the end of the log. */
@@ -17,7 +17,7 @@ export interface StateOptions {
 
 export interface StateAnswer {
   /** The members that come from listings are null if there are none. */
-  readonly state: Inventory;
+  readonly state: ClusterInventory;
   /** The version of `schemas/state-N.schema.json` for JSON and CSV: 2 with listings. See `inSchema`. */
   readonly version: 1 | 2;
   readonly tables: readonly RecordTable[];
@@ -27,13 +27,17 @@ export interface StateAnswer {
  * The users, keys, logins and HSMs of a cluster at a time. See `LogSet.recordNotes` for what it lacks.
  * @throws HumanError if the logs have no record
  */
-export function* stateOf(set: LogSet, { at, where }: StateOptions = {}): Steps<StateAnswer> {
+export function* buildStateAnswer(
+  set: LogSet,
+  { at, where }: StateOptions = {},
+): Steps<StateAnswer> {
   const record = yield* set.record();
   const time = at ?? record.last;
   const facts = yield* RecordFacts.read(record, -Infinity, time + 1, set.isPart);
-  const state = yield* inventoryOf(facts, namedStateAt(record, time));
+  const state = yield* buildInventory(facts, buildNamedState(record, time));
   const version = state.listings.length === 0 ? 1 : 2;
-  const all = inventoryTables(state);
-  const tables = where === undefined ? all : new FoundInRecord(set, record, where).in(all);
+  const all = buildInventoryTables(state);
+  const tables =
+    where === undefined ? all : new RecordMatches(set, record, where).filterTables(all);
   return { state, version, tables };
 }

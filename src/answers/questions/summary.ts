@@ -1,6 +1,6 @@
 import { getOrAdd } from '../../log/maps';
 import { OutcomeCode } from '../../log/event/outcome';
-import { Kind } from '../../log/table/eventTable';
+import { RowKind } from '../../log/table/eventTable';
 import { fieldOf } from '../../log/event/auditEvent';
 import { irregularityOf } from '../../log/event/irregularity';
 import type { Shape } from '../../log/scan/shape';
@@ -9,7 +9,7 @@ import { tallyOf } from '../../log/table/pieceTally';
 import type { Batch, EventBatch } from '../input/eventBatch';
 import type { FileResult } from '../input/fileTally';
 import type { InputNotes } from '../input/inputNotes';
-import { DistinctEvents, rowsWithout, writerOf } from '../../log/ordering/distinctEvents';
+import { DistinctEvents, rowsWithout, logIdentityOf } from '../../log/ordering/distinctEvents';
 import type { LogFile } from '../input/logFile';
 
 export interface FileSummary {
@@ -19,10 +19,10 @@ export interface FileSummary {
   /** Events that could not be parsed. */
   unclear: number;
   /** Events whose stream is unknown. */
-  readonly unnamed: Count;
+  readonly unnamed: EventCounter;
 }
 
-export interface Count {
+export interface EventCounter {
   events: number;
   failures: number;
 }
@@ -30,7 +30,7 @@ export interface Count {
 /** What the events of one shape count towards. */
 interface CountedKind {
   /** The counters of its opcode and its response. */
-  readonly counts: readonly Count[];
+  readonly counts: readonly EventCounter[];
   readonly isCertificate: boolean;
   readonly isFailure: boolean;
   readonly isUnclear: boolean;
@@ -41,7 +41,7 @@ interface CountedKind {
  * Counts the events of files as they are read, without keeping them.
  * @param onBatch receives every batch, and is the only one to receive client lines
  */
-export async function summaryOf(
+export async function summariseFiles(
   files: readonly LogFile[],
   notes: InputNotes,
   onBatch: (file: LogFile, batch: Batch) => void,
@@ -55,7 +55,7 @@ export async function summaryOf(
     });
     if (notes.isSkipped(file.name)) summary.files.pop();
   }
-  notes.repeated(summary.repeats);
+  notes.reportDuplicates(summary.repeats);
   return summary;
 }
 
@@ -71,14 +71,14 @@ export class LogSummary {
   /** Unix µs; NaN if no event has a time. */
   first = NaN;
   last = NaN;
-  readonly streams = new Map<string | undefined, Count>();
-  readonly opcodes = new Map<string | undefined, Count>();
-  readonly users = new Map<string, Count>();
+  readonly streams = new Map<string | undefined, EventCounter>();
+  readonly opcodes = new Map<string | undefined, EventCounter>();
+  readonly users = new Map<string, EventCounter>();
   /** By code and text: `163: RET_USER_LOGIN_FAILURE`. */
-  readonly responses = new Map<string, Count>();
+  readonly responses = new Map<string, EventCounter>();
   private readonly distinct = new DistinctEvents();
   private readonly kinds = new WeakMap<Shape, CountedKind>();
-  private readonly responseWords = new Map<number, string>();
+  private readonly responseTexts = new Map<number, string>();
 
   /** The number of events that occur again, and are counted once. */
   get repeats(): number {
@@ -94,7 +94,10 @@ export class LogSummary {
   /** Counts those events of a batch that it has not seen yet. */
   add(file: FileSummary, all: EventBatch): void {
     file.events += all.length;
-    const repeated = this.distinct.add(all.log, writerOf(all.context.stream ?? file.read.file));
+    const repeated = this.distinct.add(
+      all.log,
+      logIdentityOf(all.context.stream ?? file.read.file),
+    );
     const batch = repeated.length === 0 ? all : all.select(rowsWithout(all.length, repeated));
     const failuresBefore = this.failures;
     let row = 0;
@@ -108,7 +111,7 @@ export class LogSummary {
       return;
     }
     for (let at = 0; at < batch.length; at++) {
-      const failed = batch.table.ended(at) === OutcomeCode.failure;
+      const failed = batch.table.outcome(at) === OutcomeCode.failure;
       this.addStream(file, batch.stream(at), 1, failed ? 1 : 0);
     }
   }
@@ -119,7 +122,7 @@ export class LogSummary {
     events: number,
     failures: number,
   ): void {
-    increase(countOf(this.streams, stream), events, failures);
+    increase(counterFor(this.streams, stream), events, failures);
     if (stream === undefined) increase(file.unnamed, events, failures);
   }
 
@@ -150,7 +153,7 @@ export class LogSummary {
     }
     if (hasCertificates) this.addCertificates(batch, firstRow, firstRow + rows);
     for (const { number, events, failures } of names) {
-      increase(countOf(this.users, piece.vocabulary.name(number) ?? ''), events, failures);
+      increase(counterFor(this.users, piece.vocabulary.name(number) ?? ''), events, failures);
     }
   }
 
@@ -158,8 +161,8 @@ export class LogSummary {
   private addKind(shape: Shape, batch: EventBatch, row: number): CountedKind {
     const { opcode, ended, isCertificate } = shape.facts;
     const response = isCertificate ? undefined : this.response(batch, row);
-    const counts = [countOf(this.opcodes, opcode)];
-    if (response !== undefined) counts.push(countOf(this.responses, response));
+    const counts = [counterFor(this.opcodes, opcode)];
+    if (response !== undefined) counts.push(counterFor(this.responses, response));
     const kind = {
       counts,
       isCertificate,
@@ -175,10 +178,10 @@ export class LogSummary {
   private addCertificates(batch: EventBatch, from: number, to: number): void {
     const { table } = batch.log;
     for (let row = from; row < to; row++) {
-      if (table.kind(row) !== Kind.certificate) continue;
+      if (table.kind(row) !== RowKind.certificate) continue;
       const response = this.response(batch, row);
-      const failures = table.ended(row) === OutcomeCode.failure ? 1 : 0;
-      if (response !== undefined) increase(countOf(this.responses, response), 1, failures);
+      const failures = table.outcome(row) === OutcomeCode.failure ? 1 : 0;
+      if (response !== undefined) increase(counterFor(this.responses, response), 1, failures);
     }
   }
 
@@ -186,29 +189,29 @@ export class LogSummary {
   private response(batch: EventBatch, row: number): string | undefined {
     const { table } = batch.log;
     const code = table.responseCode(row);
-    const known = code === undefined ? undefined : this.responseWords.get(code);
+    const known = code === undefined ? undefined : this.responseTexts.get(code);
     if (known !== undefined) return known;
-    if (code === undefined && table.kind(row) === Kind.audit) return undefined;
+    if (code === undefined && table.kind(row) === RowKind.audit) return undefined;
     const event = batch.event(row);
     if (event.kind === 'certificate') return event.response;
-    const words = `${code ?? ''}: ${fieldOf(event, 'response')?.text ?? ''}`;
-    if (code !== undefined) this.responseWords.set(code, words);
-    return words;
+    const text = `${code ?? ''}: ${fieldOf(event, 'response')?.text ?? ''}`;
+    if (code !== undefined) this.responseTexts.set(code, text);
+    return text;
   }
 }
 
-function countOf<Key>(counts: Map<Key, Count>, key: Key): Count {
+function counterFor<Key>(counts: Map<Key, EventCounter>, key: Key): EventCounter {
   return getOrAdd(counts, key, () => ({ events: 0, failures: 0 }));
 }
 
-function increase(count: Count, events: number, failures: number): void {
+function increase(count: EventCounter, events: number, failures: number): void {
   count.events += events;
   count.failures += failures;
 }
 
 /** Most frequent first; ties keep their order of appearance. */
-export function byFrequency<Key>(
-  counts: ReadonlyMap<Key, Count>,
-): readonly (readonly [Key, Count])[] {
+export function sortByFrequency<Key>(
+  counts: ReadonlyMap<Key, EventCounter>,
+): readonly (readonly [Key, EventCounter])[] {
   return [...counts].sort(([, one], [, other]) => other.events - one.events);
 }

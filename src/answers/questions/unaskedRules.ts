@@ -1,9 +1,9 @@
 import * as l10n from '@vscode/l10n';
 import { callRules } from '../../cluster/findings/detect/calls/callRules';
-import { groupOfOne, type Observed } from '../../cluster/findings/detect/observations';
+import { groupOfOne, type SourceCheck } from '../../cluster/findings/detect/observations';
 import type { RuleId } from '../../cluster/findings/rules/rule';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
-import { savedLogCalls } from './logSafety';
+import { observeSavedLogCalls } from './logSafety';
 
 const groupRules: readonly RuleId[] = [
   'log-deleted',
@@ -14,7 +14,7 @@ const groupRules: readonly RuleId[] = [
 ];
 
 /** Lists the rules that need calls to AWS as not tested. They share a reason, so they print as one line. */
-export function unaskedRules(record: ClusterRecord): Observed {
+export function observeWithoutAws(record: ClusterRecord): SourceCheck {
   const { names } = record;
   const rules = names.calls === undefined ? [...callRules, ...groupRules] : groupRules;
   const reason =
@@ -26,5 +26,5 @@ export function unaskedRules(record: ClusterRecord): Observed {
           'The log group’s settings were not read, and saved events may lack calls on it. Audit the log group itself.',
         );
   const notTested = rules.map((rule) => ({ rule, reason }));
-  return { rules, groups: () => savedLogCalls(record).map(groupOfOne), notTested };
+  return { rules, groups: () => observeSavedLogCalls(record).map(groupOfOne), notTested };
 }

@@ -1,17 +1,20 @@
 import * as l10n from '@vscode/l10n';
-import { type Note, shownName } from '../note';
+import { type Note, formatFileName } from '../note';
 import type { Verification } from './verify';
-import { formatDay } from '../../cluster/checkpoints/checkpoint';
-import { differs, lackedSentence } from '../../cluster/checkpoints/checkpointTest';
+import { formatDayNumber } from '../../cluster/checkpoints/checkpoint';
+import {
+  isChangedOrMissing,
+  describeUncoveredEvents,
+} from '../../cluster/checkpoints/checkpointTest';
 import { formatRetention } from '../../cluster/checkpoints/retention';
 import {
-  type Difference,
-  type Range,
+  type EventDifference,
+  type ComparedRange,
   type RangeRun,
-  rangeRuns,
-  reasonWords,
-  verdictWord,
-  verdicts,
+  joinComparedRanges,
+  formatUncompared,
+  formatRangeVerdict,
+  rangeVerdicts,
 } from '../../cluster/checkpoints/ranges';
 import { jsonString } from '../../log/export/jsonText';
 import { formatHex } from '../../log/text/exactNumber';
@@ -23,7 +26,7 @@ import { isoMicroseconds, formatUtcDay, isoTime } from '../../log/time/moments';
 const bootColumn = 2;
 
 /** schemas/verify-1.schema.json */
-export function* verificationJson(
+export function* formatVerificationJson(
   { result, cluster, saved, since, until, expiry, events, ranges }: Verification,
   name: string,
   notes: readonly Note[],
@@ -51,13 +54,21 @@ export function* verificationJson(
   yield '\n]}\n';
 }
 
-function rangeJson({ verdict, reason, boot, day, sequences, events, differences }: Range): string {
+function rangeJson({
+  verdict,
+  reason,
+  boot,
+  day,
+  sequences,
+  events,
+  differences,
+}: ComparedRange): string {
   return jsonString({
     verdict,
     // The schema has no such reason. A note gives it.
     reason: reason === 'after-until' ? undefined : reason,
     ...boot,
-    day: formatDay(day),
+    day: formatDayNumber(day),
     first: formatHex(sequences?.[0]),
     last: formatHex(sequences?.[1]),
     events,
@@ -74,17 +85,17 @@ function rangeJson({ verdict, reason, boot, day, sequences, events, differences 
  * @param alarm colours the lines that report a change
  * @param room the width of the terminal
  */
-export function* verificationText(
+export function* formatVerificationText(
   verification: Verification,
   name: string,
   alarm = (line: string): string => line,
   room = Infinity,
 ): Iterable<string> {
   const hasChanged = verification.result === 'changed';
-  const sentence = resultSentence(verification, name);
+  const sentence = formatVerifyResult(verification, name);
   const result = hasChanged ? alarm(sentence) : sentence;
   if (hasChanged) yield `${result}\n\n`;
-  const lines = rangeRuns(verification.ranges);
+  const lines = joinComparedRanges(verification.ranges);
   const titles = [
     l10n.t('Verdict'),
     l10n.t('HSM'),
@@ -110,30 +121,30 @@ export function* verificationText(
   yield `${aligned(titles)}\n`;
   for (const [at, { first, differences, events }] of lines.entries()) {
     const row = aligned(rows[at] ?? []);
-    yield `${differs(first) ? alarm(row) : row}\n`;
+    yield `${isChangedOrMissing(first) ? alarm(row) : row}\n`;
     yield* differences.flatMap(differenceLines).map((line) => `  ${printable(line)}\n`);
     if (differences.length > 0 && events > differences.length)
       yield `  ${l10n.t('and {0} more', formatInteger(events - differences.length))}\n`;
   }
   if (hidden >= 0) yield `${l10n.t('Not shown: Boot. Pipe to “less -S” to see all columns.')}\n`;
-  yield `\n${[...conclusion(verification), result].join('\n')}\n`;
+  yield `\n${[...formatConclusion(verification), result].join('\n')}\n`;
 }
 
 function cellsOf({ first, last, events }: RangeRun): readonly string[] {
   const { kind, hsm, rebootCounter = '' } = first.boot;
   return [
-    verdictWord(first.verdict),
+    formatRangeVerdict(first.verdict),
     kind === 'certificates' ? l10n.t('certificates') : printable(hsm ?? l10n.t('unnamed'), 64),
     rebootCounter,
-    formatFromTo(formatDay(first.day), formatDay(last.day)),
+    formatFromTo(formatDayNumber(first.day), formatDayNumber(last.day)),
     formatFromTo(formatHex(first.sequences?.[0]), formatHex(last.sequences?.[1])),
     formatInteger(events),
-    ...(first.reason === undefined ? [] : [reasonWords(first.reason)]),
+    ...(first.reason === undefined ? [] : [formatUncompared(first.reason)]),
   ];
 }
 
 /** An event's number, time and opcode, then the lines that differ. */
-function differenceLines({ sequence, time, reference, found }: Difference): readonly string[] {
+function differenceLines({ sequence, time, reference, found }: EventDifference): readonly string[] {
   const [, opcode] = /(?:^Opcode\s*:\s*|"op_code":")(\w+)/m.exec(reference ?? found ?? '') ?? [];
   const title = [formatHex(sequence), isoMicroseconds(time), opcode].filter(Boolean).join(' ');
   if (reference === undefined || found === undefined) return [title];
@@ -144,11 +155,11 @@ function differenceLines({ sequence, time, reference, found }: Difference): read
   return [title, ...only(reference, found, '-'), ...only(found, reference, '+')];
 }
 
-function conclusion(verification: Verification): readonly string[] {
+function formatConclusion(verification: Verification): readonly string[] {
   const { events, saved, since, until, expiry, shortened, ranges } = verification;
-  const counts = verdicts
+  const counts = rangeVerdicts
     .filter((verdict) => events[verdict] > 0)
-    .map((verdict) => `${formatInteger(events[verdict])} ${verdictWord(verdict)}`);
+    .map((verdict) => `${formatInteger(events[verdict])} ${formatRangeVerdict(verdict)}`);
   const sentences = [
     l10n.t('Events: {0}.', counts.join(', ')),
     saved !== undefined &&
@@ -173,7 +184,7 @@ function conclusion(verification: Verification): readonly string[] {
       l10n.t(
         'Only the oldest events are missing. If the retention period used to be shorter, they have expired: make a new checkpoint.',
       ),
-    lackedSentence(ranges),
+    describeUncoveredEvents(ranges),
   ];
   return sentences.filter((sentence) => typeof sentence === 'string');
 }
@@ -183,7 +194,7 @@ function laterDays(until: number | undefined): readonly string[] {
   return until === undefined ? [] : [l10n.t(sentence, formatUtcDay(until * 1000))];
 }
 
-function lacksOnlyOldest(ranges: readonly Range[]): boolean {
+function lacksOnlyOldest(ranges: readonly ComparedRange[]): boolean {
   const daysOf = (wanted: string): number[] =>
     ranges
       .flatMap(({ verdict, day }) => (verdict === wanted ? day : []))
@@ -192,10 +203,10 @@ function lacksOnlyOldest(ranges: readonly Range[]): boolean {
 }
 
 /** @param name of the reference */
-export function resultSentence({ result, saved, until }: Verification, name: string): string {
+export function formatVerifyResult({ result, saved, until }: Verification, name: string): string {
   const reference =
     saved === undefined
-      ? shownName(name)
+      ? formatFileName(name)
       : l10n.t('the checkpoint of {0}', isoTime(saved.checkpoint.made).replace(/\.\d+/, ''));
   return {
     unchanged:

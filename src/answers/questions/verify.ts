@@ -2,11 +2,11 @@ import * as l10n from '@vscode/l10n';
 import {
   type BootName,
   type Checkpoint,
-  timesOf,
+  checkpointTimes,
   usecsPerDay,
 } from '../../cluster/checkpoints/checkpoint';
-import { compare } from '../../cluster/checkpoints/comparison';
-import type { Range, Verdict } from '../../cluster/checkpoints/ranges';
+import { compareBoots } from '../../cluster/checkpoints/comparison';
+import type { ComparedRange, RangeVerdict } from '../../cluster/checkpoints/ranges';
 import { hsmIdIn } from '../../log/event/hsmId';
 import { atOnce, type StepRunner } from '../../log/slices';
 import { TextSpill } from '../../sources/files/textSpill';
@@ -17,19 +17,19 @@ import type { InputNotes } from '../input/inputNotes';
 import {
   assertOneCluster,
   type ExpiringLog,
-  filedLogs,
-  groupExpiry,
+  readGroupedLogs,
+  fetchGroupExpiry,
   type GroupExpiry,
   newHash,
 } from './filedLogs';
-import type { FiledLogs } from './filing';
-import type { Copy, SavedCheckpoint } from './references';
-import { allTimes, type SearchedTime } from '../../log/search/searchTimes';
+import type { GroupedLogs } from './filing';
+import type { ReferenceCopy, SavedCheckpoint } from './references';
+import { allTimes, type UsecsRange } from '../../log/search/searchTimes';
 
 export interface VerifyRequest {
-  readonly against: SavedCheckpoint | Copy;
+  readonly against: SavedCheckpoint | ReferenceCopy;
   /** Compares the whole UTC days that this period touches. */
-  readonly period?: SearchedTime;
+  readonly period?: UsecsRange;
   readonly onBatch?: (batch: Batch) => void;
   readonly run?: StepRunner;
 }
@@ -48,8 +48,8 @@ export interface Verification extends GroupExpiry {
   readonly since: number | undefined;
   /** The end of the last such day. */
   readonly until: number | undefined;
-  readonly events: Readonly<Record<Verdict, number>>;
-  readonly ranges: readonly Range[];
+  readonly events: Readonly<Record<RangeVerdict, number>>;
+  readonly ranges: readonly ComparedRange[];
 }
 
 const msPerDay = usecsPerDay / 1000;
@@ -63,7 +63,7 @@ export function startOfDay(time: number): number {
  * Tests whether logs still hold, unchanged, all that a checkpoint or a copy does.
  * @throws HumanError if a side has no events, or the sides are not of one cluster
  */
-export async function verificationOf(
+export async function verifyLogs(
   files: readonly ExpiringLog[],
   notes: InputNotes,
   request: VerifyRequest,
@@ -74,33 +74,33 @@ export async function verificationOf(
     const reference =
       'checkpoint' in against
         ? against.checkpoint
-        : await filedLogs(against.files, against.notes, spill, onBatch);
-    const logs = await filedLogs(files, notes, spill, onBatch);
-    return await verificationOfFiled({ reference, logs, files }, request);
+        : await readGroupedLogs(against.files, against.notes, spill, onBatch);
+    const logs = await readGroupedLogs(files, notes, spill, onBatch);
+    return await verifyGroupedLogs({ reference, logs, files }, request);
   } finally {
     spill.close();
   }
 }
 
 interface Sides {
-  readonly reference: Checkpoint | FiledLogs;
-  readonly logs: FiledLogs;
+  readonly reference: Checkpoint | GroupedLogs;
+  readonly logs: GroupedLogs;
   /** What `logs` were read from. */
   readonly files: readonly ExpiringLog[];
 }
 
-/** Like `verificationOf`, for sides that have been read. */
-export async function verificationOfFiled(
+/** Like `verifyLogs`, for sides that have been read. */
+export async function verifyGroupedLogs(
   { reference, logs, files }: Sides,
   { against, period: { from, to } = allTimes, run = atOnce }: VerifyRequest,
 ): Promise<Verification> {
   assertComparable({ reference, logs, files });
   const saved = 'checkpoint' in against ? against : undefined;
-  const { expiry, shortened } = (await groupExpiry(files, logs, saved?.checkpoint)) ?? {};
+  const { expiry, shortened } = (await fetchGroupExpiry(files, logs, saved?.checkpoint)) ?? {};
   const since = from === -Infinity ? undefined : startOfDay(Math.floor(from / 1000));
   const until = to === Infinity ? undefined : startOfDay(Math.ceil(to / 1000) - 1) + msPerDay;
   const ranges = await run(
-    compare(reference.boots, logs.boots, {
+    compareBoots(reference.boots, logs.boots, {
       newHash,
       since: since === undefined ? undefined : since * 1000,
       until: until === undefined ? undefined : until * 1000,
@@ -110,7 +110,7 @@ export async function verificationOfFiled(
     }),
     l10n.t('Comparing the events'),
   );
-  const events = eventsByVerdict(ranges);
+  const events = countByVerdict(ranges);
   const result = decideResult(ranges, logs, 'hasUnread' in reference ? reference : undefined);
   const cluster = logs.cluster ?? reference.cluster;
   return { result, cluster, saved, since, until, expiry, shortened, events, ranges };
@@ -127,11 +127,11 @@ function assertComparable({ reference, logs, files }: Sides): void {
 }
 
 function decideResult(
-  ranges: readonly Range[],
-  logs: FiledLogs,
-  copy: FiledLogs | undefined,
+  ranges: readonly ComparedRange[],
+  logs: GroupedLogs,
+  copy: GroupedLogs | undefined,
 ): Verification['result'] {
-  const { same, changed, missing } = eventsByVerdict(ranges);
+  const { same, changed, missing } = countByVerdict(ranges);
   if (copy?.hasUnread === true) return 'incomplete';
   // Damage may look like a change.
   if (changed + missing > 0) return logs.hasUnread ? 'incomplete' : 'changed';
@@ -149,13 +149,13 @@ function decideResult(
  */
 function coveredUntil(checkpoint: Checkpoint): (boot: BootName) => number {
   const delivered = (checkpoint.made - settleMs) * 1000;
-  const { to } = timesOf(checkpoint);
+  const { to } = checkpointTimes(checkpoint);
   const idOf = ({ hsm }: BootName): string | undefined => hsmIdIn(hsm ?? '') ?? hsm;
   const hsms = new Set(checkpoint.boots.map(idOf));
   return (boot) => (hsms.has(idOf(boot)) ? Math.min(to, delivered) : delivered);
 }
 
-export function eventsByVerdict(ranges: readonly Range[]): Verification['events'] {
+export function countByVerdict(ranges: readonly ComparedRange[]): Verification['events'] {
   const events = { same: 0, changed: 0, missing: 0, added: 0, expired: 0, 'not-compared': 0 };
   for (const range of ranges) events[range.verdict] += range.events;
   return events;

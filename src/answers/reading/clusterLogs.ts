@@ -1,40 +1,46 @@
 import * as l10n from '@vscode/l10n';
 import type { NamedListing } from '../../log/listings/listing';
 import { type Search, searchedStreams } from '../../log/search/search';
-import { formatFetchProgress, type ReadSoFar } from '../../sources/fetch/fetchMessages';
-import type { GroupReader } from '../../sources/fetch/groupReader';
+import { formatFetchProgress, type FetchTotals } from '../../sources/fetch/fetchMessages';
+import type { CachingFetcher } from '../../sources/fetch/groupReader';
 import { HumanError } from '../../sources/humanError';
 import type { LogStream } from '../../sources/logGroup';
 import type { SearchProgress } from '../../sources/search/logSearch';
 import {
   allTime,
-  inUsecs,
-  searchedRange,
-  type TimeRange,
-  uncovered,
+  toSearchedTime,
+  toMsRange,
+  type MsRange,
+  subtractRanges,
 } from '../../sources/timeRange';
-import { gapsOfAction } from '../explorerModel/missingEvents';
-import type { Note } from '../explorerModel/shown';
+import { parseGapsAction } from '../explorerModel/missingEvents';
+import type { PageNote } from '../explorerModel/shown';
 import { withListings } from '../namedLog';
-import { cacheNotes, contextNotes, tailNotes, type TailStatus, unreadNotes } from './clusterNotes';
-import { type ClusterAccess, ClusterStreams, type Fetching } from './clusterStreams';
+import {
+  cacheNotes,
+  otherStreamNotes,
+  tailNotes,
+  type TailStatus,
+  unreadNotes,
+} from './clusterNotes';
+import { type ClusterAccess, ClusterStreams, type FetchContext } from './clusterStreams';
 import { followCluster } from './followedCluster';
 import {
-  type Audience,
-  type ReadableLogs,
+  type TailViewer,
+  type LogLoader,
   ReadAction,
-  type ReadListener,
-  type ReadLogs,
-  warning,
+  type LoadListener,
+  type LoadedLogs,
+  warningNote,
 } from './readableLogs';
 import {
   charactersRead,
-  chosenBy,
+  selectStreams,
   defaultAllowance,
   nextPart,
   nextPartWithin,
   type ReadingState,
-  Slices,
+  TimeSlicer,
 } from './readingPlan';
 import { UnreadSearches } from './unreadSearches';
 
@@ -51,11 +57,11 @@ export interface ClusterMemory {
   readonly asked?: readonly string[];
 }
 
-export interface ClusterLogsHost extends ClusterAccess {
+export interface ClusterLoaderHost extends ClusterAccess {
   /** The lists of the cluster's keys and users. */
   readonly listings?: readonly NamedListing[] | undefined;
   /** Creates a fetcher that uses the disk cache. */
-  readonly reader: () => Promise<GroupReader>;
+  readonly reader: () => Promise<CachingFetcher>;
   readonly memory: { get(): ClusterMemory; update(change: ClusterMemory): void };
   /** Whether someone is using the window. */
   readonly isActive: () => boolean;
@@ -65,7 +71,7 @@ export interface ClusterLogsHost extends ClusterAccess {
  * The events of all streams of a cluster. A search's time range is read backwards from its end, up
  * to an allowance. CloudWatch searches the rest, and `notes` reports what remains unread.
  */
-export class ClusterLogs implements ReadableLogs {
+export class ClusterLoader implements LogLoader {
   readonly canFetch = true;
   private readonly streams: ClusterStreams;
   private readonly searches: UnreadSearches;
@@ -74,7 +80,7 @@ export class ClusterLogs implements ReadableLogs {
   /** The last `askedAt` for which every stream has answered. */
   private readAt: number | undefined;
   private allowance: number;
-  private readonly gaps: (TimeRange & { readonly hsm: string })[] = [];
+  private readonly gaps: (MsRange & { readonly hsm: string })[] = [];
   private isGapEmpty = false;
   private isReloadWanted = true;
   /** Whether to look for late events everywhere. Only Reload does, because opening a cached cluster must be quick. */
@@ -83,10 +89,10 @@ export class ClusterLogs implements ReadableLogs {
   /** Lifts the allowance. It is not remembered, so the cluster opens as quickly the next time. */
   private isRestWanted = false;
   private isReading = false;
-  private doneSearch: ReadLogs['doneSearch'];
-  private following: TailStatus | undefined;
+  private doneSearch: LoadedLogs['doneSearch'];
+  private tailStatus: TailStatus | undefined;
 
-  constructor(private readonly host: ClusterLogsHost) {
+  constructor(private readonly host: ClusterLoaderHost) {
     const { allowance = defaultAllowance, asked = [] } = host.memory.get();
     this.allowance = allowance;
     this.streams = new ClusterStreams(host);
@@ -94,20 +100,22 @@ export class ClusterLogs implements ReadableLogs {
   }
 
   /** The parts of a range that were not read: of the streams that a search shows, or of any. */
-  unread(range = allTime, search?: Search): readonly TimeRange[] {
-    return this.streams.unread(range, search && chosenBy(search, this.streams.all));
+  unread(range = allTime, search?: Search): readonly MsRange[] {
+    return this.streams.unread(range, search && selectStreams(search, this.streams.all));
   }
 
   /** A stream's text for the contiguous read range that contains the given one; undefined if part of it is unread. */
-  unbroken(
+  contiguousText(
     stream: string,
-    { from, to }: TimeRange,
-  ): { readonly range: TimeRange; readonly text: string } | undefined {
-    const range = uncovered(allTime, this.unread()).find((one) => one.from <= from && one.to >= to);
+    { from, to }: MsRange,
+  ): { readonly range: MsRange; readonly text: string } | undefined {
+    const range = subtractRanges(allTime, this.unread()).find(
+      (one) => one.from <= from && one.to >= to,
+    );
     return range && { range, text: this.streams.logs.textIn(stream, range) };
   }
 
-  needs(search: Search): boolean {
+  needsRead(search: Search): boolean {
     return (
       this.isStale ||
       !this.isCompared ||
@@ -117,54 +125,54 @@ export class ClusterLogs implements ReadableLogs {
     );
   }
 
-  want(action: string, search: Search): void {
-    this.gaps.push(...gapsOfAction(action));
+  request(action: string, search: Search): void {
+    this.gaps.push(...parseGapsAction(action));
     if (action === ReadAction.reload) this.isReloadWanted = this.isThorough = true;
     else if (action === ReadAction.rest) this.isRestWanted = true;
     else if (action === ReadAction.search) this.searches.ask(search);
     else if (action === ReadAction.more) {
-      const read = [this.streams.all, chosenBy(search, this.streams.all)].map((streams) =>
-        charactersRead({ ...this.state, streams }, searchedRange(search.time)),
+      const read = [this.streams.all, selectStreams(search, this.streams.all)].map((streams) =>
+        charactersRead({ ...this.state, streams }, toMsRange(search.time)),
       );
       this.allowance = Math.max(this.allowance, 2 * Math.max(...read));
     }
     this.host.memory.update({ allowance: this.allowance, asked: this.searches.asked });
   }
 
-  notes(search: Search): readonly Note[] {
+  notes(search: Search): readonly PageNote[] {
     return [
       ...this.unreadNotes(search),
       ...cacheNotes(this.streams),
       ...(this.isGapEmpty
-        ? [warning(l10n.t('The events of a gap are missing in CloudWatch, too.'))]
+        ? [warningNote(l10n.t('The events of a gap are missing in CloudWatch, too.'))]
         : []),
-      ...(this.following === undefined ? [] : tailNotes(this.following)),
+      ...(this.tailStatus === undefined ? [] : tailNotes(this.tailStatus)),
     ];
   }
 
-  async read(search: Search, onRead: ReadListener, signal: AbortSignal): Promise<void> {
+  async read(search: Search, onRead: LoadListener, signal: AbortSignal): Promise<void> {
     const { streams, host } = this;
     const begun = host.clock.now();
-    const onProgress = (sum: ReadSoFar): void => {
+    const onProgress = (sum: FetchTotals): void => {
       const seconds = (host.clock.now() - begun) / 1000;
-      if (seconds > 1) onRead(this.soFar(formatFetchProgress(sum, seconds, host.source().pace)));
+      if (seconds > 1) onRead(this.snapshot(formatFetchProgress(sum, seconds, host.source().pace)));
     };
     const onFound = ({ found }: SearchProgress): void =>
-      onRead(this.soFar(l10n.t('Searching CloudWatch: {0} found', found)));
+      onRead(this.snapshot(l10n.t('Searching CloudWatch: {0} found', found)));
     this.isGapEmpty = false;
     this.isReading = true;
     try {
       await Promise.all([this.preview(search, onRead, signal), this.list(search, signal)]);
       const reader = await host.reader();
       const fetching = { reader, signal, onProgress, isThorough: this.isThorough };
-      if (this.isStale) this.outdate(this.byService(begun));
+      if (this.isStale) this.markOutdated(this.toServiceTime(begun));
       for (const { hsm, ...range } of [...this.gaps]) {
         if (!(await streams.readGap(hsm, range, fetching))) this.isGapEmpty = true;
         this.gaps.shift();
       }
       await this.readParts(search, fetching, onRead);
       await this.searches.run(search, onFound, signal);
-      if (!this.isCompared) await streams.compare(fetching);
+      if (!this.isCompared) await streams.compareCache(fetching);
       this.isCompared = true;
       this.isThorough &&= this.isReloadWanted;
     } finally {
@@ -174,21 +182,21 @@ export class ClusterLogs implements ReadableLogs {
     }
   }
 
-  async follow(audience: Audience, onRead: ReadListener, signal: AbortSignal): Promise<void> {
+  async follow(audience: TailViewer, onRead: LoadListener, signal: AbortSignal): Promise<void> {
     // Reload too: a tail misses late events that arrived before it started.
     this.isReloadWanted = true;
-    const status = (this.following = { audience });
+    const status = (this.tailStatus = { audience });
     try {
       await followCluster(this.streams.logs, status, {
         ...this.host,
         readAt: this.readAt,
-        onStatus: () => onRead(this.soFar()),
+        onStatus: () => onRead(this.snapshot()),
         onEvents: () => this.publish(onRead),
         signal,
       });
     } finally {
-      if (this.following === status) this.following = undefined;
-      onRead(this.soFar());
+      if (this.tailStatus === status) this.tailStatus = undefined;
+      onRead(this.snapshot());
     }
   }
 
@@ -203,33 +211,33 @@ export class ClusterLogs implements ReadableLogs {
   }
 
   private get isStale(): boolean {
-    const { askedAt = 0, following, host } = this;
+    const { askedAt = 0, tailStatus, host } = this;
     return (
       this.isReloadWanted ||
-      (following === undefined && this.byService(host.clock.now()) - askedAt > freshMs)
+      (tailStatus === undefined && this.toServiceTime(host.clock.now()) - askedAt > freshMs)
     );
   }
 
-  private outdate(now: number): void {
-    this.streams.outdate(this.isReloadWanted ? 0 : (this.askedAt ?? 0));
-    if (this.isReloadWanted) this.searches.outdate();
+  private markOutdated(now: number): void {
+    this.streams.markOutdated(this.isReloadWanted ? 0 : (this.askedAt ?? 0));
+    if (this.isReloadWanted) this.searches.markOutdated();
     this.isReloadWanted = false;
     this.isCompared = false;
     this.askedAt = now;
   }
 
   /** Lists the unread times. Empty while reading, when they change with each step and the progress is shown. */
-  private unreadNotes(search: Search): readonly Note[] {
+  private unreadNotes(search: Search): readonly PageNote[] {
     if (this.isReading || this.streams.all.every(({ read }) => read.length === 0)) return [];
-    const time = searchedRange(search.time);
+    const time = toMsRange(search.time);
     const unread = this.unread(time, search);
-    if (unread.length === 0) return contextNotes(this.unread(time));
+    if (unread.length === 0) return otherStreamNotes(this.unread(time));
     return unreadNotes(unread, this.searches.stateOf(search));
   }
 
-  private async preview(search: Search, onRead: ReadListener, signal: AbortSignal): Promise<void> {
+  private async preview(search: Search, onRead: LoadListener, signal: AbortSignal): Promise<void> {
     const [name] = searchedStreams(search);
-    if (name && (await this.streams.preview(name, searchedRange(search.time), signal)))
+    if (name && (await this.streams.preview(name, toMsRange(search.time), signal)))
       await this.publish(onRead);
   }
 
@@ -241,13 +249,17 @@ export class ClusterLogs implements ReadableLogs {
     } catch (error) {
       if (signal.aborted || this.streams.isListed) throw error;
       const { streams: names = [] } = memory.get();
-      await this.streams.readCached(names, searchedRange(time), await reader());
+      await this.streams.readCached(names, toMsRange(time), await reader());
       throw error;
     }
   }
 
-  private async readParts(search: Search, fetching: Fetching, onRead: ReadListener): Promise<void> {
-    const slices = new Slices(this.byService(this.host.clock.now()));
+  private async readParts(
+    search: Search,
+    fetching: FetchContext,
+    onRead: LoadListener,
+  ): Promise<void> {
+    const slices = new TimeSlicer(this.toServiceTime(this.host.clock.now()));
     const all = this.streams.all.map(({ stream }) => stream);
     const prefetched = new Set<LogStream>();
     for (let part = nextPart(this.state, search); part; part = nextPart(this.state, search)) {
@@ -258,8 +270,8 @@ export class ClusterLogs implements ReadableLogs {
       const slice = slices.next(part);
       if (await this.streams.read(slice, fetching)) {
         slices.grow(this.state.charactersIn({ ...slice, streams: all }), this.allowance);
-        if (this.streams.hasEnds) this.readAt = this.askedAt;
-        if (await this.streams.logs.index()) onRead(this.soFar());
+        if (this.streams.isUpToDate) this.readAt = this.askedAt;
+        if (await this.streams.logs.index()) onRead(this.snapshot());
       } else if (!slices.shrink()) {
         throw new HumanError(
           l10n.t('This log is too dense to be read here. Use cloudhsm-logs fetch.'),
@@ -269,46 +281,46 @@ export class ClusterLogs implements ReadableLogs {
   }
 
   /** Reports, once, that the searched streams are fully read, so that an export can begin. */
-  private async publishIfDone(search: Search, onRead: ReadListener): Promise<void> {
+  private async publishIfDone(search: Search, onRead: LoadListener): Promise<void> {
     if (this.doneSearch !== undefined) return;
-    const time = searchedRange(search.time);
-    const streams = chosenBy(search, this.streams.all);
+    const time = toMsRange(search.time);
+    const streams = selectStreams(search, this.streams.all);
     if (nextPartWithin({ ...this.state, streams }, time) !== undefined) return;
     if (this.unread(time, search).length > 0 && this.searches.needs(search)) return;
     await this.streams.logs.index();
     this.doneSearch = search.text;
-    onRead(this.soFar());
+    onRead(this.snapshot());
   }
 
   /** Converts this machine's time to CloudWatch's clock, which dates the events. Unix ms. */
-  private byService(time: number): number {
+  private toServiceTime(time: number): number {
     return time + (this.host.source().clockAhead ?? 0);
   }
 
-  private async publish(onRead: ReadListener): Promise<void> {
+  private async publish(onRead: LoadListener): Promise<void> {
     await this.streams.logs.index();
-    onRead(this.soFar());
+    onRead(this.snapshot());
   }
 
-  private soFar(readTo = this.progressMessage): ReadLogs {
+  private snapshot(readTo = this.progressMessage): LoadedLogs {
     const { indexed } = this.streams.logs;
     // The sample's times are fixed, so it has no time of reading to measure a silence against.
     const readAt =
       this.host.source().settings === undefined
         ? undefined
-        : (this.following?.readAt ?? this.readAt);
+        : (this.tailStatus?.readAt ?? this.readAt);
     const logs = indexed.logs.map((log) => ({
       ...withListings(log, this.host.listings ?? []),
       readAt,
-      unread: this.streams.unreadOf(log.origin).map(inUsecs),
+      unread: this.streams.unreadOf(log.origin).map(toSearchedTime),
     }));
     const { doneSearch } = this;
-    return { ...indexed, logs, readTo, doneSearch, unread: this.unread().map(inUsecs) };
+    return { ...indexed, logs, readTo, doneSearch, unread: this.unread().map(toSearchedTime) };
   }
 
   private get progressMessage(): string {
     if (this.streams.isFromCache) return l10n.t('As fetched earlier');
-    if (this.readAt === undefined || this.following !== undefined) return '';
+    if (this.readAt === undefined || this.tailStatus !== undefined) return '';
     return l10n.t('Read up to {0}', new Date(this.readAt).toISOString().slice(11, 19));
   }
 }

@@ -1,17 +1,17 @@
 import * as l10n from '@vscode/l10n';
-import type { Action, Note } from '../explorerModel/shown';
+import type { PageAction, PageNote } from '../explorerModel/shown';
 import { printable } from '../../log/text/printable';
 import { formatUtc } from '../../log/time/moments';
-import { maxFound } from '../../sources/search/logSearch';
+import { maxSearchResults } from '../../sources/search/logSearch';
 import { liveCost } from '../../sources/tail/livePolicy';
 import type { TailState } from '../../sources/tail/tail';
-import { type TimeRange, endOfTime } from '../../sources/timeRange';
+import { type MsRange, endOfTime } from '../../sources/timeRange';
 import type { ClusterStreams } from './clusterStreams';
-import { type Audience, warning, ReadAction, remark } from './readableLogs';
+import { type TailViewer, warningNote, ReadAction, plainNote } from './readableLogs';
 
 /** The status of a running tail. */
 export interface TailStatus {
-  readonly audience: Audience;
+  readonly audience: TailViewer;
   state?: TailState;
   /** When the tail was last reported to have caught up, by CloudWatch's clock. Unix ms. */
   readAt?: number;
@@ -20,19 +20,19 @@ export interface TailStatus {
 }
 
 /** Notes on a tail's cost, errors and late events. */
-export function tailNotes({ audience, state, late }: TailStatus): readonly Note[] {
-  const notes: Note[] = [];
+export function tailNotes({ audience, state, late }: TailStatus): readonly PageNote[] {
+  const notes: PageNote[] = [];
   if (state?.trouble !== undefined) {
     const { message } = state.trouble;
     notes.push(
-      warning(l10n.t('{0} Retrying; missed events will be fetched.', printable(message, 400))),
+      warningNote(l10n.t('{0} Retrying; missed events will be fetched.', printable(message, 400))),
     );
   } else if (state?.way === 'polling') {
-    const resume = audience.isAsked()
+    const resume = audience.wantsLive()
       ? undefined
       : { id: ReadAction.live, label: l10n.t('Resume') };
     notes.push(
-      remark(
+      plainNote(
         l10n.t(
           'Polling. {0} For events that are over an hour late, click Reload Events.',
           printable(state.reason ?? '', 400),
@@ -40,11 +40,11 @@ export function tailNotes({ audience, state, late }: TailStatus): readonly Note[
         resume,
       ),
     );
-  } else if (state?.way === 'live') notes.push(remark(liveCost()));
-  if (state?.unasked !== undefined) notes.push(warning(state.unasked));
+  } else if (state?.way === 'live') notes.push(plainNote(liveCost()));
+  if (state?.unasked !== undefined) notes.push(warningNote(state.unasked));
   if (state?.isSampled === true) {
     notes.push(
-      warning(
+      warningNote(
         l10n.t(
           'Above 500 events a second CloudWatch sends only some live. The others follow within half a minute.',
         ),
@@ -53,7 +53,7 @@ export function tailNotes({ audience, state, late }: TailStatus): readonly Note[
   } else if (late !== undefined) {
     const time = formatUtc(late.last * 1000);
     notes.push(
-      warning(
+      warningNote(
         late.count === 1
           ? l10n.t('An event arrived late and is listed at its original time, {0}.', time)
           : l10n.t(
@@ -68,43 +68,51 @@ export function tailNotes({ audience, state, late }: TailStatus): readonly Note[
 }
 
 /** How far CloudWatch has searched the unread ranges. */
-export type Searched = 'no terms' | 'not yet' | 'capped' | 'all';
+export type UnreadSearchState = 'no terms' | 'not yet' | 'capped' | 'all';
 
 /** Lists the unread ranges of a search and offers to read them. */
-export function unreadNotes(unread: readonly TimeRange[], searched: Searched): readonly Note[] {
+export function unreadNotes(
+  unread: readonly MsRange[],
+  searched: UnreadSearchState,
+): readonly PageNote[] {
   const more = readMore();
-  const notRead = warning(unreadSentence(unread), more);
+  const notRead = warningNote(unreadSentence(unread), more);
   switch (searched) {
     case 'no terms':
       return [notRead];
     case 'not yet':
-      return [notRead, remark('', { id: ReadAction.search, label: l10n.t('Search that time') })];
+      return [notRead, plainNote('', { id: ReadAction.search, label: l10n.t('Search that time') })];
     case 'capped':
       return [
         notRead,
-        warning(
+        warningNote(
           l10n.t(
             'The search of that time stopped at {0} events. Narrow it.',
-            maxFound.toLocaleString('en-US'),
+            maxSearchResults.toLocaleString('en-US'),
           ),
         ),
       ];
     case 'all':
       return [
-        remark(l10n.t('Searched by event text only, not fully read: {0}.', timesIn(unread)), more),
+        plainNote(
+          l10n.t('Searched by event text only, not fully read: {0}.', formatRanges(unread)),
+          more,
+        ),
       ];
   }
 }
 
 /** Notes the unread times of streams that the search does not show. Those only add senders and findings. */
-export function contextNotes(unread: readonly TimeRange[]): readonly Note[] {
+export function otherStreamNotes(unread: readonly MsRange[]): readonly PageNote[] {
   if (unread.length === 0) return [];
-  return [remark(l10n.t('Not read in the other streams: {0}.', timesIn(unread)), readMore())];
+  return [
+    plainNote(l10n.t('Not read in the other streams: {0}.', formatRanges(unread)), readMore()),
+  ];
 }
 
 /** Says how the cached events differ from those in CloudWatch. */
-export function cacheNotes({ deleted, hasExpired }: ClusterStreams): readonly Note[] {
-  const notes: Note[] = [];
+export function cacheNotes({ deleted, hasExpired }: ClusterStreams): readonly PageNote[] {
+  const notes: PageNote[] = [];
   const [first] = deleted;
   if (first !== undefined) {
     const text =
@@ -115,26 +123,26 @@ export function cacheNotes({ deleted, hasExpired }: ClusterStreams): readonly No
           )
         : l10n.t('{0} streams were deleted. Their old events are left out.', deleted.length);
     const details = deleted.slice(0, maxNamed).map(({ sentence }) => sentence);
-    notes.push({ ...warning(text), title: details.join('\n') });
+    notes.push({ ...warningNote(text), title: details.join('\n') });
   }
   if (hasExpired)
     notes.push(
-      remark(l10n.t('The oldest events have expired in CloudWatch. They come from the cache.')),
+      plainNote(l10n.t('The oldest events have expired in CloudWatch. They come from the cache.')),
     );
   return notes;
 }
 
-function readMore(): Action {
+function readMore(): PageAction {
   return { id: ReadAction.more, label: l10n.t('Read more') };
 }
 
-export function unreadSentence(unread: readonly TimeRange[]): string {
-  return l10n.t('Not read: {0}.', timesIn(unread));
+export function unreadSentence(unread: readonly MsRange[]): string {
+  return l10n.t('Not read: {0}.', formatRanges(unread));
 }
 
 const maxNamed = 3;
 
-function timesIn(ranges: readonly TimeRange[]): string {
+function formatRanges(ranges: readonly MsRange[]): string {
   const time = (ms: number): string => new Date(ms).toISOString().slice(0, 16).replace('T', ' ');
   const named = ranges.slice(-maxNamed).map(({ from, to }) => {
     if (to === endOfTime) return from === 0 ? l10n.t('all times') : l10n.t('since {0}', time(from));

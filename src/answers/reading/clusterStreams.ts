@@ -1,24 +1,24 @@
 import type { Clock } from '../../sources/clock';
-import { inOrder } from '../../sources/eventOrder';
+import { sortStoredEvents } from '../../sources/eventOrder';
 import { unreadMessages } from '../../sources/fetch/fetchMessages';
-import type { GroupRead, GroupReader, GroupRequest } from '../../sources/fetch/groupReader';
+import type { GroupRead, CachingFetcher, GroupRequest } from '../../sources/fetch/groupReader';
 import { maxLateMs } from '../../sources/fetch/lateParts';
 import { Retries } from '../../sources/fetch/retries';
 import { type DeletedStream, identityOf } from '../../sources/fetch/streamFolders';
 import { HumanError } from '../../sources/humanError';
 import type { Cluster, LogStream } from '../../sources/logGroup';
-import { allStreams, firstPage, type LogSource } from '../../sources/logSource';
+import { listAllStreams, readFirstPage, type LogSource } from '../../sources/logSource';
 import { settleMs } from '../../sources/spool/streamSpool';
 import {
   allTime,
   endOfTime,
-  joined,
-  overlap,
-  type TimeRange,
-  uncovered,
+  mergeRanges,
+  intersectRanges,
+  type MsRange,
+  subtractRanges,
 } from '../../sources/timeRange';
-import { type Part, type StreamProgress, unreadIn } from './readingPlan';
-import { StreamLogs } from './streamLogs';
+import { type StreamsRange, type StreamProgress, findUnreadRanges } from './readingPlan';
+import { StreamIndexes } from './streamLogs';
 
 export interface ClusterAccess {
   readonly cluster: Cluster;
@@ -27,15 +27,15 @@ export interface ClusterAccess {
 }
 
 /** What one reading of a cluster passes to each fetch. */
-export interface Fetching extends Required<
+export interface FetchContext extends Required<
   Pick<GroupRequest, 'signal' | 'onProgress' | 'isThorough'>
 > {
-  readonly reader: GroupReader;
+  readonly reader: CachingFetcher;
 }
 
 /** The streams of a cluster: their events so far, and which times those cover. */
 export class ClusterStreams {
-  readonly logs = new StreamLogs();
+  readonly logs = new StreamIndexes();
   /** Cached streams that were deleted in CloudWatch before their events expired. They are left out. */
   deleted: readonly DeletedStream[] = [];
   /** Whether CloudWatch no longer has the oldest event. */
@@ -55,35 +55,35 @@ export class ClusterStreams {
   }
 
   /** The parts of a range that any of the streams lacks. */
-  unread(range = allTime, streams = this.all): readonly TimeRange[] {
-    return this.isListed ? unreadIn(streams, range) : [range];
+  unread(range = allTime, streams = this.all): readonly MsRange[] {
+    return this.isListed ? findUnreadRanges(streams, range) : [range];
   }
 
   /** The times that a stream lacks. */
-  unreadOf(name: string): readonly TimeRange[] {
+  unreadOf(name: string): readonly MsRange[] {
     const one = this.listed?.get(name);
     return this.unread(allTime, one && [one]);
   }
 
   /** Whether the newest events of every stream are up to date. */
-  get hasEnds(): boolean {
-    const hasEnd = (ranges: readonly TimeRange[]): boolean => ranges.at(-1)?.to === endOfTime;
+  get isUpToDate(): boolean {
+    const hasEnd = (ranges: readonly MsRange[]): boolean => ranges.at(-1)?.to === endOfTime;
     return this.all.every(({ read, outdated }) => hasEnd(read) && !hasEnd(outdated));
   }
 
   /** Lists the streams, and forgets the events of those that were deleted or replaced. */
   async list(signal: AbortSignal): Promise<readonly LogStream[]> {
     // Take the names before listing: a stream that a tail adds meanwhile must not be removed.
-    const doubtful = new Set(this.logs.names);
-    const streams = await allStreams(this.access.source(), this.access.cluster, signal);
+    const obsolete = new Set(this.logs.names);
+    const streams = await listAllStreams(this.access.source(), this.access.cluster, signal);
     const listed = new Map<string, StreamProgress>();
     for (const stream of streams) {
       const known = this.listed?.get(stream.name);
       const isSame = known && String(identityOf(known.stream)) === String(identityOf(stream));
       listed.set(stream.name, isSame ? { ...known, stream } : { stream, read: [], outdated: [] });
-      if (isSame) doubtful.delete(stream.name);
+      if (isSame) obsolete.delete(stream.name);
     }
-    for (const name of doubtful) this.logs.remove(name);
+    for (const name of obsolete) this.logs.remove(name);
     this.logs.arn = streams[0]?.arn;
     this.listed = listed;
     this.isFromCache = false;
@@ -94,13 +94,16 @@ export class ClusterStreams {
    * Marks the ranges to fetch again for events that arrived since a time. A busy stream looks back only an hour, to
    * stay quick; an event that is later than that shows as a gap.
    */
-  outdate(since: number): void {
+  markOutdated(since: number): void {
     const recent = { from: since - settleMs, to: endOfTime };
     for (const one of this.all) {
       const isBusy = this.logs.charactersIn(one.stream.name, recent) > 0;
       const range = isBusy ? recent : { ...recent, from: since - maxLateMs };
-      const parts = one.read.flatMap((part) => overlap(part, range) ?? []);
-      this.listed?.set(one.stream.name, { ...one, outdated: joined([...one.outdated, ...parts]) });
+      const parts = one.read.flatMap((part) => intersectRanges(part, range) ?? []);
+      this.listed?.set(one.stream.name, {
+        ...one,
+        outdated: mergeRanges([...one.outdated, ...parts]),
+      });
     }
   }
 
@@ -108,41 +111,47 @@ export class ClusterStreams {
    * Takes a stream's newest page of a range, which needs neither the list nor the cache.
    * @returns whether it had new events
    */
-  async preview(name: string, range: TimeRange, signal: AbortSignal): Promise<boolean> {
+  async preview(name: string, range: MsRange, signal: AbortSignal): Promise<boolean> {
     const { source, cluster } = this.access;
     if (this.logs.charactersIn(name, range) > 0) return false;
     // A failure is reported when the stream itself is read.
-    const events = await firstPage(source(), { cluster, name }, signal, { range }).catch(() => []);
-    return this.logs.add(name, inOrder(events)).length > 0;
+    const events = await readFirstPage(source(), { cluster, name }, signal, { range }).catch(
+      () => [],
+    );
+    return this.logs.add(name, sortStoredEvents(events)).length > 0;
   }
 
   /** Loads the cached events, without a request. */
-  async readCached(names: readonly string[], range: TimeRange, reader: GroupReader): Promise<void> {
+  async readCached(
+    names: readonly string[],
+    range: MsRange,
+    reader: CachingFetcher,
+  ): Promise<void> {
     for (const name of names) {
       const streams = [{ cluster: this.access.cluster, name }];
       const cached = await reader.read({ streams, range, signal: AbortSignal.abort() });
-      if (this.take(cached)) this.isFromCache = true;
+      if (this.addEvents(cached)) this.isFromCache = true;
     }
   }
 
   /** @returns false if the part is too large for one step */
-  async read(part: Part, fetching: Fetching): Promise<boolean> {
+  async read(part: StreamsRange, fetching: FetchContext): Promise<boolean> {
     const result = await fetching.reader.read({ ...fetching, ...part });
     fetching.signal.throwIfAborted();
     if (result.isTooLong) return false;
-    this.take(result);
+    this.addEvents(result);
     const { failure, unread } = result;
     for (const stream of part.streams) {
       const { read = [], outdated = [] } = this.listed?.get(stream.name) ?? {};
       const missing = unread.flatMap((one) => (one.stream === stream ? one.range : []));
-      const got = uncovered(part.range, missing);
+      const got = subtractRanges(part.range, missing);
       this.listed?.set(stream.name, {
         stream,
-        read: joined([...read, ...got]),
+        read: mergeRanges([...read, ...got]),
         // After a failure the events may be those of the cache.
         outdated: failure
-          ? joined([...outdated, ...got])
-          : outdated.flatMap((one) => uncovered(one, got)),
+          ? mergeRanges([...outdated, ...got])
+          : outdated.flatMap((one) => subtractRanges(one, got)),
       });
     }
     if (failure !== undefined) throw failure;
@@ -151,32 +160,32 @@ export class ClusterStreams {
   }
 
   /** @returns whether the gap has new events */
-  async readGap(name: string, range: TimeRange, fetching: Fetching): Promise<boolean> {
+  async readGap(name: string, range: MsRange, fetching: FetchContext): Promise<boolean> {
     const streams = this.all.flatMap(({ stream }) => (stream.name === name ? stream : []));
     const result = await fetching.reader.read({ ...fetching, streams, range, again: range });
     fetching.signal.throwIfAborted();
-    const hasNew = this.take(result);
+    const hasNew = this.addEvents(result);
     if (result.failure !== undefined) throw result.failure;
     return hasNew;
   }
 
   /** Finds out how the cache differs from the log group. */
-  async compare({ reader, signal }: Fetching): Promise<void> {
+  async compareCache({ reader, signal }: FetchContext): Promise<void> {
     const { source, cluster, clock } = this.access;
     const streams = this.all.map(({ stream }) => stream);
-    const deleted = await reader.folders.deleted(streams, clock.now());
+    const deleted = await reader.folders.findDeleted(streams, clock.now());
     this.deleted = deleted.filter(({ hasExpired }) => !hasExpired);
     this.hasExpired = false;
     const { oldest } = this.logs;
     if (oldest === undefined) return;
     // Ask for the oldest event. The retention period cannot tell, because it may have been raised since.
     const range = { from: oldest.time, to: oldest.time + 1 };
-    const ask = () => firstPage(source(), { cluster, name: oldest.name }, signal, { range });
+    const ask = () => readFirstPage(source(), { cluster, name: oldest.name }, signal, { range });
     this.hasExpired = (await new Retries(clock, Math.random).run(ask, signal)).length === 0;
   }
 
   /** @returns whether there were new events */
-  private take({ events }: GroupRead): boolean {
+  private addEvents({ events }: GroupRead): boolean {
     return [...events].filter(([name, own]) => this.logs.add(name, own).length > 0).length > 0;
   }
 }

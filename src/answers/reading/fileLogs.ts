@@ -1,18 +1,18 @@
 import * as l10n from '@vscode/l10n';
 import type { Search } from '../../log/search/search';
-import type { Note as ShownNote } from '../explorerModel/shown';
-import { type ReadableLogs, ReadAction, warning, type ReadListener } from './readableLogs';
+import type { PageNote as ShownNote } from '../explorerModel/shown';
+import { type LogLoader, ReadAction, warningNote, type LoadListener } from './readableLogs';
 import { type FileInput, FileReading } from './fileReading';
 
 /** Further notes appear only in Show as Text. */
 const maxNotes = 3;
 
 /** Logs from files of any size and format, folders and editor documents. */
-export class FileLogs implements ReadableLogs {
+export class FileLoader implements LogLoader {
   readonly canFetch = false;
   private isStale = true;
   private edition = 0;
-  private shown: readonly ShownNote[] = [];
+  private pageNotes: readonly ShownNote[] = [];
   /** Releases the temporary files of the latest reading. */
   private release: (() => void) | undefined;
 
@@ -22,23 +22,23 @@ export class FileLogs implements ReadableLogs {
     private readonly isBesideCluster = false,
   ) {}
 
-  needs(): boolean {
+  needsRead(): boolean {
     return this.isStale;
   }
 
-  want(action: string): void {
+  request(action: string): void {
     if (action === ReadAction.reload || action === ReadAction.reloadFiles) this.isStale = true;
   }
 
   notes(_search?: Search, isComplete = false): readonly ShownNote[] {
-    const rest = this.shown.length - maxNotes;
-    if (isComplete || rest <= 0) return this.shown;
-    const more = warning(l10n.t('{0} more notes: Show as Text lists them.', rest));
-    return [...this.shown.slice(0, maxNotes), more];
+    const rest = this.pageNotes.length - maxNotes;
+    if (isComplete || rest <= 0) return this.pageNotes;
+    const more = warningNote(l10n.t('{0} more notes: Show as Text lists them.', rest));
+    return [...this.pageNotes.slice(0, maxNotes), more];
   }
 
   /** @param signal also ends the life of the logs that were read */
-  async read(_search: Search, onRead: ReadListener, signal: AbortSignal): Promise<void> {
+  async read(_search: Search, onRead: LoadListener, signal: AbortSignal): Promise<void> {
     this.isStale = false;
     const edition = this.edition++;
     // On a reload the old rows stay until all new ones are read.
@@ -51,7 +51,7 @@ export class FileLogs implements ReadableLogs {
     try {
       await reading.read(this.inputs());
       const { logs, clients, listings, readTo, hold } = reading;
-      this.shown = reading.shownNotes;
+      this.pageNotes = reading.pageNotes;
       onRead({ logs, clients, listings, edition, readTo, hold });
     } catch (error) {
       // The rows of the previous edition would read their text from a file that is gone.

@@ -1,34 +1,34 @@
 import * as path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import * as l10n from '@vscode/l10n';
-import { clientLogOf } from '../../log/client/indexing/clientIndex';
+import { indexClientLog } from '../../log/client/indexing/clientIndex';
 import { TextBytes } from '../../log/scan/logBytes';
 import { hostSlicing, inSlices } from '../../log/slices';
-import { rawPart } from '../../log/table/logPart';
-import { groupedBy } from '../../log/maps';
+import { createRawPart } from '../../log/table/logPart';
+import { groupBy } from '../../log/maps';
 import { printable } from '../../log/text/printable';
 import { formatBytes } from '../../log/text/quantities';
-import { archiveAround } from '../../sources/files/archives/archives';
+import { findEnclosingArchive } from '../../sources/files/archives/archives';
 import { readClientLog } from '../../sources/files/clientFile';
 import { TextSpill } from '../../sources/files/textSpill';
 import { HumanError } from '../../sources/humanError';
-import { unclearParts } from '../decoded/unclearParts';
+import { findUnparsedParts } from '../decoded/unclearParts';
 import type { NamedClientLog } from '../explorerModel/client/clientTimeline';
-import type { Note as ShownNote } from '../explorerModel/shown';
-import { nodeDisk } from '../input/disk';
+import type { PageNote as ShownNote } from '../explorerModel/shown';
+import { createNodeDisk } from '../input/disk';
 import { EventBatch } from '../input/eventBatch';
 import { DamagedFile } from '../input/inputErrors';
 import { InputNotes } from '../input/inputNotes';
-import { type LogFile, namedLogs } from '../input/logFile';
+import { type LogFile, resolveLogFiles } from '../input/logFile';
 import { readLog } from '../input/readLog';
 import { isPlainList, type NamedListing } from '../../log/listings/listing';
 import { readListing } from '../../log/listings/readListing';
 import { withListings } from '../namedLog';
 import { isUnread, type Note, type NoteCode } from '../note';
-import { type ReadLog, remark, warning, isClientText } from './readableLogs';
+import { type LoadedLog, plainNote, warningNote, isClientText } from './readableLogs';
 
 /** A file or folder path, or a function that returns a document's log. */
-export type FileInput = string | (() => Promise<ReadLog>);
+export type FileInput = string | (() => Promise<LoadedLog>);
 
 const maxReports = 200;
 
@@ -36,7 +36,7 @@ const maxReports = 200;
 export async function readLogs(
   inputs: readonly FileInput[],
   signal: AbortSignal,
-): Promise<readonly ReadLog[]> {
+): Promise<readonly LoadedLog[]> {
   const reading = new FileReading(signal);
   await reading.read(inputs);
   return reading.logs;
@@ -44,14 +44,14 @@ export async function readLogs(
 
 /** One reading of files and documents, by the reader and with the notes of the command line. */
 export class FileReading {
-  logs: ReadLog[] = [];
+  logs: LoadedLog[] = [];
   readonly clients: NamedClientLog[] = [];
   readTo = '';
   private readonly disk;
   private readonly notes;
   private readonly spill = new TextSpill();
   private folder = '';
-  private isAlone = false;
+  private isSingleFile = false;
   private readonly holders = new Set<object>();
 
   constructor(
@@ -59,7 +59,7 @@ export class FileReading {
     private readonly onProgress?: (read: Pick<FileReading, 'logs' | 'clients' | 'readTo'>) => void,
     private readonly isBesideCluster = false,
   ) {
-    this.disk = nodeDisk({ signal });
+    this.disk = createNodeDisk({ signal });
     this.notes = new InputNotes(this.disk);
   }
 
@@ -86,12 +86,12 @@ export class FileReading {
     const documents = await Promise.all(
       inputs.filter((input) => typeof input !== 'string').map((open) => open()),
     );
-    const files = await namedLogs(paths, disk, undefined, notes, false, {
+    const files = await resolveLogFiles(paths, disk, undefined, notes, false, {
       showsClients: true,
       showsLists: true,
       hasOthers: this.isBesideCluster || documents.length > 0,
     });
-    this.isAlone = documents.length + files.length === 1 && notes.listings.length === 0;
+    this.isSingleFile = documents.length + files.length === 1 && notes.listings.length === 0;
     this.folder = commonFolder(files.map(({ name }) => name));
     for (const document of documents) await this.addDocument(document);
     const sizes = files.map(({ name }) => disk.identify?.(name)?.size ?? 0);
@@ -117,37 +117,40 @@ export class FileReading {
   }
 
   /** Warnings first. The explorer counts duplicates itself, and says itself that a log is empty or missing. */
-  get shownNotes(): readonly ShownNote[] {
+  get pageNotes(): readonly ShownNote[] {
     const { all } = this.notes;
     const others = all.filter(({ code }) => code !== 'skipped' && code !== 'repeated');
-    const isTold = (file: string | undefined): boolean =>
-      this.isAlone || this.notes.loneListings.some((listing) => listing.file === file);
-    const faults = others.filter(({ code, file }) => !isEventless(code) || !isTold(file));
+    const isReported = (file: string | undefined): boolean =>
+      this.isSingleFile || this.notes.loneListings.some((listing) => listing.file === file);
+    const faults = others.filter(({ code, file }) => !isEventless(code) || !isReported(file));
     return [
-      ...faults.filter(isUnread).map((note) => warning(this.textOf(note))),
-      ...faults.filter((note) => !isUnread(note)).map((note) => warning(this.textOf(note))),
-      ...all.filter(({ code }) => code === 'skipped').map((note) => remark(this.textOf(note))),
+      ...faults.filter(isUnread).map((note) => warningNote(this.formatNote(note))),
+      ...faults.filter((note) => !isUnread(note)).map((note) => warningNote(this.formatNote(note))),
+      ...all
+        .filter(({ code }) => code === 'skipped')
+        .map((note) => plainNote(this.formatNote(note))),
     ];
   }
 
-  private async addDocument(document: ReadLog): Promise<void> {
-    const { log, origin, fileName = '', missing, placeOf } = document;
+  private async addDocument(document: LoadedLog): Promise<void> {
+    const { log, origin, fileName = '', missing, locationOf } = document;
     if (isClientText(log)) {
       const listing = readListing(log.text);
       if (listing !== undefined && isPlainList(listing)) {
         this.notes.listed(fileName, listing);
         return;
       }
-      const client = await inSlices(clientLogOf(log.text), hostSlicing, this.signal);
+      const client = await inSlices(indexClientLog(log.text), hostSlicing, this.signal);
       this.clients.push({ log: client, name: fileName, origin });
       return;
     }
     this.logs.push(withListings(document, this.listings));
     const own = [missing ?? [], document.notes ?? []].flat();
-    if (placeOf !== undefined) own.push(...unclearParts(document).map(({ sentence }) => sentence));
+    if (locationOf !== undefined)
+      own.push(...findUnparsedParts(document).map(({ sentence }) => sentence));
     for (const sentence of own) this.notes.add('unread', fileName, sentence);
-    if (placeOf !== undefined) return;
-    const part = rawPart(log, new TextBytes(log.content), log.content.length, {
+    if (locationOf !== undefined) return;
+    const part = createRawPart(log, new TextBytes(log.content), log.content.length, {
       offset: 0,
       line: 0,
     });
@@ -156,7 +159,7 @@ export class FileReading {
 
   private async addFile(
     file: LogFile,
-    progress: (bytes: number, growing?: ReadLog) => void,
+    progress: (bytes: number, growing?: LoadedLog) => void,
   ): Promise<void> {
     const { signal, notes, spill } = this;
     await hostSlicing.pause();
@@ -186,32 +189,32 @@ export class FileReading {
     signal.throwIfAborted();
     if (log === undefined) return;
     const [reason] = log.input?.unread ?? [];
-    if (this.isAlone && bytes === 0 && reason !== undefined && log.isOnDisk !== true)
+    if (this.isSingleFile && bytes === 0 && reason !== undefined && log.isOnDisk !== true)
       throw new HumanError(`${printable(file.name)}: ${reason}`, 'retry');
     this.logs.push(withListings({ ...log, origin, fileName }, this.listings));
   }
 
   /** Views of a log as text show its notes. They mark stray text themselves, if the log has it. */
   private attachNotes(): void {
-    const byFile = groupedBy(this.notes.all, ({ file }) => file);
+    const byFile = groupBy(this.notes.all, ({ file }) => file);
     this.logs = this.logs.map((log) => {
       if (log.input === undefined) return log;
-      const marked = unclearParts(log).map(({ sentence }) => sentence);
+      const marked = findUnparsedParts(log).map(({ sentence }) => sentence);
       const notes = (byFile.get(log.input.name) ?? []).filter(
         ({ code, sentence }) =>
           !marked.includes(sentence) &&
-          (code !== 'stray' || log.placeOf !== undefined) &&
-          (!isEventless(code) || !this.isAlone),
+          (code !== 'stray' || log.locationOf !== undefined) &&
+          (!isEventless(code) || !this.isSingleFile),
       );
-      return { ...log, notes: notes.map((note) => this.textOf(note)) };
+      return { ...log, notes: notes.map((note) => this.formatNote(note)) };
     });
   }
 
-  private textOf({ file, sentence }: Note): string {
+  private formatNote({ file, sentence }: Note): string {
     const text = printable(sentence, 2048);
-    if (file === undefined || this.isAlone) return text;
+    if (file === undefined || this.isSingleFile) return text;
     // A member is named with its archive, even if all files are in it.
-    const archive = archiveAround(file);
+    const archive = findEnclosingArchive(file);
     const folder = archive && this.folder.startsWith(archive) ? path.dirname(archive) : this.folder;
     const name = path.isAbsolute(file) ? path.relative(folder, file) : file;
     return `${printable(name.startsWith('..') || name === '' ? path.basename(file) : name, 128)}: ${text}`;

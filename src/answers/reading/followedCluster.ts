@@ -1,14 +1,14 @@
 import { settleMs } from '../../sources/spool/streamSpool';
 import { LivePolicy } from '../../sources/tail/livePolicy';
-import { tail } from '../../sources/tail/tail';
+import { tailEvents } from '../../sources/tail/tail';
 import type { TailStatus } from './clusterNotes';
 import type { ClusterAccess } from './clusterStreams';
-import type { StreamLogs } from './streamLogs';
+import type { StreamIndexes } from './streamLogs';
 
 /** The polling interval while no tab shows the tail, in ms. */
 const hiddenPollMs = 30_000;
 /** How often the rules are checked again while a tail brings no events. */
-const judgedEveryMs = 300_000;
+const recheckMs = 300_000;
 
 export interface FollowOptions extends ClusterAccess {
   /** Whether someone is using the window. */
@@ -23,20 +23,20 @@ export interface FollowOptions extends ClusterAccess {
 
 /** Adds events to the logs as they arrive, and keeps the status up to date, until aborted. */
 export async function followCluster(
-  logs: StreamLogs,
+  logs: StreamIndexes,
   status: TailStatus,
   { cluster, source, clock, isActive, readAt, onStatus, onEvents, signal }: FollowOptions,
 ): Promise<void> {
   const { audience } = status;
-  const attention = new LivePolicy(clock, () => audience.isShown() && isActive());
-  const batches = tail({
+  const policy = new LivePolicy(clock, () => audience.isVisible() && isActive());
+  const batches = tailEvents({
     source: source(),
     cluster,
     since: (now) => (readAt ?? now) - settleMs,
-    interval: () => (audience.isShown() ? 0 : hiddenPollMs),
+    interval: () => (audience.isVisible() ? 0 : hiddenPollMs),
     whyNotLive: () => {
-      attention.isAsked = audience.isAsked();
-      return attention.whyNotLive;
+      policy.isAsked = audience.wantsLive();
+      return policy.whyNotLive;
     },
     onState: (state) => {
       status.state = state;
@@ -45,7 +45,7 @@ export async function followCluster(
     // Report the time even without events, so that the rules can notice a silent HSM.
     onCurrent: () => {
       const now = clock.now() + (source().clockAhead ?? 0);
-      if (now - (status.readAt ?? readAt ?? now) < judgedEveryMs) return;
+      if (now - (status.readAt ?? readAt ?? now) < recheckMs) return;
       status.readAt = now;
       onStatus();
     },

@@ -2,14 +2,14 @@ import { basename } from 'node:path';
 import type { NamedListing } from '../../log/listings/listing';
 import type { Search } from '../../log/search/search';
 import { printable } from '../../log/text/printable';
-import type { Note } from '../explorerModel/shown';
+import type { PageNote } from '../explorerModel/shown';
 import { type NamedLog, withListings } from '../namedLog';
 import {
-  type ReadableLogs,
-  type ReadListener,
-  type ReadLog,
-  type ReadLogs,
-  warning,
+  type LogLoader,
+  type LoadListener,
+  type LoadedLog,
+  type LoadedLogs,
+  warningNote,
 } from './readableLogs';
 import { isEmptyListing } from '../../log/listings/readListing';
 
@@ -19,22 +19,23 @@ export function listingProblems({ file, problems }: NamedListing): readonly stri
 }
 
 /** Logs with the listings that the user has added to them. */
-export class ListedLogs implements ReadableLogs {
+export class LoaderWithListings implements LogLoader {
   readonly canFetch: boolean;
-  readonly follow?: NonNullable<ReadableLogs['follow']>;
-  private last: { readonly read: ReadLogs; readonly onRead: ReadListener } | undefined;
+  readonly follow?: NonNullable<LogLoader['follow']>;
+  private last: { readonly read: LoadedLogs; readonly onRead: LoadListener } | undefined;
   /** Caches the logs with their listings, because a new array would make the explorer replay them. */
-  private listed = new WeakMap<readonly ReadLog[], readonly ReadLog[]>();
+  private listed = new WeakMap<readonly LoadedLog[], readonly LoadedLog[]>();
 
   /** @param added includes those that could not be read, for their `problems` */
   constructor(
-    private readonly logs: ReadableLogs,
+    private readonly loader: LogLoader,
     private added: readonly NamedListing[],
   ) {
-    this.canFetch = logs.canFetch;
-    const follow = logs.follow?.bind(logs);
+    this.canFetch = loader.canFetch;
+    const follow = loader.follow?.bind(loader);
     if (follow !== undefined)
-      this.follow = (audience, onRead, signal) => follow(audience, this.passTo(onRead), signal);
+      this.follow = (audience, onRead, signal) =>
+        follow(audience, this.wrapListener(onRead), signal);
   }
 
   /** Publishes the same events with other listings. Nothing is read or fetched. */
@@ -43,32 +44,32 @@ export class ListedLogs implements ReadableLogs {
       return;
     this.added = added;
     this.listed = new WeakMap();
-    if (this.last !== undefined) this.passTo(this.last.onRead)(this.last.read);
+    if (this.last !== undefined) this.wrapListener(this.last.onRead)(this.last.read);
   }
 
-  needs(search: Search): boolean {
-    return this.logs.needs(search);
+  needsRead(search: Search): boolean {
+    return this.loader.needsRead(search);
   }
 
-  read(search: Search, onRead: ReadListener, signal: AbortSignal): Promise<void> {
-    return this.logs.read(search, this.passTo(onRead), signal);
+  read(search: Search, onRead: LoadListener, signal: AbortSignal): Promise<void> {
+    return this.loader.read(search, this.wrapListener(onRead), signal);
   }
 
-  want(action: string, search: Search): void {
-    this.logs.want(action, search);
+  request(action: string, search: Search): void {
+    this.loader.request(action, search);
   }
 
-  notes(search: Search, isComplete?: boolean): readonly Note[] {
-    const problems = this.added.flatMap(listingProblems).map((sentence) => warning(sentence));
-    return [...this.logs.notes(search, isComplete), ...problems];
+  notes(search: Search, isComplete?: boolean): readonly PageNote[] {
+    const problems = this.added.flatMap(listingProblems).map((sentence) => warningNote(sentence));
+    return [...this.loader.notes(search, isComplete), ...problems];
   }
 
-  private passTo(onRead: ReadListener): ReadListener {
+  private wrapListener(onRead: LoadListener): LoadListener {
     return (read) => {
       this.last = { read, onRead };
       const { added, listed } = this;
       const known = added.length === 0 ? read.logs : listed.get(read.logs);
-      const logs = known ?? read.logs.map((log) => withAdded(log, added));
+      const logs = known ?? read.logs.map((log) => withAddedListings(log, added));
       listed.set(read.logs, logs);
       onRead({ ...read, logs });
     };
@@ -76,7 +77,10 @@ export class ListedLogs implements ReadableLogs {
 }
 
 /** Adds listings to a log. Each replaces the same file found in a folder, because the user may have set its time. */
-export function withAdded<Log extends NamedLog>(log: Log, added: readonly NamedListing[]): Log {
+export function withAddedListings<Log extends NamedLog>(
+  log: Log,
+  added: readonly NamedListing[],
+): Log {
   if (added.length === 0) return log;
   const listings = log.listings?.filter(({ file }) => !added.some((one) => one.file === file));
   const usable = added.filter((listing) => !isEmptyListing(listing));

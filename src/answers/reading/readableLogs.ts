@@ -1,20 +1,20 @@
 import type { NamedLog } from '../namedLog';
 import type { NamedListing } from '../../log/listings/listing';
 import type { Search } from '../../log/search/search';
-import type { SearchedTime } from '../../log/search/searchTimes';
+import type { UsecsRange } from '../../log/search/searchTimes';
 import type { AuditLog } from '../../log/table/auditLog';
 import { beginsClientLog } from '../../log/client/indexing/clientIndex';
 import type { ClientInput } from '../explorerModel/client/exploredClients';
-import type { Note, Action } from '../explorerModel/shown';
+import type { PageNote, PageAction } from '../explorerModel/shown';
 
 /** A log and its origin: a stream name, or the URI of a file or document. */
-export interface ReadLog extends NamedLog {
+export interface LoadedLog extends NamedLog {
   readonly origin: string;
 }
 
 /** The logs read so far. */
-export interface ReadLogs extends ClientInput {
-  readonly logs: readonly ReadLog[];
+export interface LoadedLogs extends ClientInput {
+  readonly logs: readonly LoadedLog[];
   /** The lists of keys and users among files, for logs that come from elsewhere. */
   readonly listings?: readonly NamedListing[];
   /** Within one edition, logs and rows are only appended. */
@@ -22,7 +22,7 @@ export interface ReadLogs extends ClientInput {
   /** The progress as text: `1.0 GB`, `Read up to 03:14:20`. */
   readonly readTo: string;
   /** Times that were not read, oldest first. */
-  readonly unread?: readonly SearchedTime[];
+  readonly unread?: readonly UsecsRange[];
   /** The search whose own streams are fully read, while other streams are still loading. */
   readonly doneSearch?: string | undefined;
   /**
@@ -33,32 +33,32 @@ export interface ReadLogs extends ClientInput {
 }
 
 /** Called whenever more has been read. */
-export type ReadListener = (read: ReadLogs) => void;
+export type LoadListener = (read: LoadedLogs) => void;
 
 /** A viewer of new events. AWS charges for a live tail, so it runs only while one has asked for it and can see it. */
-export interface Audience {
-  readonly isAsked: () => boolean;
-  readonly isShown: () => boolean;
+export interface TailViewer {
+  readonly wantsLive: () => boolean;
+  readonly isVisible: () => boolean;
 }
 
 /** The source of an explorer's events. */
-export interface ReadableLogs {
+export interface LogLoader {
   /** Whether it fetches per search. Otherwise everything is read up front. */
   readonly canFetch: boolean;
   /** Whether `read` has anything to do. */
-  needs(search: Search): boolean;
+  needsRead(search: Search): boolean;
   /** @throws if the read is incomplete; logs already published remain valid */
-  read(search: Search, onRead: ReadListener, signal: AbortSignal): Promise<void>;
+  read(search: Search, onRead: LoadListener, signal: AbortSignal): Promise<void>;
   /** Publishes new events until aborted. Absent if the source cannot be tailed. */
-  follow?(audience: Audience, onRead: ReadListener, signal: AbortSignal): Promise<void>;
+  follow?(audience: TailViewer, onRead: LoadListener, signal: AbortSignal): Promise<void>;
   /**
    * Notes for a search: what was not read or not understood, and the state of the tail.
    *
    * @param isComplete lists all notes, not only those that fit above the table
    */
-  notes(search: Search, isComplete?: boolean): readonly Note[];
+  notes(search: Search, isComplete?: boolean): readonly PageNote[];
   /** Records an action for the next `read`. */
-  want(action: string, search: Search): void;
+  request(action: string, search: Search): void;
 }
 
 /** Ids of actions that both the page and commands ask for. */
@@ -71,12 +71,12 @@ export const ReadAction = {
   live: 'live',
 } as const;
 
-export function warning(text: string, action?: Action): Note {
+export function warningNote(text: string, action?: PageAction): PageNote {
   return { words: [{ text }], isWarning: true, ...(action && { action }) };
 }
 
-export function remark(text: string, action?: Action): Note {
-  return { ...warning(text, action), isWarning: false };
+export function plainNote(text: string, action?: PageAction): PageNote {
+  return { ...warningNote(text, action), isWarning: false };
 }
 
 /** Whether a text that was read for audit events is a client log instead. */

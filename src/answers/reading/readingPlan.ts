@@ -1,87 +1,93 @@
 /** Decides what a tab reads next: the chosen streams, then the rest of the cluster. Does no I/O. */
 import type { Search } from '../../log/search/search';
-import { mayFindIn } from '../../log/search/termPredicates';
+import { mayMatchStream } from '../../log/search/termPredicates';
 import { maxLateMs } from '../../sources/fetch/lateParts';
 import type { LogStream } from '../../sources/logGroup';
-import { allTime, joined, searchedRange, type TimeRange, uncovered } from '../../sources/timeRange';
+import {
+  allTime,
+  mergeRanges,
+  toMsRange,
+  type MsRange,
+  subtractRanges,
+} from '../../sources/timeRange';
 
 /** Characters of a searched time range that are read without asking: about 90,000 events. */
 export const defaultAllowance = 32_000_000;
 /** The first step back from the newest event, in ms. It is short so that the first rows appear quickly. */
-const firstStep = 15 * 60_000;
+const firstStepMs = 15 * 60_000;
 /** The largest factor by which a step grows. */
-const growth = 32;
+const maxGrowth = 32;
 
 /** How much of a stream a tab has. Ranges are joined and oldest first. */
 export interface StreamProgress {
   readonly stream: LogStream;
-  readonly read: readonly TimeRange[];
+  readonly read: readonly MsRange[];
   /** The parts of `read` that must be checked for new events. */
-  readonly outdated: readonly TimeRange[];
+  readonly outdated: readonly MsRange[];
 }
 
 /** The same range of several streams. */
-export interface Part {
+export interface StreamsRange {
   readonly streams: readonly LogStream[];
-  readonly range: TimeRange;
+  readonly range: MsRange;
 }
 
 export interface ReadingState {
   readonly streams: readonly StreamProgress[];
   /** In characters. */
   readonly allowance: number;
-  readonly charactersIn: (part: Part) => number;
+  readonly charactersIn: (part: StreamsRange) => number;
 }
 
 /**
  * The next range to read, newest first: the searched streams and times, then the other streams and times, which show
  * who was logged in. Each of these stages has the whole allowance.
  */
-export function nextPart(state: ReadingState, search: Search): Part | undefined {
-  const time = searchedRange(search.time);
-  const chosen = { ...state, streams: chosenBy(search, state.streams) };
+export function nextPart(state: ReadingState, search: Search): StreamsRange | undefined {
+  const time = toMsRange(search.time);
+  const chosen = { ...state, streams: selectStreams(search, state.streams) };
   return (
     nextPartWithin(chosen, time) ?? nextPartWithin(state, time) ?? nextPartWithin(state, allTime)
   );
 }
 
 /** The next part of a range; undefined once it is up to date, and read as far as the allowance goes. */
-export function nextPartWithin(state: ReadingState, range: TimeRange): Part | undefined {
+export function nextPartWithin(state: ReadingState, range: MsRange): StreamsRange | undefined {
   const outdated = newestPart(state.streams, (one) => one.outdated);
   if (outdated !== undefined) return outdated;
-  const unread = newestPart(state.streams, ({ read }) => uncovered(range, read));
+  const unread = newestPart(state.streams, ({ read }) => subtractRanges(range, read));
   return unread && charactersRead(state, range) < state.allowance ? unread : undefined;
 }
 
 /** The streams that a search's `hsm:` terms name. All, if they name none, as for a guessed HSM. */
-export function chosenBy(
+export function selectStreams(
   search: Search,
   streams: readonly StreamProgress[],
 ): readonly StreamProgress[] {
-  const chosen = streams.filter(({ stream }) => mayFindIn(search, stream.name));
+  const chosen = streams.filter(({ stream }) => mayMatchStream(search, stream.name));
   return chosen.length === 0 ? streams : chosen;
 }
 
 /** The parts of a range that any of the streams lacks. */
-export function unreadIn(
+export function findUnreadRanges(
   streams: readonly StreamProgress[],
-  range: TimeRange,
-): readonly TimeRange[] {
-  return joined(streams.flatMap(({ read }) => uncovered(range, read)));
+  range: MsRange,
+): readonly MsRange[] {
+  return mergeRanges(streams.flatMap(({ read }) => subtractRanges(range, read)));
 }
 
 /** The characters in those parts of a range that all the streams have. */
-export function charactersRead(state: ReadingState, within: TimeRange): number {
+export function charactersRead(state: ReadingState, within: MsRange): number {
   const streams = state.streams.map(({ stream }) => stream);
-  const read = uncovered(within, unreadIn(state.streams, within));
+  const read = subtractRanges(within, findUnreadRanges(state.streams, within));
   return read.reduce((sum, range) => sum + state.charactersIn({ streams, range }), 0);
 }
 
 /** The newest range that any stream needs. It reaches back only as far as the same set of streams needs it. */
 function newestPart(
   all: readonly StreamProgress[],
-  wantedBy: (one: StreamProgress) => readonly TimeRange[],
-): Part | undefined {
+  wantedBy: (one: StreamProgress) => readonly MsRange[],
+): StreamsRange | undefined {
   const newest = all.flatMap((one) => {
     const range = wantedBy(one).at(-1);
     return range === undefined ? [] : { stream: one.stream, ...range };
@@ -94,9 +100,9 @@ function newestPart(
 }
 
 /** Cuts parts into slices of time that adapt to the density of the log. */
-export class Slices {
-  private step = firstStep;
-  private last: TimeRange | undefined;
+export class TimeSlicer {
+  private stepMs = firstStepMs;
+  private last: MsRange | undefined;
   /** Set once a slice was too large. The times in the list of streams may be wrong, so they are then ignored. */
   private distrustsList = false;
 
@@ -104,16 +110,16 @@ export class Slices {
   constructor(private readonly now: number) {}
 
   /** The newest slice of a part. */
-  next({ streams, range }: Part): Part {
+  next({ streams, range }: StreamsRange): StreamsRange {
     // Another time, or other streams, can be far denser.
-    if (this.last !== undefined && this.last.from !== range.to) this.step = firstStep;
+    if (this.last !== undefined && this.last.from !== range.to) this.stepMs = firstStepMs;
     let newest = this.distrustsList ? this.now : 0;
     let oldest = this.distrustsList ? 0 : Infinity;
     for (const { lastEventTime = this.now, creationTime = 0 } of streams) {
       newest = Math.max(newest, lastEventTime);
       oldest = Math.min(oldest, Math.min(creationTime, lastEventTime) - maxLateMs);
     }
-    const from = Math.min(range.to, newest) - this.step;
+    const from = Math.min(range.to, newest) - this.stepMs;
     this.last = { from: Math.max(range.from, from < oldest ? 0 : from), to: range.to };
     return { streams, range: this.last };
   }
@@ -121,13 +127,13 @@ export class Slices {
   /** Adapts the step after a slice was read, to the number of characters that the cluster has in its time. */
   grow(characters: number, allowance: number): void {
     const wanted = Math.min(allowance, defaultAllowance) / 2;
-    this.step = Math.ceil(this.step * Math.min(growth, wanted / characters));
+    this.stepMs = Math.ceil(this.stepMs * Math.min(maxGrowth, wanted / characters));
   }
 
   /** Shortens the step after a slice was too large. Returns false if it cannot be shorter. */
   shrink(): boolean {
-    if (this.step === 1) return false;
-    this.step = Math.ceil(this.step / 8);
+    if (this.stepMs === 1) return false;
+    this.stepMs = Math.ceil(this.stepMs / 8);
     this.last = undefined;
     this.distrustsList = true;
     return true;

@@ -1,13 +1,13 @@
 /** A tab's request to load events. */
-export interface Turn {
+export interface LoadRequest {
   /** Identifies the loader. Only one request runs on it at a time. */
-  readonly logs: object;
-  readonly isShown: () => boolean;
+  readonly loader: object;
+  readonly isVisible: () => boolean;
   /** Does the loading. If the signal aborts, it is called again later and must resume. */
   readonly read: (interrupted: AbortSignal) => Promise<void>;
 }
 
-interface Waiting extends Turn {
+interface QueuedRequest extends LoadRequest {
   readonly done: (reading: Promise<void>) => void;
   running?: AbortController | undefined;
 }
@@ -16,13 +16,13 @@ interface Waiting extends Turn {
  * Shares AWS's request quotas among a window's tabs. Hidden tabs wait for the visible ones, and
  * among those of one cluster the latest request goes first.
  */
-export class ReadingTurns {
-  private readonly waiting = new Set<Waiting>();
+export class LoadQueue {
+  private readonly waiting = new Set<QueuedRequest>();
 
   /** Queues a request, and resolves when it has finished. */
-  take(turn: Turn): Promise<void> {
+  enqueue(request: LoadRequest): Promise<void> {
     return new Promise((done) => {
-      this.waiting.add({ ...turn, done });
+      this.waiting.add({ ...request, done });
       this.update();
     });
   }
@@ -30,16 +30,18 @@ export class ReadingTurns {
   /** Call when a tab is shown or hidden. */
   update(): void {
     const all = [...this.waiting];
-    const shown = all.filter(({ isShown }) => isShown());
-    const due = new Map((shown.length > 0 ? shown : all).map((one) => [one.logs, one]));
+    const visible = all.filter(({ isVisible }) => isVisible());
+    const due = new Map((visible.length > 0 ? visible : all).map((one) => [one.loader, one]));
     for (const one of all) {
-      const isBusy = all.some(({ logs, running }) => logs === one.logs && running !== undefined);
-      if (due.get(one.logs) !== one) one.running?.abort();
+      const isBusy = all.some(
+        ({ loader, running }) => loader === one.loader && running !== undefined,
+      );
+      if (due.get(one.loader) !== one) one.running?.abort();
       else if (!isBusy) void this.run(one);
     }
   }
 
-  private async run(one: Waiting): Promise<void> {
+  private async run(one: QueuedRequest): Promise<void> {
     const { signal } = (one.running = new AbortController());
     // An error reaches the caller of `enqueue` through `done`.
     const reading = one.read(signal);

@@ -4,21 +4,21 @@ import { addTo } from '../../log/maps';
 import { partitionPoint } from '../../log/ordering/binarySearch';
 import { inSlices, hostSlicing } from '../../log/slices';
 import { AuditLog } from '../../log/table/auditLog';
-import { clientLogOf } from '../../log/client/indexing/clientIndex';
+import { indexClientLog } from '../../log/client/indexing/clientIndex';
 import type { ClientLog } from '../../log/client/clientLog';
 import {
-  charactersOf,
-  eventTexts,
+  countCharacters,
+  joinMessages,
   lineTimestamps,
   compareEvents,
-  inOrder,
+  sortStoredEvents,
 } from '../../sources/eventOrder';
 import type { NamedClientLog } from '../explorerModel/client/clientTimeline';
 import { HumanError } from '../../sources/humanError';
-import { withoutKnown } from '../../sources/knownEvents';
+import { createKnownEventFilter } from '../../sources/knownEvents';
 import type { StoredEvent } from '../../sources/logGroup';
-import type { TimeRange } from '../../sources/timeRange';
-import { type ReadLogs, type ReadLog, isClientText } from './readableLogs';
+import type { MsRange } from '../../sources/timeRange';
+import { type LoadedLogs, type LoadedLog, isClientText } from './readableLogs';
 
 /** A stream is one string, and V8's limit on string length is a little above this. */
 const maxCharacters = 400_000_000;
@@ -29,7 +29,7 @@ interface Stream {
 }
 
 /** The fetched events of a cluster: one log per stream, sorted and deduplicated. */
-export class StreamLogs {
+export class StreamIndexes {
   private readonly streams = new Map<string, Stream>();
   private readonly clients = new WeakMap<AuditLog, ClientLog>();
   private edition = 0;
@@ -37,7 +37,7 @@ export class StreamLogs {
   /** The ARN of any of the streams, which gives the account and region. */
   arn: string | undefined;
   /** As of the last `index`. */
-  indexed: Pick<ReadLogs, 'logs' | 'edition' | 'clients'> = { logs: [], edition: 0 };
+  indexed: Pick<LoadedLogs, 'logs' | 'edition' | 'clients'> = { logs: [], edition: 0 };
 
   /**
    * @param events in order
@@ -46,10 +46,10 @@ export class StreamLogs {
    */
   add(name: string, events: readonly StoredEvent[]): readonly StoredEvent[] {
     const stream = this.streams.get(name) ?? { events: [], text: '' };
-    const fresh = unknownEvents(stream.events, events);
+    const fresh = dropKnownEvents(stream.events, events);
     const [first] = fresh;
     if (first === undefined) return fresh;
-    const text = eventTexts(fresh);
+    const text = joinMessages(fresh);
     if (stream.text.length + text.length > maxCharacters) {
       throw new HumanError(
         l10n.t(
@@ -61,11 +61,11 @@ export class StreamLogs {
     const later = stream.events.splice(
       stream.events.findLastIndex((event) => compareEvents(event, first) <= 0) + 1,
     );
-    const merged = inOrder([...later, ...fresh]);
+    const merged = sortStoredEvents([...later, ...fresh]);
     for (const event of merged) stream.events.push(event);
     if (later.length === 0) stream.text += text;
     else {
-      stream.text = stream.text.slice(0, -eventTexts(later).length) + eventTexts(merged);
+      stream.text = stream.text.slice(0, -joinMessages(later).length) + joinMessages(merged);
       this.edition++;
     }
     return fresh;
@@ -95,12 +95,12 @@ export class StreamLogs {
     this.edition++;
   }
 
-  textIn(name: string, range: TimeRange): string {
-    return eventTexts(eventsIn(this.streams.get(name)?.events ?? [], range));
+  textIn(name: string, range: MsRange): string {
+    return joinMessages(eventsIn(this.streams.get(name)?.events ?? [], range));
   }
 
-  charactersIn(name: string, range: TimeRange): number {
-    return charactersOf(eventsIn(this.streams.get(name)?.events ?? [], range));
+  charactersIn(name: string, range: MsRange): number {
+    return countCharacters(eventsIn(this.streams.get(name)?.events ?? [], range));
   }
 
   /** Brings `indexed` up to date, in slices. Returns whether it has changed. */
@@ -108,7 +108,7 @@ export class StreamLogs {
     return (this.indexing = this.indexing.then(async () => {
       const { edition, indexed } = this;
       const texts = Array.from(this.streams, ([name, { text }]) => ({ name, text }));
-      const logs: ReadLog[] = [];
+      const logs: LoadedLog[] = [];
       for (const { name, text } of texts) {
         const before = indexed.logs[logs.length]?.log;
         const log = await inSlices(AuditLog.inSteps(text, before), hostSlicing);
@@ -117,13 +117,13 @@ export class StreamLogs {
         logs.push({ origin: name, name, arn: this.arn, log, days });
       }
       if (edition !== indexed.edition || logs.some(({ log }, at) => log !== indexed.logs[at]?.log))
-        this.indexed = { logs, edition, clients: await this.clientLogs(logs) };
+        this.indexed = { logs, edition, clients: await this.indexClientLogs(logs) };
       return this.indexed !== indexed;
     }));
   }
 
   /** Indexes the streams without audit events as client logs if any is one, as in a Lambda function's log group. */
-  private async clientLogs(logs: readonly ReadLog[]): Promise<readonly NamedClientLog[]> {
+  private async indexClientLogs(logs: readonly LoadedLog[]): Promise<readonly NamedClientLog[]> {
     const eventless = logs.filter(({ log }) => log.length === 0);
     if (!eventless.some(({ log }) => isClientText(log))) return [];
     const clients = [];
@@ -132,7 +132,7 @@ export class StreamLogs {
       const eventTime = (line: number): number | undefined =>
         (times ??= lineTimestamps(this.streams.get(name)?.events ?? [], 1))[line - 1];
       const client =
-        this.clients.get(log) ?? (await inSlices(clientLogOf(log.text, eventTime), hostSlicing));
+        this.clients.get(log) ?? (await inSlices(indexClientLog(log.text, eventTime), hostSlicing));
       this.clients.set(log, client);
       clients.push({ log: client, name });
     }
@@ -141,16 +141,16 @@ export class StreamLogs {
 }
 
 /** Drops the known events. Both lists are sorted, so only those of the same times are compared. */
-function unknownEvents(
+function dropKnownEvents(
   known: readonly StoredEvent[],
   events: readonly StoredEvent[],
 ): readonly StoredEvent[] {
   const from = events[0]?.timestamp ?? Infinity;
   const to = events.at(-1)?.timestamp ?? 0;
-  return withoutKnown(eventsIn(known, { from, to: to + 1 }))(events);
+  return createKnownEventFilter(eventsIn(known, { from, to: to + 1 }))(events);
 }
 
-function eventsIn(sorted: readonly StoredEvent[], { from, to }: TimeRange): readonly StoredEvent[] {
+function eventsIn(sorted: readonly StoredEvent[], { from, to }: MsRange): readonly StoredEvent[] {
   const firstAt = (time: number): number =>
     partitionPoint(sorted.length, (at) => (sorted[at]?.timestamp ?? 0) < time);
   return sorted.slice(firstAt(from), firstAt(to));

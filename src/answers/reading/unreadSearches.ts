@@ -1,17 +1,17 @@
-import { queryPattern } from '../../log/cloudwatchSearch/searchQuery';
-import { asksFor, type Search, searchedIncident, withoutTime } from '../../log/search/search';
+import { buildFilterPattern } from '../../log/cloudwatchSearch/searchQuery';
+import { usesField, type Search, searchedIncident, withoutTime } from '../../log/search/search';
 import { allTimes } from '../../log/search/searchTimes';
-import { mayFindIn } from '../../log/search/termPredicates';
+import { mayMatchStream } from '../../log/search/termPredicates';
 import { searchableRange, type SearchProgress, searchLogs } from '../../sources/search/logSearch';
-import { allTime, searchedRange, type TimeRange, uncovered } from '../../sources/timeRange';
-import type { Searched } from './clusterNotes';
+import { allTime, toMsRange, type MsRange, subtractRanges } from '../../sources/timeRange';
+import type { UnreadSearchState } from './clusterNotes';
 import type { ClusterAccess, ClusterStreams } from './clusterStreams';
-import { chosenBy } from './readingPlan';
+import { selectStreams } from './readingPlan';
 
 /** Runs searches in CloudWatch over the times that a tab has not loaded. */
 export class UnreadSearches {
   /** The ranges that were searched, by search terms. An empty entry is a pending request. */
-  private readonly searched = new Map<string, readonly TimeRange[]>();
+  private readonly searched = new Map<string, readonly MsRange[]>();
   /** Searches that hit the result limit. */
   private readonly capped = new Set<string>();
 
@@ -29,26 +29,26 @@ export class UnreadSearches {
   }
 
   ask(search: Search): void {
-    this.searched.set(withoutTime(search), this.searchedFor(search));
+    this.searched.set(withoutTime(search), this.searchedRanges(search));
   }
 
   /** Forgets the searched ranges, so that each search runs again when it is next shown. */
-  outdate(): void {
+  markOutdated(): void {
     for (const terms of this.asked) this.searched.set(terms, []);
   }
 
-  stateOf(search: Search): Searched {
+  stateOf(search: Search): UnreadSearchState {
     // CloudWatch is only asked for audit events.
     if (search.terms.length === 0 || this.streams.logs.indexed.clients?.length) return 'no terms';
     if (searchedIncident(search) !== undefined) return 'no terms';
     if (this.capped.has(search.text)) return 'capped';
-    return this.unsearched(search).length === 0 ? 'all' : 'not yet';
+    return this.unsearchedRanges(search).length === 0 ? 'all' : 'not yet';
   }
 
   /** Whether a search is due. Without a filter pattern CloudWatch returns every event, so the user must ask. */
   needs(search: Search): boolean {
     const isWanted =
-      this.searched.has(withoutTime(search)) || queryPattern({ where: search }) !== '';
+      this.searched.has(withoutTime(search)) || buildFilterPattern({ where: search }) !== '';
     return isWanted && this.stateOf(search) === 'not yet';
   }
 
@@ -59,15 +59,15 @@ export class UnreadSearches {
   ): Promise<void> {
     if (!this.needs(search)) return;
     const { cluster, source, clock } = this.access;
-    const parts = this.unsearched(search);
+    const parts = this.unsearchedRanges(search);
     const listed = this.streams.all.map(({ stream }) => stream.name);
-    const names = listed.filter((name) => mayFindIn(search, name));
+    const names = listed.filter((name) => mayMatchStream(search, name));
     const { events, unread, failure, isCapped } = await searchLogs(
       source(),
       {
         cluster,
         query: { where: { ...search, time: allTimes } },
-        streams: asksFor(search, 'hsm') ? names : undefined,
+        streams: usesField(search, 'hsm') ? names : undefined,
         range: allTime,
         parts: names.length === 0 ? [] : parts,
       },
@@ -75,20 +75,20 @@ export class UnreadSearches {
     );
     signal.throwIfAborted();
     this.streams.logs.addMixed(events.map((event) => [event.stream, event]));
-    const done = parts.flatMap((part) => uncovered(part, unread));
-    this.searched.set(withoutTime(search), [...this.searchedFor(search), ...done]);
+    const done = parts.flatMap((part) => subtractRanges(part, unread));
+    this.searched.set(withoutTime(search), [...this.searchedRanges(search), ...done]);
     if (isCapped) this.capped.add(search.text);
     if (failure !== undefined) throw failure;
   }
 
-  private searchedFor(search: Search): readonly TimeRange[] {
+  private searchedRanges(search: Search): readonly MsRange[] {
     return this.searched.get(withoutTime(search)) ?? [];
   }
 
-  private unsearched(search: Search): readonly TimeRange[] {
+  private unsearchedRanges(search: Search): readonly MsRange[] {
     const { streams } = this;
     return streams
-      .unread(searchableRange(searchedRange(search.time)), chosenBy(search, streams.all))
-      .flatMap((part) => uncovered(part, this.searchedFor(search)));
+      .unread(searchableRange(toMsRange(search.time)), selectStreams(search, streams.all))
+      .flatMap((part) => subtractRanges(part, this.searchedRanges(search)));
   }
 }

@@ -1,40 +1,40 @@
 /** Compares a verdict with a baseline. */
 import * as l10n from '@vscode/l10n';
 import { type Finding, isOpen } from '../../cluster/findings/detect/finding';
-import { coversOf } from '../../cluster/findings/incidents/coverage';
-import { newsSince } from '../../cluster/findings/incidents/news';
+import { countCovered } from '../../cluster/findings/incidents/coverage';
+import { listNews } from '../../cluster/findings/incidents/news';
 import {
-  expiredReportOf,
+  findExpiredEntry,
   isCovered,
-  noveltyOf,
+  judgeNovelty,
   type Novelty,
-  type Reported,
+  type BaselineEntry,
 } from '../../cluster/findings/incidents/reported';
 import { formatNames } from '../../cluster/findings/phrases';
 import { distinct } from '../../cluster/findings/series';
 import { withoutReported, type Verdict } from '../../cluster/findings/verdict';
 import { DescribedFinding } from '../../cluster/findings/words/describedFinding';
-import { formerIncidentNotes } from '../../cluster/findings/words/formerIncidents';
+import { noteFormerIncidents } from '../../cluster/findings/words/formerIncidents';
 import { formatNews } from '../../cluster/findings/words/incidentFrame';
-import { groupedBy } from '../../log/maps';
+import { groupBy } from '../../log/maps';
 import { fingerprinter } from '../sarif/sarifLog';
-import { judgedBy, judgedTest } from './judgedEvents';
-import type { Audited, Baseline, WrittenResult } from './sarifBaseline';
+import { countJudgedEvents, createJudgedTest } from './judgedEvents';
+import type { AuditScope, Baseline, WrittenResult } from './sarifBaseline';
 
 /** An open finding, with the data that identifies it in a later run. */
 export interface Alert {
   readonly finding: DescribedFinding;
   readonly fingerprint: string;
-  readonly reported: Reported;
+  readonly reported: BaselineEntry;
   /** Undefined without a baseline. */
   readonly novelty: Novelty | undefined;
   /** Phrases that describe how the finding has grown since the baseline. */
   readonly news: readonly string[];
 }
 
-export function auditedOf(verdict: Verdict, clusters: readonly string[]): Audited {
+export function describeAuditScope(verdict: Verdict, clusters: readonly string[]): AuditScope {
   const { record, end } = verdict.facts;
-  const judged = verdict.isNarrowed === true ? undefined : judgedBy(verdict);
+  const judged = verdict.isNarrowed === true ? undefined : countJudgedEvents(verdict);
   return { clusters, hsms: record.hsms.map(({ name }) => name), endUsecs: end, judged };
 }
 
@@ -56,7 +56,7 @@ export function baselineRefusal(
  * Whether a baseline is evidently about these logs: by the cluster, an HSM, or the microsecond of an
  * event. A finding without a time, such as a locked user, has the same fingerprint in every cluster.
  */
-function isTied(baseline: Baseline, verdict: Verdict, clusters: readonly string[]): boolean {
+function isSameCluster(baseline: Baseline, verdict: Verdict, clusters: readonly string[]): boolean {
   const { hsms, formerNames } = verdict.facts.record;
   const names = hsms.flatMap(({ name }) => [name, ...formerNames.of(name)]);
   return (
@@ -69,13 +69,14 @@ function isTied(baseline: Baseline, verdict: Verdict, clusters: readonly string[
 }
 
 /** The open findings of a verdict, in rank order. */
-export function alertsOf(
+export function buildAlerts(
   verdict: Verdict,
   baseline: Baseline | undefined,
   clusters: readonly string[] = [],
 ): readonly Alert[] {
   const { findings, incidents, context } = verdict;
-  const results = baseline && isTied(baseline, verdict, clusters) ? baseline.results : undefined;
+  const results =
+    baseline && isSameCluster(baseline, verdict, clusters) ? baseline.results : undefined;
   const byId = new Map(incidents.map((incident) => [incident.id, incident]));
   const open = findings.filter(isOpen);
   const fingerprintOf = fingerprinter();
@@ -84,14 +85,18 @@ export function alertsOf(
 
   const known = groupFirstVersionResults(results, verdict);
 
-  const byRule = groupedBy([...(results?.values() ?? [])], ({ rule }) => rule);
-  const wasJudged = judgedTest(verdict, results && baseline?.judged, baseline?.endUsecs ?? NaN);
+  const byRule = groupBy([...(results?.values() ?? [])], ({ rule }) => rule);
+  const wasJudged = createJudgedTest(
+    verdict,
+    results && baseline?.judged,
+    baseline?.endUsecs ?? NaN,
+  );
   const wasReported = (former: Finding): boolean => {
     const { covers } = results?.get(fingerprinter()(new DescribedFinding(former).identity)) ?? {};
-    return (covers?.missing ?? 0) >= (coversOf([former], context).missing ?? 1);
+    return (covers?.missing ?? 0) >= (countCovered([former], context).missing ?? 1);
   };
   const knownGaps = findExcerptGaps(open, byRule.get('events-missing') ?? [], verdict);
-  const findEarlierReport = (alert: Omit<Alert, 'novelty'>): Reported | undefined => {
+  const findEarlierReport = (alert: Omit<Alert, 'novelty'>): BaselineEntry | undefined => {
     const { plain, incident, level, rule } = alert.finding;
     const { reported } = alert;
     const { covers } = reported;
@@ -102,13 +107,13 @@ export function alertsOf(
     const { refusals } = (same?.level === level ? same.covers : undefined) ?? {};
     return isJudged
       ? { ...reported, covers: refusals === undefined ? undefined : { ...covers, refusals } }
-      : (expiredReportOf(plain, same, byRule.get(rule.id) ?? [], context) ?? same);
+      : (findExpiredEntry(plain, same, byRule.get(rule.id) ?? [], context) ?? same);
   };
   return open.map((finding, at): Alert => {
     const { rule, level, last, isState, incident, plain } = finding;
     const fingerprint = fingerprints[at] ?? '';
     const through = isState ? undefined : byId.get(incident ?? '')?.extent.latest;
-    const covers = coversOf([plain], context);
+    const covers = countCovered([plain], context);
     const reported = { rule: rule.id, level, last, through, incident, covers };
     const alert = { finding, fingerprint, reported, news: [] };
     if (baseline === undefined) return { ...alert, novelty: undefined };
@@ -121,8 +126,8 @@ export function alertsOf(
       return { ...alert, novelty: isKnown ? 'unchanged' : 'new' };
     }
     const seen = { through: baseline.endUsecs + 1, covers: before.covers, isBaseline: true };
-    const news = newsSince(seen, [plain], context);
-    const novelty = news.length > 0 ? 'updated' : noveltyOf(plain, reported, before);
+    const news = listNews(seen, [plain], context);
+    const novelty = news.length > 0 ? 'updated' : judgeNovelty(plain, reported, before);
     // Keep the count of refusals from the last alert, or slow growth would never raise another.
     if (novelty === 'unchanged' && before.covers?.refusals !== undefined)
       reported.covers = { ...covers, refusals: before.covers.refusals };
@@ -135,11 +140,11 @@ function createResultFinder(
   results: Baseline['results'] | undefined,
   fingerprints: readonly string[],
   endUsecs: number,
-): (alert: Omit<Alert, 'novelty'>) => Reported | undefined {
+): (alert: Omit<Alert, 'novelty'>) => BaselineEntry | undefined {
   const claimed = new Set(fingerprints);
   // Match a finding whose start has moved by its incident and its last event. A stopped routine's incident id changes
   // with its start, so match that by rule instead, provided that an event ended it before the log did.
-  const endsOf = ({ incident, rule, last }: Reported): readonly string[] =>
+  const endsOf = ({ incident, rule, last }: BaselineEntry): readonly string[] =>
     (rule === 'routine-stopped' && last < endUsecs ? [incident, rule] : [incident]).map(
       (one) => `${one} ${last}`,
     );
@@ -165,7 +170,7 @@ function groupFirstVersionResults(
   { incidents }: Verdict,
 ) {
   const ofFirstVersion = [...(results?.values() ?? [])].filter((one) => one.isOfFirstVersion);
-  const byIncident = groupedBy(ofFirstVersion, ({ incident }) => incident);
+  const byIncident = groupBy(ofFirstVersion, ({ incident }) => incident);
   return new Map(
     (byIncident.size === 0 ? [] : incidents).map((incident) => [
       incident.id,
@@ -179,13 +184,13 @@ function groupFirstVersionResults(
 /** The gaps that a baseline has as one low finding, because their HSMs were only guessed at the time. */
 function findExcerptGaps(
   open: readonly DescribedFinding[],
-  results: readonly Reported[],
+  results: readonly BaselineEntry[],
   { context }: Verdict,
 ): ReadonlySet<DescribedFinding> {
   const excerpt = results.find(({ level, incident }) => level === 'low' && incident === undefined);
   if (excerpt === undefined) return new Set();
   const gaps = open.filter(({ rule, last }) => rule.id === excerpt.rule && last <= excerpt.last);
-  const { missing = 0 } = coversOf(
+  const { missing = 0 } = countCovered(
     gaps.map(({ plain }) => plain),
     context,
   );
@@ -198,7 +203,7 @@ export function untestedResults(
   baseline: Baseline | undefined,
   clusters: readonly string[],
 ): readonly WrittenResult[] {
-  if (baseline?.written === undefined || !isTied(baseline, verdict, clusters)) return [];
+  if (baseline?.written === undefined || !isSameCluster(baseline, verdict, clusters)) return [];
   const { findings, notTested, rulesWithoutInput, rules } = verdict;
   const untested = new Set(
     [...notTested.map(({ rule }) => rule), ...rulesWithoutInput].map(({ id }) => id),
@@ -232,7 +237,7 @@ export function baselineNotes(
   clusters: readonly string[],
 ): readonly string[] {
   if (baseline === undefined || baseline.results.size === 0) return [];
-  if (!isTied(baseline, verdict, clusters))
+  if (!isSameCluster(baseline, verdict, clusters))
     return [l10n.t('Nothing shows that the baseline is of the same cluster, so it hides nothing.')];
   const ids = [...baseline.results.values()].flatMap(({ incident }) => incident ?? []);
   const grown = alerts.filter(({ news }) => news.length > 0).slice(0, maxNews);
@@ -240,18 +245,18 @@ export function baselineNotes(
     ...grown.map(({ finding: { incident, headline }, news }) =>
       l10n.t('New since the baseline, in {0}: {1}', incident ?? `“${headline}”`, formatNews(news)),
     ),
-    ...formerIncidentNotes(verdict, ids),
+    ...noteFormerIncidents(verdict, ids),
   ];
 }
 
 /** Removes the findings that are unchanged since the baseline. */
-export function newsOf(
+export function subtractBaseline(
   verdict: Verdict,
   baseline: Baseline | undefined,
   clusters: readonly string[],
 ): Verdict {
   if (baseline === undefined) return verdict;
-  const alerts = alertsOf(verdict, baseline, clusters);
+  const alerts = buildAlerts(verdict, baseline, clusters);
   const notes = distinct([...verdict.notes, ...baselineNotes(verdict, baseline, alerts, clusters)]);
   const known = alerts.filter(({ novelty }) => novelty === 'unchanged');
   return withoutReported({ ...verdict, notes }, new Set(known.map(({ finding }) => finding)));

@@ -1,30 +1,30 @@
 import * as l10n from '@vscode/l10n';
 import { clustersOf } from '../../answers/namedLog';
-import { reportOf } from '../../answers/questions/report';
+import { generateReport } from '../../answers/questions/report';
 import { levels, type Level } from '../../cluster/findings/rules/rule';
 import { reportFormats, type ReportFormat } from '../../cluster/report/reportWriter';
-import { stringValue, type Command, exitCodes } from '../command';
+import { stringValue, type CliCommand, exitCodes } from '../command';
 import { formatOption } from '../inputOptions';
 import { InputProblems } from '../inputProblems';
-import { tell, writeAll } from '../io';
+import { printNote, writeAll } from '../io';
 import { localOption } from '../localClock';
-import { watching } from '../progress';
+import { statusRunner } from '../progress';
 import { clusterOperands } from '../record/readCluster';
-import type { Outcome } from '../sarif/sarifLog';
+import type { AuditOutcome } from '../sarif/sarifLog';
 import { version } from '../version';
 import { whereOption } from '../where/whereOption';
-import { newsOf } from './alerts';
+import { subtractBaseline } from './alerts';
 import { checkpointExitCode } from './checkpointOption';
-import { auditCluster, auditInputs, validateInputs } from './clusterAudit';
-import { outcomeOf } from './exitCode';
-import { findingsText, headOf, joinBlocks } from './findingReports';
-import { findingsSarif } from './findingsSarif';
-import { incidentOption, namedIncidents } from './incidentOption';
-import { incidentBlocks, styleOf } from './incidentText';
+import { auditCluster, auditInputs, validateAuditInputs } from './clusterAudit';
+import { decideAuditOutcome } from './exitCode';
+import { renderVerdict, renderAuditHeader, joinBlocks } from './findingReports';
+import { renderAuditSarif } from './findingsSarif';
+import { incidentOption, findNamedIncidents } from './incidentOption';
+import { incidentBlocks, createAuditStyle } from './incidentText';
 import { readRulesFile, rulesOption } from './rulesOption';
 import { readBaseline } from './sarifBaseline';
 
-export const audit: Command = {
+export const auditCommand: CliCommand = {
   name: 'audit',
   operands: clusterOperands,
   options: {
@@ -66,59 +66,59 @@ export const audit: Command = {
     ),
   ],
   isGate: () => true,
-  validate: (words) =>
-    (words.values.incident !== undefined && (words.values.format ?? 'text') !== 'text'
+  validate: (args) =>
+    (args.values.incident !== undefined && (args.values.format ?? 'text') !== 'text'
       ? l10n.t('--incident works only with --format text; other formats have all incidents')
       : undefined) ??
-    (words.values.where !== undefined && isReport(stringValue(words, 'format') ?? 'text')
+    (args.values.where !== undefined && isReport(stringValue(args, 'format') ?? 'text')
       ? l10n.t(
           '--where selects findings for --format text and sarif; a report always covers its whole period',
         )
       : undefined) ??
-    validateInputs(words),
-  async run(words, io) {
-    const complaints = new InputProblems(io);
-    const given = await readRulesFile(stringValue(words, 'rules'), io);
+    validateAuditInputs(args),
+  async run(args, io) {
+    const problems = new InputProblems(io);
+    const given = await readRulesFile(stringValue(args, 'rules'), io);
     if (given === undefined) return exitCodes.failed;
-    const earlier = stringValue(words, 'baseline');
+    const earlier = stringValue(args, 'baseline');
     const baseline = earlier === undefined ? undefined : await readBaseline(earlier, io);
     if (baseline === null) return exitCodes.failed;
-    const audited = await auditCluster(words, io, complaints, given.rules, baseline);
+    const audited = await auditCluster(args, io, problems, given.rules, baseline);
     if (typeof audited === 'number') return audited;
     const { set, verdict, checkpoint, safety } = audited;
-    const named = namedIncidents(words, verdict, io);
+    const named = findNamedIncidents(args, verdict, io);
     if (named === undefined) return exitCodes.failed;
-    let outcome = (): Outcome => ({ exitCode: complaints.exitCode });
+    let outcome = (): AuditOutcome => ({ exitCode: problems.exitCode });
     try {
-      const news = newsOf(verdict, baseline, clustersOf(set.logs));
-      const least = stringValue(words, 'fail-on') as Level | undefined;
+      const news = subtractBaseline(verdict, baseline, clustersOf(set.logs));
+      const least = stringValue(args, 'fail-on') as Level | undefined;
       if (least !== undefined && named.length > 0)
-        tell(io, l10n.t('--fail-on counts all incidents, not only those of --incident.'));
-      complaints.raise(checkpointExitCode(checkpoint, verdict, least !== undefined, io));
+        printNote(io, l10n.t('--fail-on counts all incidents, not only those of --incident.'));
+      problems.raise(checkpointExitCode(checkpoint, verdict, least !== undefined, io));
       const hasBaseline = baseline !== undefined;
-      outcome = outcomeOf({ news, hasBaseline, least, safety }, complaints, io);
-      const format = stringValue(words, 'format') ?? 'text';
+      outcome = decideAuditOutcome({ news, hasBaseline, least, safety }, problems, io);
+      const format = stringValue(args, 'format') ?? 'text';
       await set.assertUnchanged();
       if (isReport(format)) {
         const paths = set.logs.map(({ input }) => (input?.isFile === true ? input.name : null));
         const nameOf = (log: number): string | null => paths[log] ?? null;
         const { rulesFile } = given;
         const options = { verdict, checkpoint, format, nameOf, paths, rulesFile, version };
-        await writeAll(io, reportOf(set, options, watching(io)));
+        await writeAll(io, generateReport(set, options, statusRunner(io)));
       } else if (format === 'sarif') {
-        const run = { files: complaints.fileResults, outcome: outcome() };
-        await writeAll(io, findingsSarif(verdict, baseline, set, run, io));
+        const run = { files: problems.fileResults, outcome: outcome() };
+        await writeAll(io, renderAuditSarif(verdict, baseline, set, run, io));
       } else {
-        const style = styleOf(io, words.values.local === true);
+        const style = createAuditStyle(io, args.values.local === true);
         await io.write(
           named.length > 0
-            ? joinBlocks([headOf(verdict, style), ...incidentBlocks(named, set, style)])
-            : findingsText(news, verdict, style, io.isTerminal && words.values.all !== true),
+            ? joinBlocks([renderAuditHeader(verdict, style), ...incidentBlocks(named, set, style)])
+            : renderVerdict(news, verdict, style, io.isTerminal && args.values.all !== true),
         );
       }
       await set.assertUnchanged();
     } catch (error) {
-      complaints.changed(error);
+      problems.reportChangedFile(error);
     }
     return outcome().exitCode;
   },

@@ -5,11 +5,11 @@ import { type CheckpointTest, uncomparedReason } from '../../cluster/checkpoints
 import { isOpen } from '../../cluster/findings/detect/finding';
 import type { Verdict } from '../../cluster/findings/verdict';
 import { HumanError } from '../../sources/humanError';
-import { isGroup } from '../operands';
-import { type CommandArgs, exitCodes, type Option, stringValue } from '../command';
-import { type Io, tell } from '../io';
+import { isGroupOperand } from '../operands';
+import { type CommandArgs, exitCodes, type CliOption, stringValue } from '../command';
+import { type Io, printNote } from '../io';
 
-export const checkpointOption: Option = {
+export const checkpointOption: CliOption = {
   value: 'FILE',
   about: () =>
     l10n.t('also verify the logs against this checkpoint; a change is a critical finding'),
@@ -23,24 +23,27 @@ interface CheckpointRequest {
 
 /** Reads `--checkpoint`. Returns undefined after printing an error. */
 export async function readCheckpointOption(
-  words: CommandArgs,
+  args: CommandArgs,
   io: Io,
 ): Promise<CheckpointRequest | undefined> {
-  const name = stringValue(words, 'checkpoint');
+  const name = stringValue(args, 'checkpoint');
   if (name === undefined) return { tester: undefined };
-  const hasGroup = words.words.some((word) => isGroup(word, words, io));
-  if (hasGroup && words.values.stream !== undefined) {
-    tell(io, l10n.t('--checkpoint needs all streams of the log group. Leave out --stream.'));
+  const hasGroup = args.operands.some((word) => isGroupOperand(word, args, io));
+  if (hasGroup && args.values.stream !== undefined) {
+    printNote(io, l10n.t('--checkpoint needs all streams of the log group. Leave out --stream.'));
     return undefined;
   }
   try {
-    const tester = new CheckpointTester(name, await readCheckpoint(name, io), words.words);
-    if (hasGroup && words.values.cache !== undefined)
-      tell(io, l10n.t('--checkpoint verifies the log group itself, so the cache is not used.'));
+    const tester = new CheckpointTester(name, await readCheckpoint(name, io), args.operands);
+    if (hasGroup && args.values.cache !== undefined)
+      printNote(
+        io,
+        l10n.t('--checkpoint verifies the log group itself, so the cache is not used.'),
+      );
     return { tester };
   } catch (error) {
     if (!(error instanceof HumanError)) throw error;
-    tell(io, error.message);
+    printNote(io, error.message);
     return undefined;
   }
 }
@@ -57,7 +60,7 @@ export function checkpointExitCode(
 ): number {
   const reason = test && uncomparedReason(test);
   if (reason !== undefined) {
-    tell(io, l10n.t('the log could not be verified. {0}', reason));
+    printNote(io, l10n.t('the log could not be verified. {0}', reason));
     return exitCodes.failed;
   }
   const hasChanged = findings.some((one) => one.rule.id === 'log-changed' && isOpen(one));

@@ -2,22 +2,22 @@
 import * as l10n from '@vscode/l10n';
 import { clustersOf } from '../../answers/namedLog';
 import { noteText } from '../../answers/note';
-import { safetyOf, verdictOf } from '../../answers/questions/audit';
+import { fetchLogSafety, auditLogs } from '../../answers/questions/audit';
 import type { RuleSet } from '../../cluster/findings/rules/rule';
-import { type CommandArgs, exitCodes, type Option, stringValue } from '../command';
+import { type CommandArgs, exitCodes, type CliOption, stringValue } from '../command';
 import type { InputProblems } from '../inputProblems';
-import { type Io, tell } from '../io';
-import { watched, watching } from '../progress';
+import { type Io, printNote } from '../io';
+import { runWithStatus, statusRunner } from '../progress';
 import { clusterOptions, readCluster, validateReading } from '../record/readCluster';
-import { periodOptions, periodIn } from '../where/periodOptions';
-import { tellIfNothingMatches, checkedSearch } from '../where/whereOption';
+import { periodOptions, resolvePeriod } from '../where/periodOptions';
+import { warnIfNothingMatches, resolveSearch } from '../where/whereOption';
 import { baselineRefusal } from './alerts';
 import { checkpointOption, readCheckpointOption } from './checkpointOption';
 import type { Baseline } from './sarifBaseline';
-import { reaches } from '../../log/search/searchTimes';
+import { overlapsLog } from '../../log/search/searchTimes';
 import { withLogEnd } from '../../log/search/nothingFound';
 
-export const auditInputs: Readonly<Record<string, Option>> = {
+export const auditInputs: Readonly<Record<string, CliOption>> = {
   period: {
     value: 'PERIOD',
     about: () =>
@@ -29,52 +29,57 @@ export const auditInputs: Readonly<Record<string, Option>> = {
   ...clusterOptions,
 };
 
-export function validateInputs(words: CommandArgs): string | undefined {
-  const { period, since, until } = words.values;
+export function validateAuditInputs(args: CommandArgs): string | undefined {
+  const { period, since, until } = args.values;
   return period !== undefined && (since ?? until) !== undefined
     ? l10n.t('use either --period, or --since and --until')
-    : validateReading(words);
+    : validateReading(args);
 }
 
 /** Reads the logs and applies the rules. Where that fails, it prints why and returns the exit code. */
 export async function auditCluster(
-  words: CommandArgs,
+  args: CommandArgs,
   io: Io,
-  complaints: InputProblems,
+  problems: InputProblems,
   rules: RuleSet,
   baseline?: Baseline,
 ) {
-  const verifying = await readCheckpointOption(words, io);
+  const verifying = await readCheckpointOption(args, io);
   if (verifying === undefined) return exitCodes.failed;
-  const cluster = await readCluster(words, io, complaints, {
+  const cluster = await readCluster(args, io, problems, {
     onBatch: (file, batch) => verifying.tester?.add(file, batch),
   });
   if (cluster === undefined) return exitCodes.failed;
   const { set, record } = cluster;
-  complaints.end(false);
+  problems.end(false);
   const refusal = baseline && baselineRefusal(baseline, clustersOf(set.logs));
   if (refusal !== undefined) {
-    tell(io, noteText({ file: stringValue(words, 'baseline'), sentence: refusal }));
+    printNote(io, noteText({ file: stringValue(args, 'baseline'), sentence: refusal }));
     return exitCodes.failed;
   }
   const now = io.now?.() ?? Date.now();
-  const { time: period, search } = periodIn(words, io, set.times);
-  if (!reaches(period, record)) {
+  const { time: period, search } = resolvePeriod(args, io, set.times);
+  if (!overlapsLog(period, record)) {
     const none = l10n.t('there are no events in this period.');
-    if (Number.isFinite(record.first)) tell(io, withLogEnd(none, period, record.last));
-    complaints.raise(exitCodes.found);
-    return complaints.exitCodeOf((effect) => baseline === undefined || effect === 'failure');
+    if (Number.isFinite(record.first)) printNote(io, withLogEnd(none, period, record.last));
+    problems.raise(exitCodes.found);
+    return problems.exitCodeOf((effect) => baseline === undefined || effect === 'failure');
   }
-  complaints.reportIrregularities();
+  problems.reportIrregularities();
   try {
-    const where = checkedSearch(search, record.names, io);
-    tellIfNothingMatches(set, where, io);
-    const checkpoint = await verifying.tester?.result(complaints, watching(io), now);
-    const safety = await safetyOf(set);
-    const steps = verdictOf(set, rules, { ...period, where, checkpoint, safety });
-    return { set, checkpoint, safety, verdict: watched(steps, l10n.t('Applying the rules'), io) };
+    const where = resolveSearch(search, record.names, io);
+    warnIfNothingMatches(set, where, io);
+    const checkpoint = await verifying.tester?.result(problems, statusRunner(io), now);
+    const safety = await fetchLogSafety(set);
+    const steps = auditLogs(set, rules, { ...period, where, checkpoint, safety });
+    return {
+      set,
+      checkpoint,
+      safety,
+      verdict: runWithStatus(steps, l10n.t('Applying the rules'), io),
+    };
   } catch (error) {
-    complaints.changed(error);
-    return complaints.exitCode;
+    problems.reportChangedFile(error);
+    return problems.exitCode;
   }
 }

@@ -4,14 +4,14 @@ import { trailOutage } from '../../answers/questions/lookedUpCalls';
 import type { RecordFacts } from '../../cluster/findings/activity/recordFacts';
 import { isOpen } from '../../cluster/findings/detect/finding';
 import type { Level } from '../../cluster/findings/rules/rule';
-import { failsAsExcerpt, gate, type Verdict } from '../../cluster/findings/verdict';
-import type { Place } from '../../cluster/record/recordLog';
+import { failsAsExcerpt, decideGate, type Verdict } from '../../cluster/findings/verdict';
+import type { EventRef } from '../../cluster/record/recordLog';
 import { Unsuccessful } from '../../cluster/record/tables/eventLists';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import { exitCodes } from '../command';
 import type { InputProblems } from '../inputProblems';
-import { type Io, tell } from '../io';
-import type { Outcome } from '../sarif/sarifLog';
+import { type Io, printNote } from '../io';
+import type { AuditOutcome } from '../sarif/sarifLog';
 
 interface Audit {
   /** The verdict without the findings that the baseline has. */
@@ -27,7 +27,11 @@ interface Audit {
  * to read counts every time.
  * @returns a function, because a file may still turn out to have changed
  */
-export function outcomeOf(audit: Audit, problems: InputProblems, io: Io): () => Outcome {
+export function decideAuditOutcome(
+  audit: Audit,
+  problems: InputProblems,
+  io: Io,
+): () => AuditOutcome {
   const { news, hasBaseline, least } = audit;
   const { facts, findings, openFaults, context } = news;
   const faults = context.rule('not-audited') === undefined ? [] : facts.faults;
@@ -44,7 +48,7 @@ export function outcomeOf(audit: Audit, problems: InputProblems, io: Io): () => 
     const sentence = l10n.t(
       'the result cannot be read in at least a tenth of the events. “cloudhsm-logs check --shapes” shows why.',
     );
-    tell(io, sentence);
+    printNote(io, sentence);
   }
   return () => {
     const exitCode = isUnreadable ? exitCodes.failed : problems.exitCodeOf(counts);
@@ -56,17 +60,17 @@ export function outcomeOf(audit: Audit, problems: InputProblems, io: Io): () => 
 
 /** Returns the exit code for `--fail-on`, and prints which rules could not be tested. */
 function gateExitCode({ news, safety }: Audit, least: Level, io: Io): number {
-  const result = gate(news, least);
+  const result = decideGate(news, least);
   const outage = trailOutage(news, safety);
   for (const { rule, cause, reason } of news.notTested)
-    if (cause !== 'log') tell(io, l10n.t('the rule {0} was not tested. {1}', rule.id, reason));
+    if (cause !== 'log') printNote(io, l10n.t('the rule {0} was not tested. {1}', rule.id, reason));
   if (outage !== undefined)
-    tell(io, l10n.t('the rules that need CloudTrail were not tested. {0}', outage));
+    printNote(io, l10n.t('the rules that need CloudTrail were not tested. {0}', outage));
   if (failsAsExcerpt(news, least)) {
     const sentence = l10n.t(
       'the log may be an excerpt, which --fail-on counts as missing events. Pass the log of each HSM as a separate file, or add an exception to the rules file.',
     );
-    tell(io, sentence);
+    printNote(io, sentence);
   }
   if (result === 'fail') return exitCodes.found;
   return result === 'pass' && outage === undefined ? exitCodes.done : exitCodes.failed;
@@ -76,7 +80,8 @@ function gateExitCode({ news, safety }: Audit, least: Level, io: Io): number {
 function lacksResults({ events, record, from }: RecordFacts): boolean {
   const count = (list: Float64Array): number =>
     list.reduce(
-      (sum, event) => sum + Number(from <= record.first || record.timeOf(event as Place) >= from),
+      (sum, event) =>
+        sum + Number(from <= record.first || record.timeOf(event as EventRef) >= from),
       0,
     );
   const unreadable = count(events.withCopies(Unsuccessful.unreadable));

@@ -1,24 +1,30 @@
 import * as l10n from '@vscode/l10n';
-import { rulesHashOf } from '../../answers/questions/rulesHash';
+import { hashRulesInEffect } from '../../answers/questions/rulesHash';
 import { formatAssumptions } from '../../cluster/findings/detect/assumptions/assumptions';
-import { inGroups } from '../../cluster/findings/incidentGroups';
+import { groupIncidents } from '../../cluster/findings/incidentGroups';
 import { isUrgent } from '../../cluster/findings/rules/rule';
 import { formatLevel } from '../../cluster/findings/rules/ruleWords';
 import { openIncidents, type Verdict } from '../../cluster/findings/verdict';
-import { findingTotals } from '../../cluster/findings/words/describedFinding';
+import { formatFindingTotals } from '../../cluster/findings/words/describedFinding';
 import type { Incident } from '../../cluster/findings/words/incident';
 import { formatReview } from '../../cluster/findings/words/incidentFrame';
-import { missingEvents } from '../../cluster/record/tables/hsms';
-import { missingTotal } from '../../cluster/report/periodFacts';
+import { countMissingEvents } from '../../cluster/record/tables/hsms';
+import { formatMissingTotal } from '../../cluster/report/periodFacts';
 import { shortHash } from '../../cluster/report/report';
-import { groupedBy } from '../../log/maps';
+import { groupBy } from '../../log/maps';
 import { formatList } from '../../log/text/lists';
-import { countedOrNone, formatInteger } from '../../log/text/quantities';
+import { pluraliseOrNone, formatInteger } from '../../log/text/quantities';
 import { styled } from '../colours';
-import { wrapped } from '../terminalText';
+import { wrapParagraph } from '../terminalText';
 import { version } from '../version';
 import { shortId } from './incidentOption';
-import { aligned, sentenceOf, storyOf, type Style, titleOf } from './incidentText';
+import {
+  alignRows,
+  formatIncidentStep,
+  renderIncidentSteps,
+  type AuditTextStyle,
+  formatIncidentTitle,
+} from './incidentText';
 
 type Lines = readonly string[];
 
@@ -27,10 +33,10 @@ type Lines = readonly string[];
  * @param whole the verdict without a baseline, in which a short id must be unique too
  * @param isBrief prints the steps of the first incident only, and only counts the minor sections
  */
-export function findingsText(
+export function renderVerdict(
   verdict: Verdict,
   whole: Verdict,
-  style: Style,
+  style: AuditTextStyle,
   isBrief: boolean,
 ): string {
   const open = openIncidents(verdict);
@@ -41,23 +47,23 @@ export function findingsText(
       : verdict.isNews === true
         ? l10n.t('No new incidents.')
         : l10n.t('No open incidents.');
-  const told = (incident: Incident): Lines => [
-    titleOf(incident, style),
-    ...storyOf(incident, style),
+  const renderIncident = (incident: Incident): Lines => [
+    formatIncidentTitle(incident, style),
+    ...renderIncidentSteps(incident, style),
   ];
-  const groups = inGroups(open, verdict, style.clock).flatMap(({ title, members, note }) => {
+  const groups = groupIncidents(open, verdict, style.clock).flatMap(({ title, members, note }) => {
     const [first = [], ...others] = isBrief
-      ? [members.flatMap(lister(verdict, idOf, style))]
-      : members.map(told);
-    const notes = note ? [wrapped(style.io, note, '  ')] : [];
+      ? [members.flatMap(briefFormatter(verdict, idOf, style))]
+      : members.map(renderIncident);
+    const notes = note ? [wrapParagraph(style.io, note, '  ')] : [];
     return [[styled(style.io, 'bold', title), ...notes, ...first], ...others];
   });
-  const rules = shortHash(rulesHashOf(verdict));
+  const rules = shortHash(hashRulesInEffect(verdict));
   const hint = 'Open an incident with --incident {0}, and close it with “cloudhsm-logs review”.';
   const end = [
-    findingTotals(verdict.findings).join(' '),
+    formatFindingTotals(verdict.findings).join(' '),
     ...(isBrief
-      ? leftOut(verdict)
+      ? describeOmitted(verdict)
       : [
           formatAssumptions(verdict.assumptions),
           l10n.t('Audited by cloudhsm-logs {0} with rules {1}.', version, rules),
@@ -66,8 +72,8 @@ export function findingsText(
     l10n.t('For the full report with its evidence, use --format html.'),
   ];
   return joinBlocks([
-    headOf(verdict, style),
-    open.length === 0 ? [wrapped(style.io, none)] : [],
+    renderAuditHeader(verdict, style),
+    open.length === 0 ? [wrapParagraph(style.io, none)] : [],
     ...groups,
     ...(isBrief ? [] : quietSections(verdict, style)),
     // A rule that cannot be used is a mistake to correct, so it is never only counted.
@@ -75,7 +81,7 @@ export function findingsText(
       verdict.notTested.filter(({ cause }) => !isBrief || cause !== 'log'),
       style,
     ),
-    end.map((line) => wrapped(style.io, line)),
+    end.map((line) => wrapParagraph(style.io, line)),
   ]);
 }
 
@@ -85,22 +91,25 @@ export function joinBlocks(blocks: readonly Lines[]): string {
 }
 
 /** What was audited, and what limits the verdict. A saved audit is recognised by its first line. */
-export function headOf({ from, to, facts, notes }: Verdict, { io, clock, isLocal }: Style): Lines {
+export function renderAuditHeader(
+  { from, to, facts, notes }: Verdict,
+  { io, clock, isLocal }: AuditTextStyle,
+): Lines {
   const { record } = facts;
   const [begin, end] = [Math.max(from, record.first), Math.min(to, record.last)];
-  const isWhole = !record.isMixed && missingEvents(facts.gapsBetween(begin, end)) === 0n;
+  const isWhole = !record.isMixed && countMissingEvents(facts.gapsBetween(begin, end)) === 0n;
   const cluster = record.ids().filter((id) => id.startsWith('cluster-'));
   const period = l10n.t('From {0} to {1}', clock(begin), clock(end));
   // Scripts read the first line of a pipe, which therefore has only the period.
   const title = io.isTerminal
     ? [isLocal ? period : `${period} UTC`, ...cluster].join(' · ')
     : period;
-  const lines = [title, ...(isWhole ? [] : [missingTotal(facts)])];
-  return [...lines, ...notes].map((line) => wrapped(io, line));
+  const lines = [title, ...(isWhole ? [] : [formatMissingTotal(facts)])];
+  return [...lines, ...notes].map((line) => wrapParagraph(io, line));
 }
 
 /** Returns a formatter for the brief list: one line for each incident, followed by the steps for the first. */
-function lister(verdict: Verdict, idOf: (one: Incident) => string, style: Style) {
+function briefFormatter(verdict: Verdict, idOf: (one: Incident) => string, style: AuditTextStyle) {
   const { io, clock } = style;
   const open = openIncidents(verdict);
   const widest = (textOf: (one: Incident) => string): number =>
@@ -122,49 +131,60 @@ function lister(verdict: Verdict, idOf: (one: Incident) => string, style: Style)
           .replace('T', ' '),
       ),
     ];
-    const line = wrapped(io, headline, `${cells.join('  ')}  `);
-    return incident === open[0] ? [line, ...storyOf(incident, style)] : [line];
+    const line = wrapParagraph(io, headline, `${cells.join('  ')}  `);
+    return incident === open[0] ? [line, ...renderIncidentSteps(incident, style)] : [line];
   };
 }
 
-function leftOut({ incidents, changes, routine, notTested }: Verdict): Lines {
+function describeOmitted({ incidents, changes, routine, notTested }: Verdict): Lines {
   const reviewed = incidents.filter(({ review }) => review);
   const untested = notTested.filter(({ cause }) => cause === 'log');
   const parts = [
-    countedOrNone(reviewed.length, '', '1 reviewed incident', '{0} reviewed incidents'),
-    countedOrNone(changes.length, '', '1 minor change', '{0} minor changes'),
-    countedOrNone(routine.length, '', '1 routine', '{0} routines'),
-    countedOrNone(untested.length, '', '1 untested rule', '{0} untested rules'),
+    pluraliseOrNone(reviewed.length, '', '1 reviewed incident', '{0} reviewed incidents'),
+    pluraliseOrNone(changes.length, '', '1 minor change', '{0} minor changes'),
+    pluraliseOrNone(routine.length, '', '1 routine', '{0} routines'),
+    pluraliseOrNone(untested.length, '', '1 untested rule', '{0} untested rules'),
   ].filter((part) => part !== '');
   return parts.length === 0 ? [] : [l10n.t('Use --all to see {0}.', formatList(parts))];
 }
 
-function quietSections({ incidents, changes, routine }: Verdict, style: Style): readonly Lines[] {
+function quietSections(
+  { incidents, changes, routine }: Verdict,
+  style: AuditTextStyle,
+): readonly Lines[] {
   const { clock } = style;
   const reviewed = incidents.flatMap(({ id, headline, review }) =>
     review ? [[id, l10n.t('{0}. Reason: {1}', headline, formatReview(review))]] : [],
   );
-  const minor = changes.map((one) => [clock(one.time), `${sentenceOf(one)} [${one.rule.id}]`]);
+  const minor = changes.map((one) => [
+    clock(one.time),
+    `${formatIncidentStep(one)} [${one.rule.id}]`,
+  ]);
   const usual = routine.map(({ who, what, howOften, first, last }) => {
     const [from = '', to = ''] = [first, last].map((time) => clock(time).slice(0, 10));
     return [l10n.t('{0} to {1}', from, to), `${who} ${what}, ${howOften}`];
   });
   return [
-    section(l10n.t('Reviewed'), aligned(reviewed, style), style),
-    section(l10n.t('Minor changes'), aligned(minor, style), style),
-    section(l10n.t('Routine'), aligned(usual, style), style),
+    renderCountedSection(l10n.t('Reviewed'), alignRows(reviewed, style), style),
+    renderCountedSection(l10n.t('Minor changes'), alignRows(minor, style), style),
+    renderCountedSection(l10n.t('Routine'), alignRows(usual, style), style),
   ];
 }
 
-function notTestedLines(notTested: Verdict['notTested'], style: Style): Lines {
+function notTestedLines(notTested: Verdict['notTested'], style: AuditTextStyle): Lines {
   const lines = Array.from(
-    groupedBy(notTested, ({ reason }) => reason),
+    groupBy(notTested, ({ reason }) => reason),
     ([reason, own]) =>
-      wrapped(style.io, `${own.map(({ rule }) => rule.id).join(', ')}: ${reason}`, '  ', 4),
+      wrapParagraph(style.io, `${own.map(({ rule }) => rule.id).join(', ')}: ${reason}`, '  ', 4),
   );
-  return section(l10n.t('Not tested'), lines, style, notTested.length);
+  return renderCountedSection(l10n.t('Not tested'), lines, style, notTested.length);
 }
 
-export function section(title: string, lines: Lines, { io }: Style, count = lines.length): Lines {
+export function renderCountedSection(
+  title: string,
+  lines: Lines,
+  { io }: AuditTextStyle,
+  count = lines.length,
+): Lines {
   return count === 0 ? [] : [styled(io, 'bold', `${title} (${formatInteger(count)})`), ...lines];
 }

@@ -1,18 +1,18 @@
 import type { Verdict } from '../../cluster/findings/verdict';
-import { rowOf, type Place, logOf } from '../../cluster/record/recordLog';
+import { rowOf, type EventRef, logOf } from '../../cluster/record/recordLog';
 import type { EventOrigin } from '../../log/export/exportedEvent';
 import type { Disk } from '../../answers/input/disk';
-import { sarifParts, type SarifRun } from '../sarif/sarifLog';
+import { renderSarif, type SarifRun } from '../sarif/sarifLog';
 import { distinct } from '../../cluster/findings/series';
-import { alertsOf, auditedOf, baselineNotes, untestedResults } from './alerts';
+import { buildAlerts, describeAuditScope, baselineNotes, untestedResults } from './alerts';
 import type { Baseline } from './sarifBaseline';
-import { sarifFindings } from './sarifFindings';
+import { buildSarifFindings } from './sarifFindings';
 import type { LogSet } from '../../answers/logSet';
-import { clustersOf, placeIn, streamOfRow } from '../../answers/namedLog';
-import { sourceOf } from '../../answers/input/eventBatch';
+import { clustersOf, locateInSource, streamOfRow } from '../../answers/namedLog';
+import { toEventSource } from '../../answers/input/eventBatch';
 
 /** Renders a verdict as SARIF, each result located at its event. */
-export function findingsSarif(
+export function renderAuditSarif(
   verdict: Verdict,
   baseline: Baseline | undefined,
   { logs }: LogSet,
@@ -21,17 +21,17 @@ export function findingsSarif(
 ): AsyncIterable<string> {
   const clusters = clustersOf(logs);
   const [cluster] = clusters;
-  const alerts = alertsOf(verdict, baseline, clusters);
+  const alerts = buildAlerts(verdict, baseline, clusters);
   const notes = distinct([...verdict.notes, ...baselineNotes(verdict, baseline, alerts, clusters)]);
-  const { results, ...run } = sarifFindings({ ...verdict, notes }, alerts);
+  const { results, ...run } = buildSarifFindings({ ...verdict, notes }, alerts);
   const { input } = logs[0] ?? {};
   /** The place of a finding without an event. */
   const whole = input?.isFile === true ? { source: { file: input.name } } : { cluster };
-  const originOf = (event: Place): EventOrigin => {
+  const originOf = (event: EventRef): EventOrigin => {
     const [named, row] = [logs[logOf(event)], rowOf(event)];
     const stream = streamOfRow(named, row);
     if (named?.input?.isFile !== true) return { cluster, stream };
-    return { stream, source: sourceOf(named.input.name, placeIn(named, row)) };
+    return { stream, source: toEventSource(named.input.name, locateInSource(named, row)) };
   };
   const located = results.map(({ event, related, ...result }) => ({
     ...result,
@@ -41,8 +41,14 @@ export function findingsSarif(
     related: related.map(originOf),
   }));
   const kept = untestedResults(verdict, baseline, clusters);
-  return sarifParts(
-    { ...run, results: located, kept, ...invocation, properties: auditedOf(verdict, clusters) },
+  return renderSarif(
+    {
+      ...run,
+      results: located,
+      kept,
+      ...invocation,
+      properties: describeAuditScope(verdict, clusters),
+    },
     disk,
   );
 }

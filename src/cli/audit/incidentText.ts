@@ -1,6 +1,6 @@
 /** One incident as text: its title, its story, why it has its level, and its events. */
 import * as l10n from '@vscode/l10n';
-import { incidentStories } from '../../answers/explorerModel/story';
+import { buildIncidentHistories } from '../../answers/explorerModel/story';
 import type { LogSet } from '../../answers/logSet';
 import type { IncidentStep } from '../../cluster/findings/activity/wording';
 import { joinSentences } from '../../cluster/findings/phrases';
@@ -10,72 +10,75 @@ import { formatLevel, ruleText } from '../../cluster/findings/rules/ruleWords';
 import { distinct } from '../../cluster/findings/series';
 import type { DescribedFinding } from '../../cluster/findings/words/describedFinding';
 import type { Incident } from '../../cluster/findings/words/incident';
-import { frameOf } from '../../cluster/findings/words/incidentFrame';
+import { buildIncidentFooter } from '../../cluster/findings/words/incidentFrame';
 import { padToWidth, textWidth } from '../../log/text/textWidth';
 import { formatUtc } from '../../log/time/moments';
 import { styled } from '../colours';
 import type { Io } from '../io';
-import { localClock } from '../localClock';
-import { watched } from '../progress';
-import { storyClock, storyText } from '../record/storyText';
-import { wrapped } from '../terminalText';
+import { formatLocalIso } from '../localClock';
+import { runWithStatus } from '../progress';
+import { storyClock, renderStory } from '../record/storyText';
+import { wrapParagraph } from '../terminalText';
 
-export interface Style {
+export interface AuditTextStyle {
   readonly io: Io;
   /** Formats Unix µs. */
   readonly clock: (usecs: number) => string;
   readonly isLocal: boolean;
 }
 
-export function styleOf(io: Io, isLocal: boolean): Style {
+export function createAuditStyle(io: Io, isLocal: boolean): AuditTextStyle {
   const clock = (usecs: number): string =>
-    (isLocal ? localClock(usecs, 0)?.replace('.', '') : undefined) ?? formatUtc(usecs);
+    (isLocal ? formatLocalIso(usecs, 0)?.replace('.', '') : undefined) ?? formatUtc(usecs);
   return { io, clock, isLocal };
 }
 
 /** The line that scripts and mail filters look for: `high: HEADLINE [RULES]`. */
-export function titleOf({ level, isOngoing, headline, findings }: Incident, { io }: Style): string {
+export function formatIncidentTitle(
+  { level, isOngoing, headline, findings }: Incident,
+  { io }: AuditTextStyle,
+): string {
   const word = isOngoing ? l10n.t('{0}, ongoing', formatLevel(level)) : formatLevel(level);
   const rules = distinct(findings.map(({ rule }) => rule.id)).join(', ');
-  const shown = isUrgent(level) ? styled(io, 'red', word) : word;
-  return wrapped(io, `${styled(io, 'bold', headline)} [${rules}]`, `${shown}: `);
+  const label = isUrgent(level) ? styled(io, 'red', word) : word;
+  return wrapParagraph(io, `${styled(io, 'bold', headline)} [${rules}]`, `${label}: `);
 }
 
-export function storyOf(incident: Incident, style: Style): readonly string[] {
+export function renderIncidentSteps(incident: Incident, style: AuditTextStyle): readonly string[] {
   const { clock, io } = style;
   const { id, steps, extent } = incident;
-  const { remarks, explanations } = frameOf(incident);
+  const { remarks, explanations } = buildIncidentFooter(incident);
   const size =
     extent.findings === 1 ? l10n.t('1 finding') : l10n.t('{0} findings', extent.findings);
   const rows = steps.flatMap((step) => [
-    [clock(step.time), sentenceOf(step)],
+    [clock(step.time), formatIncidentStep(step)],
     ...(step.why ? [['', styled(io, 'dim', step.why)]] : []),
   ]);
   const frame = [
     ...remarks.map((remark) => ['', remark]),
     ...explanations.map(({ label, text }) => [`${label}:`, text]),
   ];
-  return aligned([...rows, ...frame, [l10n.t('Incident:'), `${id}, ${size}.`]], style);
+  return alignRows([...rows, ...frame, [l10n.t('Incident:'), `${id}, ${size}.`]], style);
 }
 
-export function sentenceOf({ sentence, sure }: IncidentStep): string {
+export function formatIncidentStep({ sentence, sure }: IncidentStep): string {
   return sure === 'inferred' ? l10n.t('{0} (inferred)', sentence) : sentence;
 }
 
 /** For each incident: its story, the level and the rule of each finding, and its events. */
-export function incidentBlocks(incidents: readonly Incident[], set: LogSet, style: Style) {
+export function incidentBlocks(incidents: readonly Incident[], set: LogSet, style: AuditTextStyle) {
   const { io, isLocal } = style;
-  const steps = incidentStories(set, incidents, storyClock(isLocal));
-  const stories = watched(steps, l10n.t('Finding the events'), io);
+  const steps = buildIncidentHistories(set, incidents, storyClock(isLocal));
+  const stories = runWithStatus(steps, l10n.t('Finding the events'), io);
   const none = l10n.t('No event in the audit logs belongs to this incident.');
   return incidents.flatMap((incident, at) => {
     const { level, findings } = incident;
     const rows = findings.map((one) => [formatLevel(one.level), one.rule.id, levelReason(one)]);
     const why = l10n.t('Why it is {0}', formatLevel(level));
-    const events = stories[at] ? storyText(stories[at], io, isLocal) : [];
+    const events = stories[at] ? renderStory(stories[at], io, isLocal) : [];
     return [
-      [titleOf(incident, style), ...storyOf(incident, style)],
-      [styled(io, 'bold', why), ...distinct(aligned(rows, style))],
+      [formatIncidentTitle(incident, style), ...renderIncidentSteps(incident, style)],
+      [styled(io, 'bold', why), ...distinct(alignRows(rows, style))],
       [styled(io, 'bold', l10n.t('Events')), events.join('\n').trimEnd() || none],
     ];
   });
@@ -93,12 +96,15 @@ function levelReason({ rule, level, isOngoing, plain }: DescribedFinding): strin
 }
 
 /** Indents rows and lines up their columns. The last column wraps. */
-export function aligned(rows: readonly (readonly string[])[], { io }: Style): readonly string[] {
+export function alignRows(
+  rows: readonly (readonly string[])[],
+  { io }: AuditTextStyle,
+): readonly string[] {
   const widths = (rows[0] ?? []).map((_, at) =>
     rows.reduce((most, row) => Math.max(most, textWidth(row[at] ?? '')), 0),
   );
   return rows.map((row) => {
     const cells = row.slice(0, -1).map((cell, at) => `${padToWidth(cell, widths[at] ?? 0)}  `);
-    return wrapped(io, row.at(-1) ?? '', `  ${cells.join('')}`).trimEnd();
+    return wrapParagraph(io, row.at(-1) ?? '', `  ${cells.join('')}`).trimEnd();
   });
 }

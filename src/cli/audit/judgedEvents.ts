@@ -3,13 +3,13 @@
  * routine becomes rare. The baseline judged the same events with more history, so its verdict stands.
  */
 import type { ActionRow } from '../../cluster/findings/activity/tables/actionTable';
-import { actsOf, isState, timeOf, type Finding } from '../../cluster/findings/detect/finding';
+import { actsOf, isState, findingTime, type Finding } from '../../cluster/findings/detect/finding';
 import { dayOf, endOf, hashOf } from '../../cluster/findings/series';
 import type { Verdict } from '../../cluster/findings/verdict';
-import { releasedHashes, unwordedHash } from './judgedRules';
+import { releasedHashes, hashRuleLogic } from './judgedRules';
 
 /** Which events an audit judged, and by which rules. */
-export interface Judged {
+export interface JudgedEvents {
   /** The times of the log's first event, and of the first event of the stream that had lost most to expiry. */
   readonly firstUsecs: number;
   readonly expiredUsecs: number;
@@ -20,7 +20,7 @@ export interface Judged {
   readonly rules: string;
 }
 
-export function judgedBy(verdict: Verdict, end = verdict.facts.end): Judged {
+export function countJudgedEvents(verdict: Verdict, end = verdict.facts.end): JudgedEvents {
   const { record, from, first, expiredUntil } = verdict.facts;
   const events: Record<number, number> = {};
   for (const { table } of record.logs)
@@ -34,7 +34,7 @@ export function judgedBy(verdict: Verdict, end = verdict.facts.end): Judged {
     if (event !== undefined && time >= from && time <= end)
       events[dayOf(time)] = (events[dayOf(time)] ?? 0) - count;
   const reviews = verdict.rules.reviews?.length ?? 0;
-  const rules = withReviews(unwordedHash(verdict), verdict, reviews);
+  const rules = withReviews(hashRuleLogic(verdict), verdict, reviews);
   return { firstUsecs: first, expiredUsecs: expiredUntil, events, reviews, rules };
 }
 
@@ -46,30 +46,35 @@ function withReviews(hash: string, { rules: { reviews = [] } }: Verdict, count: 
  * Tests whether an audit of an earlier-starting log has judged all events of a finding by the same rules.
  * @param end the end of that audit's period, Unix µs
  */
-export function judgedTest(
+export function createJudgedTest(
   verdict: Verdict,
-  then: Judged | undefined,
+  earlier: JudgedEvents | undefined,
   end: number,
 ): (finding: Finding) => boolean {
   const { facts, thresholds, isTooShort } = verdict.context;
-  if (!then?.events || !(facts.first > then.firstUsecs || facts.expiredUntil > then.expiredUsecs))
+  if (
+    !earlier?.events ||
+    !(facts.first > earlier.firstUsecs || facts.expiredUntil > earlier.expiredUsecs)
+  )
     return () => false;
-  const hashes = [unwordedHash(verdict), ...releasedHashes(verdict)];
-  const isAlike = hashes.some((hash) => withReviews(hash, verdict, then.reviews) === then.rules);
-  const now = judgedBy(verdict, end);
+  const hashes = [hashRuleLogic(verdict), ...releasedHashes(verdict)];
+  const isAlike = hashes.some(
+    (hash) => withReviews(hash, verdict, earlier.reviews) === earlier.rules,
+  );
+  const now = countJudgedEvents(verdict, end);
   const edge = isTooShort ? NaN : dayOf(Math.max(facts.expiredUntil, facts.from));
   // Events have arrived late or were removed on these days. Only the first may lose some by expiry.
-  const changed = Object.keys({ ...then.events, ...now.events })
+  const changed = Object.keys({ ...earlier.events, ...now.events })
     .map(Number)
     .filter((day) => {
-      const gain = (now.events[day] ?? 0) - (then.events[day] ?? 0);
+      const gain = (now.events[day] ?? 0) - (earlier.events[day] ?? 0);
       return day <= edge ? gain > 0 : gain !== 0;
     });
   // The newest events were still waiting for what follows them, such as a copy on another HSM.
   const settled = end - thresholds.occasionPause - thresholds.deliveryDelay;
   // A new key that only one HSM had may have passed for a session key until a later event.
   const wasUnsure = ({ key }: ActionRow): boolean =>
-    key?.made !== undefined &&
+    key?.created !== undefined &&
     key.kind === 'token' &&
     (key.ended?.time ?? Infinity) > end &&
     key.marks.every(({ hsm, time }) => time > end || hsm === key.marks[0]?.hsm);
@@ -80,7 +85,8 @@ export function judgedTest(
     // A long login lasts beyond its event.
     const last = endOf(rows) + (question === 'longer' ? (measure?.measured ?? 0) : 0);
     return (
-      last <= settled && !changed.some((day) => day >= dayOf(timeOf(finding)) && day <= dayOf(last))
+      last <= settled &&
+      !changed.some((day) => day >= dayOf(findingTime(finding)) && day <= dayOf(last))
     );
   };
 }

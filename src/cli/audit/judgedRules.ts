@@ -1,5 +1,5 @@
 /** The hashes by which a baseline shows that it was judged by the same rules. */
-import { hashOfRules, rulesInEffect } from '../../answers/questions/rulesHash';
+import { hashRules, rulesInEffect } from '../../answers/questions/rulesHash';
 import type { Verdict } from '../../cluster/findings/verdict';
 import released from './releasedRules.json';
 
@@ -14,12 +14,12 @@ const wording = [
 ];
 
 /** Hashes the rules without their descriptive texts, so that rewording keeps a baseline valid. */
-export function unwordedHash(verdict: Verdict): string {
+export function hashRuleLogic(verdict: Verdict): string {
   const { rules, defaults, exceptions, thresholds } = rulesInEffect(verdict);
   const removal = Object.fromEntries(wording.map((name) => [name, null]));
   const unworded = (all: object) =>
-    Object.fromEntries(Object.entries(all).map(([id, one]) => [id, patched(one, removal)]));
-  return hashOfRules([...[rules, defaults, exceptions].map(unworded), thresholds]);
+    Object.fromEntries(Object.entries(all).map(([id, one]) => [id, applyPatch(one, removal)]));
+  return hashRules([...[rules, defaults, exceptions].map(unworded), thresholds]);
 }
 
 /**
@@ -29,17 +29,17 @@ export function unwordedHash(verdict: Verdict): string {
 export function releasedHashes(verdict: Verdict): readonly string[] {
   let rules: unknown = rulesInEffect(verdict);
   return Object.values(released).map((patch) => {
-    rules = patched(rules, patch);
-    return hashOfRules(rules);
+    rules = applyPatch(rules, patch);
+    return hashRules(rules);
   });
 }
 
 /** Like a JSON merge patch, in which null removes a member. It restores no rule that is turned off. */
-function patched(value: unknown, patch: unknown): unknown {
+function applyPatch(value: unknown, patch: unknown): unknown {
   if (typeof patch !== 'object' || patch === null || Array.isArray(patch))
     return patch ?? undefined;
   if (value === undefined) return undefined;
   const result: Record<string, unknown> = { ...value };
-  for (const [name, one] of Object.entries(patch)) result[name] = patched(result[name], one);
+  for (const [name, one] of Object.entries(patch)) result[name] = applyPatch(result[name], one);
   return result;
 }

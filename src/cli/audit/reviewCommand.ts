@@ -1,24 +1,30 @@
 import { existsSync } from 'node:fs';
 import * as l10n from '@vscode/l10n';
-import { shownName } from '../../answers/note';
+import { formatFileName } from '../../answers/note';
 import { withReview } from '../../cluster/findings/incidents/reviews';
 import { RulesError } from '../../cluster/findings/rules/ruleReader';
 import { formatList } from '../../log/text/lists';
 import { formatUtcDay } from '../../log/time/moments';
 import { editFile } from '../../sources/files/editFile';
 import { HumanError } from '../../sources/humanError';
-import { type Command, type CommandArgs, exitCodes, stringValue, stringValues } from '../command';
+import {
+  type CliCommand,
+  type CommandArgs,
+  exitCodes,
+  stringValue,
+  stringValues,
+} from '../command';
 import { InputProblems } from '../inputProblems';
-import { tell, type Io } from '../io';
+import { printNote, type Io } from '../io';
 import { clusterOperands } from '../record/readCluster';
-import { wrapped } from '../terminalText';
-import { auditCluster, auditInputs, validateInputs } from './clusterAudit';
-import { incidentOption, namedIncidents, givenIds, minIdLength } from './incidentOption';
+import { wrapParagraph } from '../terminalText';
+import { auditCluster, auditInputs, validateAuditInputs } from './clusterAudit';
+import { incidentOption, findNamedIncidents, givenIds, minShortIdLength } from './incidentOption';
 import { readRulesFile } from './rulesOption';
 import { withSuggestion } from '../suggestion';
 import type { Incident } from '../../cluster/findings/words/incident';
 
-export const review: Command = {
+export const reviewCommand: CliCommand = {
   name: 'review',
   operands: clusterOperands,
   options: {
@@ -41,24 +47,25 @@ export const review: Command = {
     l10n.t('nothing was written: an id, a file or an argument could not be used'),
   ],
   isGate: () => true,
-  validate: (words) => misplacedId(words) ?? validateReview(words) ?? validateInputs(words),
-  async run(words, io) {
+  validate: (args) =>
+    suggestIncidentOption(args) ?? validateReview(args) ?? validateAuditInputs(args),
+  async run(args, io) {
     const [file = '', reason = '', by] = ['rules', 'reason', 'by'].map((name) =>
-      stringValue(words, name)?.trim(),
+      stringValue(args, name)?.trim(),
     );
     const given = await readRulesFile(io.identify?.(file)?.size ? file : undefined, io);
     if (given === undefined) return exitCodes.failed;
-    const complaints = new InputProblems(io);
-    const audited = await auditCluster(words, io, complaints, given.rules);
+    const problems = new InputProblems(io);
+    const audited = await auditCluster(args, io, problems, given.rules);
     // A fault in the data can be reviewed. A read failure prevents a review, as it may hide part of an incident.
-    const hasFailed = complaints.exitCodeOf((effect) => effect === 'failure') === exitCodes.failed;
+    const hasFailed = problems.exitCodeOf((effect) => effect === 'failure') === exitCodes.failed;
     const named =
       typeof audited === 'number' || hasFailed
         ? undefined
-        : namedIncidents(words, audited.verdict, io);
+        : findNamedIncidents(args, audited.verdict, io);
     const open = named?.filter((one) => one.review === undefined) ?? [];
-    if (named === undefined || !(await isConfirmed(open, words, io))) {
-      tell(io, l10n.t('no review was written.'));
+    if (named === undefined || !(await isConfirmed(open, args, io))) {
+      printNote(io, l10n.t('no review was written.'));
       return exitCodes.failed;
     }
     const signed = { by, date: formatUtcDay((io.now?.() ?? Date.now()) * 1000) };
@@ -69,27 +76,26 @@ export const review: Command = {
         );
     } catch (error) {
       if (!(error instanceof HumanError || error instanceof RulesError)) throw error;
-      tell(io, l10n.t('no review was written to {0}: {1}', shownName(file), error.message));
+      printNote(
+        io,
+        l10n.t('no review was written to {0}: {1}', formatFileName(file), error.message),
+      );
       return exitCodes.failed;
     }
     for (const { id, headline, review: earlier } of named) {
       const done = earlier ? 'Already reviewed {0}: {1}' : 'Reviewed {0}: {1}';
-      await io.write(`${wrapped(io, l10n.t(done, id, headline), '', 2)}\n`);
+      await io.write(`${wrapParagraph(io, l10n.t(done, id, headline), '', 2)}\n`);
     }
     return exitCodes.done;
   },
 };
 
 /** On a terminal, asks about each incident that was named by a very short id. */
-async function isConfirmed(
-  open: readonly Incident[],
-  words: CommandArgs,
-  io: Io,
-): Promise<boolean> {
+async function isConfirmed(open: readonly Incident[], args: CommandArgs, io: Io): Promise<boolean> {
   if (io.ask === undefined) return true;
-  const ends = givenIds(words).filter(({ length }) => length < minIdLength);
+  const ends = givenIds(args).filter(({ length }) => length < minShortIdLength);
   for (const { id, headline } of open.filter((one) => ends.some((end) => one.id.endsWith(end)))) {
-    tell(io, `${id}: ${headline}`);
+    printNote(io, `${id}: ${headline}`);
     const answer = await io.ask(l10n.t('Close this incident? [y/N] '));
     if (!/^y(?:es)?$/i.test(answer?.trim() ?? '')) return false;
   }
@@ -100,13 +106,13 @@ async function isConfirmed(
 const idList = /^(?:(?:[\w.-]+-)?[\da-f]{1,8}(?:,|$))+$/i;
 
 /** Suggests the right command if an id was given as an operand, with placeholders in capitals. */
-function misplacedId({ words, values }: CommandArgs): string | undefined {
-  const incident = words.filter((word) => idList.test(word) && !existsSync(word));
+function suggestIncidentOption({ operands, values }: CommandArgs): string | undefined {
+  const incident = operands.filter((word) => idList.test(word) && !existsSync(word));
   if (values.incident !== undefined || incident.length === 0) return undefined;
-  const logs = words.filter((word) => !incident.includes(word));
+  const logs = operands.filter((word) => !incident.includes(word));
   const { reason = 'REASON', rules = 'cloudhsm-rules.json' } = values;
   const meant: CommandArgs = {
-    words: logs.length > 0 ? logs : ['LOGS'],
+    operands: logs.length > 0 ? logs : ['LOGS'],
     values: { ...values, incident, reason, rules },
   };
   const blanks = [logs.length > 0 ? [] : 'LOGS', values.reason ? [] : 'REASON'].flat();
@@ -117,9 +123,9 @@ function misplacedId({ words, values }: CommandArgs): string | undefined {
   return withSuggestion(l10n.t(sentence, formatList(blanks)), 'review', meant);
 }
 
-function validateReview(words: CommandArgs): string | undefined {
-  const isBlank = (name: string): boolean => stringValues(words, name).join('').trim() === '';
+function validateReview(args: CommandArgs): string | undefined {
+  const isBlank = (name: string): boolean => stringValues(args, name).join('').trim() === '';
   const missing = ['incident', 'reason', 'rules'].filter(isBlank).map((name) => `--${name}`);
   if (missing.length > 0) return l10n.t('specify {0}', formatList(missing));
-  return words.values.rules === '-' ? l10n.t('--rules must be a file') : undefined;
+  return args.values.rules === '-' ? l10n.t('--rules must be a file') : undefined;
 }

@@ -1,16 +1,16 @@
 import { createHash } from 'node:crypto';
 import * as l10n from '@vscode/l10n';
 import { readWhole } from '../../answers/input/wholeFile';
-import { shownName } from '../../answers/note';
+import { formatFileName } from '../../answers/note';
 import { readRules } from '../../cluster/findings/rules/readRules';
 import { defaultRules, type LoadedRules } from '../../cluster/findings/rules/rule';
 import { RulesError } from '../../cluster/findings/rules/ruleReader';
 import { readErrorMessage } from '../../sources/files/readErrors';
-import { textOf } from '../../sources/files/textEncoding';
-import type { Option } from '../command';
-import { type Io, tell } from '../io';
+import { decodeFileText } from '../../sources/files/textEncoding';
+import type { CliOption } from '../command';
+import { type Io, printNote } from '../io';
 
-export const rulesOption: Option = {
+export const rulesOption: CliOption = {
   value: 'FILE',
   about: () => l10n.t('a JSON file with your rules, exceptions and reviews'),
 };
@@ -24,17 +24,17 @@ export async function readRulesFile(
   io: Pick<Io, 'read' | 'complain'>,
 ): Promise<LoadedRules | undefined> {
   if (file === undefined) return defaultRules;
-  const name = shownName(file);
+  const name = formatFileName(file);
   try {
     const bytes = await readWhole(file, io);
     const sha256 = createHash('sha256').update(bytes).digest('hex');
-    return { rules: readRules(textOf(bytes)), rulesFile: { name: file, sha256 } };
+    return { rules: readRules(decodeFileText(bytes)), rulesFile: { name: file, sha256 } };
   } catch (error) {
-    const said =
+    const reason =
       error instanceof RulesError
         ? `${name}:${error.line}:${error.column}: ${error.message}`
         : `${name}: ${readErrorMessage(error, file)}`;
-    tell(io, l10n.t('these rules cannot be used: {0}', said));
+    printNote(io, l10n.t('these rules cannot be used: {0}', reason));
     return undefined;
   }
 }

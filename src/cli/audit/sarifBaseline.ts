@@ -2,30 +2,30 @@
 import * as l10n from '@vscode/l10n';
 import { readWhole } from '../../answers/input/wholeFile';
 import { noteText } from '../../answers/note';
-import type { Reported } from '../../cluster/findings/incidents/reported';
-import { coverNames, levels, type Covers } from '../../cluster/findings/rules/rule';
+import type { BaselineEntry } from '../../cluster/findings/incidents/reported';
+import { coverNames, levels, type ReviewCounts } from '../../cluster/findings/rules/rule';
 import { distinct } from '../../cluster/findings/series';
 import { readErrorMessage } from '../../sources/files/readErrors';
-import { textOf } from '../../sources/files/textEncoding';
-import { type Io, tell } from '../io';
-import { toolName, type WholeResult } from '../sarif/sarifLog';
-import type { Judged } from './judgedEvents';
+import { decodeFileText } from '../../sources/files/textEncoding';
+import { type Io, printNote } from '../io';
+import { toolName, type StoredSarifResult } from '../sarif/sarifLog';
+import type { JudgedEvents } from './judgedEvents';
 
 /** Which logs an audit read. It is stored in the properties of a SARIF run. */
-export interface Audited {
+export interface AuditScope {
   readonly clusters: readonly string[];
   readonly hsms: readonly string[];
   /** The end of its period, Unix µs, inclusive. */
   readonly endUsecs: number;
   /** Undefined up to version 0.2.0, and if `--where` left out findings. */
-  readonly judged?: Judged | undefined;
+  readonly judged?: JudgedEvents | undefined;
 }
 
 /** What an earlier audit reported. The first format stored no `AuditScope`, so that is inferred from its results. */
-export interface Baseline extends Audited {
+export interface Baseline extends AuditScope {
   readonly isOfFirstVersion: boolean;
   /** By fingerprint. */
-  readonly results: ReadonlyMap<string, Reported>;
+  readonly results: ReadonlyMap<string, BaselineEntry>;
   /** The results as they stand in its file. */
   readonly written?: readonly WrittenResult[];
 }
@@ -35,7 +35,7 @@ interface WrittenLocation {
   readonly logicalLocations?: readonly { readonly fullyQualifiedName?: unknown }[];
 }
 
-export interface WrittenResult extends WholeResult {
+export interface WrittenResult extends StoredSarifResult {
   readonly partialFingerprints?: { readonly primaryLocationLineHash: string };
   readonly properties: Readonly<Record<string, unknown>>;
   readonly locations?: readonly WrittenLocation[];
@@ -43,7 +43,7 @@ export interface WrittenResult extends WholeResult {
 
 interface WrittenRun {
   readonly tool: { readonly driver: { readonly name: unknown } };
-  readonly properties?: Partial<Record<keyof Audited, unknown>>;
+  readonly properties?: Partial<Record<keyof AuditScope, unknown>>;
   readonly results: readonly WrittenResult[];
 }
 
@@ -56,8 +56,8 @@ class NoFingerprints extends Error {}
 export async function readBaseline(file: string, io: Io): Promise<Baseline | null> {
   let text: string | undefined;
   try {
-    text = textOf(await readWhole(file, io));
-    return baselineOf(text);
+    text = decodeFileText(await readWhole(file, io));
+    return parseBaseline(text);
   } catch (error) {
     const sentence =
       text === undefined
@@ -67,33 +67,33 @@ export async function readBaseline(file: string, io: Io): Promise<Baseline | nul
               'it is from an older version, which wrote no fingerprints. Write a new baseline with “audit --format sarif”.',
             )
           : l10n.t('it is not a baseline. Use the output of an earlier “audit --format sarif”.');
-    tell(io, noteText({ file, sentence }));
+    printNote(io, noteText({ file, sentence }));
     return null;
   }
 }
 
 /** @throws Error if the text is not the SARIF of an audit */
-export function baselineOf(text: string): Baseline {
+export function parseBaseline(text: string): Baseline {
   const [{ tool, results, properties }] = (JSON.parse(text) as { runs: [WrittenRun] }).runs;
   if (tool.driver.name !== toolName) throw new TypeError('Another tool');
-  const reported = new Map(results.map(reportedOf));
+  const reported = new Map(results.map(parseResult));
   const isOfFirstVersion = typeof properties?.endUsecs !== 'number';
   const audited = isOfFirstVersion
-    ? auditedBy(results, reported)
+    ? inferScope(results, reported)
     : {
         clusters: stringsIn(properties.clusters),
         hsms: stringsIn(properties.hsms),
         endUsecs: Number(properties.endUsecs),
-        judged: properties.judged as Judged | undefined,
+        judged: properties.judged as JudgedEvents | undefined,
       };
   return { ...audited, isOfFirstVersion, results: reported, written: results };
 }
 
-function reportedOf({
+function parseResult({
   ruleId,
   partialFingerprints,
   properties,
-}: WrittenResult): [string, Reported] {
+}: WrittenResult): [string, BaselineEntry] {
   if (partialFingerprints === undefined) throw new NoFingerprints();
   const { lastUsecs, throughUsecs, ongoing } = properties;
   const level = levels.find((one) => one === properties.level);
@@ -112,9 +112,9 @@ function reportedOf({
   ];
 }
 
-function coversIn(value: unknown): Covers | undefined {
+function coversIn(value: unknown): ReviewCounts | undefined {
   if (typeof value !== 'object' || value === null) return undefined;
-  const counts = coverNames.map((name) => [name, (value as Covers)[name]] as const);
+  const counts = coverNames.map((name) => [name, (value as ReviewCounts)[name]] as const);
   return Object.fromEntries(counts.filter(([, count]) => typeof count === 'number'));
 }
 
@@ -123,7 +123,7 @@ function stringsIn(value: unknown): readonly string[] {
 }
 
 /** Infers from a baseline's results which logs it covered. */
-function auditedBy(results: readonly WrittenResult[], reported: Baseline['results']): Audited {
+function inferScope(results: readonly WrittenResult[], reported: Baseline['results']): AuditScope {
   const locations = results.flatMap((result) => result.locations ?? []);
   const uris = stringsIn(locations.map((one) => one.physicalLocation?.artifactLocation?.uri));
   const streams = stringsIn(

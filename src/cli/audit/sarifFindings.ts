@@ -3,16 +3,16 @@ import { byLevel, type Level, type Rule } from '../../cluster/findings/rules/rul
 import { guidanceOf, ruleText } from '../../cluster/findings/rules/ruleWords';
 import type { Verdict } from '../../cluster/findings/verdict';
 import type { DescribedFinding } from '../../cluster/findings/words/describedFinding';
-import type { Place } from '../../cluster/record/recordLog';
-import { groupedBy } from '../../log/maps';
+import type { EventRef } from '../../cluster/record/recordLog';
+import { groupBy } from '../../log/maps';
 import { formatInteger } from '../../log/text/quantities';
 import type { SarifLevel, SarifResult, SarifRule, SarifRun } from '../sarif/sarifLog';
 import { type Alert, reportedProperties } from './alerts';
 
 /** A SARIF result whose events are not yet located in their files. */
 export interface SarifFinding extends Omit<SarifResult, 'origin' | 'sequence' | 'related'> {
-  readonly event: Place | undefined;
-  readonly related: readonly Place[];
+  readonly event: EventRef | undefined;
+  readonly related: readonly EventRef[];
 }
 
 export interface SarifFindings extends Omit<SarifRun, 'results' | 'files'> {
@@ -42,7 +42,7 @@ const maxRoutine = 50;
  * Converts a verdict to SARIF results in rank order, each with its incident. Code scanning ignores `suppressions`, so
  * excepted and reviewed findings become notices instead.
  */
-export function sarifFindings(verdict: Verdict, alerts: readonly Alert[]): SarifFindings {
+export function buildSarifFindings(verdict: Verdict, alerts: readonly Alert[]): SarifFindings {
   const { rules, notTested, notes, incidents } = verdict;
   const headlines = new Map(incidents.map(({ id, headline }) => [id, headline]));
   const messageOf = ({ sentence, why, incident }: DescribedFinding): string => {
@@ -56,10 +56,7 @@ export function sarifFindings(verdict: Verdict, alerts: readonly Alert[]): Sarif
     ...notes,
     ...routineNotice(verdict),
   ];
-  const byRule = groupedBy(
-    alerts.map(({ finding }) => finding).sort(byLevel),
-    ({ rule }) => rule.id,
-  );
+  const byRule = groupBy(alerts.map(({ finding }) => finding).sort(byLevel), ({ rule }) => rule.id);
   return {
     rules: rules.rules.map((rule) => sarifRule(rule, byRule.get(rule.id)?.[0]?.level)),
     results: alerts.map((alert) => {
@@ -113,7 +110,7 @@ function closedNotices({ incidents, findings }: Verdict): readonly string[] {
       ? []
       : l10n.t('Reviewed: incident {0}. {1}. Reason: {2}', id, headline, ruleText(review.reason)),
   );
-  const excepted = [...groupedBy(findings, ({ exception }) => exception)].flatMap(
+  const excepted = [...groupBy(findings, ({ exception }) => exception)].flatMap(
     ([exception, { length }]) =>
       exception === undefined
         ? []

@@ -2,29 +2,35 @@ import * as l10n from '@vscode/l10n';
 import type { CheckOptions } from '../../cluster/check/findings';
 import { formatInteger } from '../../log/text/quantities';
 import { systemClock } from '../../sources/clock';
-import { stringValue, type Command, type CommandArgs, exitCodes } from '../command';
+import { stringValue, type CliCommand, type CommandArgs, exitCodes } from '../command';
 import { InputProblems } from '../inputProblems';
 import { formatOption } from '../inputOptions';
-import { tell, writeAll, type Io } from '../io';
-import { formatEventProgress, Progress, readingProgress, watched, watching } from '../progress';
-import { whereOption, checkedSearch } from '../where/whereOption';
-import { reportJson, reportSarif, reportText } from './reports';
-import { checkOf } from '../../answers/questions/check';
-import { shapesOf } from '../../answers/questions/shapes';
-import { version } from '../version';
-import { namesAhead } from '../listings';
+import { printNote, writeAll, type Io } from '../io';
 import {
-  clusterLogs,
+  formatEventProgress,
+  Progress,
+  trackReading,
+  runWithStatus,
+  statusRunner,
+} from '../progress';
+import { whereOption, resolveSearch } from '../where/whereOption';
+import { renderCheckJson, renderCheckSarif, renderCheckText } from './reports';
+import { checkFiles } from '../../answers/questions/check';
+import { describeShapes } from '../../answers/questions/shapes';
+import { version } from '../version';
+import { preloadNames } from '../listings';
+import {
+  openOperands,
   clusterOperands,
   clusterOptions,
   readCluster,
   validateReading,
 } from '../record/readCluster';
-import { periodOptions, toldPeriod } from '../where/periodOptions';
+import { periodOptions, resolveAndPrintPeriod } from '../where/periodOptions';
 import { withLogEnd } from '../../log/search/nothingFound';
 import type { LogTimes } from '../../log/time/timeInput';
 
-export const check: Command = {
+export const checkCommand: CliCommand = {
   name: 'check',
   operands: clusterOperands,
   options: {
@@ -52,70 +58,72 @@ export const check: Command = {
     l10n.t('a file could not be read completely, or the arguments are invalid'),
   ],
   isGate: () => true,
-  validate(words) {
+  validate(args) {
     const other = ['format', 'where', 'since', 'until'].find(
-      (name) => words.values[name] !== undefined,
+      (name) => args.values[name] !== undefined,
     );
-    return words.values.shapes === true && other !== undefined
+    return args.values.shapes === true && other !== undefined
       ? l10n.t('--shapes describes whole logs as text, so it does not go with --{0}.', other)
-      : validateReading(words);
+      : validateReading(args);
   },
-  async run(words, io) {
-    if (words.values.shapes === true) return printShapes(words, io);
+  async run(args, io) {
+    if (args.values.shapes === true) return printShapes(args, io);
     const options: CheckOptions = {
-      partial: words.values.partial === true,
-      filtered: words.values.filtered === true,
+      partial: args.values.partial === true,
+      filtered: args.values.filtered === true,
     };
-    const complaints = new InputProblems(io);
-    const stream = stringValue(words, 'stream');
-    const given = await clusterLogs(words, io, complaints);
-    const { files: logs, names } = await namesAhead(given, words, io, complaints);
+    const problems = new InputProblems(io);
+    const stream = stringValue(args, 'stream');
+    const given = await openOperands(args, io, problems);
+    const { files: logs, names } = await preloadNames(given, args, io, problems);
     const checking = new Progress(io, systemClock, formatEventProgress);
-    const { where, since, until } = words.values;
+    const { where, since, until } = args.values;
     let none = l10n.t(
       where === undefined ? 'there are no events in this period.' : 'No event matches.',
     );
     const select = (times: LogTimes) => {
-      const { search, given: period, time } = toldPeriod(words, io, times);
+      const { search, given: period, time } = resolveAndPrintPeriod(args, io, times);
       none = withLogEnd(none, time, times.last);
-      return { search: checkedSearch(search, names, io), period };
+      return { search: resolveSearch(search, names, io), period };
     };
-    const checked = await checkOf(logs, complaints, {
+    const checked = await checkFiles(logs, problems, {
       ...options,
       stream,
       ...((where ?? since ?? until) !== undefined && { select }),
-      onBatch: await readingProgress(io, logs),
-      onChecked: (done, all) => checking.reached(done, done / all),
-      run: watching(io),
+      onBatch: await trackReading(io, logs),
+      onChecked: (done, all) => checking.update(done, done / all),
+      run: statusRunner(io),
     });
     const { findings, events, matches } = checked;
     if (matches === 0 && events > 0) {
-      tell(io, none);
-      if (where === undefined) complaints.raise(exitCodes.found);
+      printNote(io, none);
+      if (where === undefined) problems.raise(exitCodes.found);
     }
-    const files = complaints.fileResults;
-    const format = stringValue(words, 'format');
-    const report = format === 'json' ? reportJson : reportText;
+    const files = problems.fileResults;
+    const format = stringValue(args, 'format');
+    const report = format === 'json' ? renderCheckJson : renderCheckText;
     const parts =
-      format === 'sarif' ? reportSarif(findings, files, io) : report(checked, files, io);
+      format === 'sarif' ? renderCheckSarif(findings, files, io) : report(checked, files, io);
     await writeAll(io, withProgress(parts, findings.length, io));
     // Stray text may be an event damaged beyond recognition.
     const hasOther = files.some(({ places }) => places > 0);
     if (hasOther || findings.some(({ finding }) => finding.severity !== 'information')) {
-      complaints.raise(exitCodes.found);
+      problems.raise(exitCodes.found);
     }
-    complaints.end(false);
-    return complaints.exitCode;
+    problems.end(false);
+    return problems.exitCode;
   },
 };
 
-async function printShapes(words: CommandArgs, io: Io): Promise<number> {
-  const complaints = new InputProblems(io);
-  const cluster = await readCluster(words, io, complaints);
+async function printShapes(args: CommandArgs, io: Io): Promise<number> {
+  const problems = new InputProblems(io);
+  const cluster = await readCluster(args, io, problems);
   if (cluster === undefined) return exitCodes.failed;
-  await io.write(watched(shapesOf(cluster.set, version), l10n.t('Describing the events'), io));
-  complaints.end(false);
-  return complaints.exitCode;
+  await io.write(
+    runWithStatus(describeShapes(cluster.set, version), l10n.t('Describing the events'), io),
+  );
+  problems.end(false);
+  return problems.exitCode;
 }
 
 /** @param parts about one for each finding */
@@ -129,7 +137,7 @@ async function* withProgress(
   );
   let done = 0;
   for await (const part of parts) {
-    progress.reached(done, done++ / findings);
+    progress.update(done, done++ / findings);
     yield part;
   }
 }

@@ -3,52 +3,55 @@ import { checkByCode, checks, checkTitle, type Severity } from '../../cluster/ch
 import { type EventOrigin, sourceObject } from '../../log/export/exportedEvent';
 import { jsonString } from '../../log/export/jsonText';
 import { formatHex } from '../../log/text/exactNumber';
-import { countedOrNone } from '../../log/text/quantities';
+import { pluraliseOrNone } from '../../log/text/quantities';
 import { printable } from '../../log/text/printable';
 import { styled } from '../colours';
 import type { FileResult } from '../../answers/input/fileTally';
-import { shownName } from '../../answers/note';
+import { formatFileName } from '../../answers/note';
 import type { Io } from '../io';
-import { wrapped } from '../terminalText';
-import { fingerprinter, sarifParts, type SarifLevel } from '../sarif/sarifLog';
-import type { PlacedFinding } from '../../answers/questions/checkedStream';
-import type { Checked } from '../../answers/questions/check';
+import { wrapParagraph } from '../terminalText';
+import { fingerprinter, renderSarif, type SarifLevel } from '../sarif/sarifLog';
+import type { LocatedCheckFinding } from '../../answers/questions/checkedStream';
+import type { CheckAnswer } from '../../answers/questions/check';
 
-export function* reportText(
-  checked: Checked,
+export function* renderCheckText(
+  checked: CheckAnswer,
   files: readonly FileResult[],
   io: Pick<Io, 'hasColours' | 'width'>,
 ): Iterable<string> {
-  const words: Readonly<Record<Severity, string>> = {
+  const labels: Readonly<Record<Severity, string>> = {
     error: styled(io, 'red', l10n.t('error')),
     warning: styled(io, 'magenta', l10n.t('warning')),
     information: l10n.t('note'),
   };
   for (const { finding, origin, sequence } of checked.findings) {
     const number = sequence === undefined ? '' : ` (${formatHex(sequence)})`;
-    const severity = words[finding.severity];
+    const severity = labels[finding.severity];
     const check = checkByCode(finding.code);
     const title = check === undefined ? finding.code : checkTitle(check);
-    const head = wrapped(
+    const head = wrapParagraph(
       io,
-      `${place(origin)}${number}: ${severity}: ${title} [${finding.code}]`,
+      `${formatLocation(origin)}${number}: ${severity}: ${title} [${finding.code}]`,
       '',
       2,
     );
-    yield `${head}\n${wrapped(io, finding.sentence, '    ')}\n`;
+    yield `${head}\n${wrapParagraph(io, finding.sentence, '    ')}\n`;
   }
   yield verdictText(checked, files);
 }
 
 /** `a.log:31`, which editors and terminals turn into a link. */
-function place({ source, stream }: EventOrigin): string {
+function formatLocation({ source, stream }: EventOrigin): string {
   if (source === undefined) return printable(stream ?? '');
   const at =
     source.line === undefined ? l10n.t('record {0}', source.record ?? 0) : String(source.line);
-  return `${shownName(source.file)}:${at}`;
+  return `${formatFileName(source.file)}:${at}`;
 }
 
-function verdictText({ findings, events, matches }: Checked, files: readonly FileResult[]): string {
+function verdictText(
+  { findings, events, matches }: CheckAnswer,
+  files: readonly FileResult[],
+): string {
   const count = (severity: Severity): number =>
     findings.filter(({ finding }) => finding.severity === severity).length;
   const places = files.reduce((sum, file) => sum + file.places, 0);
@@ -58,18 +61,18 @@ function verdictText({ findings, events, matches }: Checked, files: readonly Fil
       matches === undefined
         ? 'Checked {0}: {1}, {2}, {3}.'
         : 'Checked {0}. In the selection: {1}, {2}, {3}.',
-      countedOrNone(events, 'no events', '1 event', '{0} events'),
-      countedOrNone(count('error'), 'no errors', '1 error', '{0} errors'),
-      countedOrNone(count('warning'), 'no warnings', '1 warning', '{0} warnings'),
-      countedOrNone(count('information'), 'no notes', '1 note', '{0} notes'),
+      pluraliseOrNone(events, 'no events', '1 event', '{0} events'),
+      pluraliseOrNone(count('error'), 'no errors', '1 error', '{0} errors'),
+      pluraliseOrNone(count('warning'), 'no warnings', '1 warning', '{0} warnings'),
+      pluraliseOrNone(count('information'), 'no notes', '1 note', '{0} notes'),
     ),
-    countedOrNone(
+    pluraliseOrNone(
       places,
       '',
       'Text in 1 place is not an event.',
       'Text in {0} places is not an event.',
     ),
-    countedOrNone(
+    pluraliseOrNone(
       unread,
       '',
       '1 file could not be read completely.',
@@ -82,8 +85,8 @@ function verdictText({ findings, events, matches }: Checked, files: readonly Fil
 }
 
 /** Streams the findings as one JSON object. */
-export function* reportJson(
-  { findings, events }: Checked,
+export function* renderCheckJson(
+  { findings, events }: CheckAnswer,
   files: readonly FileResult[],
 ): Iterable<string> {
   const accounts = files.map(({ file, events, places, skipped, unread }) => ({
@@ -118,8 +121,8 @@ const levels: Readonly<Record<Severity, SarifLevel>> = {
   information: 'note',
 };
 
-export function reportSarif(
-  findings: readonly PlacedFinding[],
+export function renderCheckSarif(
+  findings: readonly LocatedCheckFinding[],
   files: readonly FileResult[],
   io: Pick<Io, 'read' | 'identify'>,
 ): AsyncIterable<string> {
@@ -144,5 +147,5 @@ export function reportSarif(
     sequence,
     related: related === undefined ? [] : [related],
   }));
-  return sarifParts({ rules, results, files }, io);
+  return renderSarif({ rules, results, files }, io);
 }

@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import { getOrAdd } from '../../log/maps';
-import { clockSentence, refusedRows } from '../../cluster/clientLinks/auditLinks';
+import { describeClockOffset, findRefusedLoginRows } from '../../cluster/clientLinks/auditLinks';
 import { ClientMentions } from '../../log/client/links/clientMentions';
-import { clockOffset } from '../../cluster/clientLinks/clockOffset';
+import { estimateClockOffset } from '../../cluster/clientLinks/clockOffset';
 import type { InputProblems } from '../inputProblems';
 import type { Batch } from '../../answers/input/eventBatch';
 
@@ -15,24 +15,24 @@ export class ClientClocks {
   add(file: string, batch: Batch): void {
     if (batch.client === undefined) {
       const { table } = batch.log;
-      for (const row of refusedRows(table)) this.refused.push(table.time(row) / 1000);
+      for (const row of findRefusedLoginRows(table)) this.refused.push(table.time(row) / 1000);
       return;
     }
     const mentions = getOrAdd(this.clients, file, () => new ClientMentions(false));
     mentions.addPiece(batch.piece);
   }
 
-  warn(complaints: Pick<InputProblems, 'say'>): void {
+  warn(problems: Pick<InputProblems, 'say'>): void {
     for (const [file, { failedLogins }] of this.clients) {
       const failed = failedLogins.map(({ time }) => time);
-      const offset = clockOffset(
+      const offset = estimateClockOffset(
         failed,
         this.refused.sort((one, other) => one - other),
       );
       if (offset === undefined) continue;
-      complaints.say(
+      problems.say(
         file,
-        `${clockSentence(offset)} ${l10n.t('Its lines are merged by the times that they print.')}`,
+        `${describeClockOffset(offset)} ${l10n.t('Its lines are merged by the times that they print.')}`,
       );
     }
   }

@@ -1,21 +1,21 @@
 import * as l10n from '@vscode/l10n';
 import { getOrAdd } from '../../log/maps';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
-import { columns } from '../../cluster/report/columns';
+import { pickColumns } from '../../cluster/report/columns';
 import { cellText, type RecordRow, type RecordTable } from '../../cluster/report/recordTable';
 import { printable } from '../../log/text/printable';
-import { countedOrNone, formatInteger } from '../../log/text/quantities';
+import { pluraliseOrNone, formatInteger } from '../../log/text/quantities';
 import { AuditLinks } from '../../cluster/clientLinks/auditLinks';
 import { ClientMentions } from '../../log/client/links/clientMentions';
 import type { ListedHsm } from '../../log/client/links/hsmAddress';
 import { ClientFailures, type ClientFailure } from '../../log/client/clientFailures';
 import {
   failureFact,
-  failureTitle,
+  formatFailureTitle,
   otherErrorsSentence,
   relatedFacts,
 } from '../../log/client/describeClientFailure';
-import { remedyOf, unexplained } from '../../log/client/lines/describeClientLine';
+import { remedyOf, describeUnexplained } from '../../log/client/lines/describeClientLine';
 import { adviceFacts } from '../../log/reference/description';
 import { HumanError } from '../../sources/humanError';
 import { styled } from '../colours';
@@ -23,7 +23,7 @@ import type { InputProblems } from '../inputProblems';
 import type { LogFile } from '../../answers/input/logFile';
 import type { Io } from '../io';
 import { formatMoment, formatSecond } from '../record/moments';
-import { wrapped } from '../terminalText';
+import { wrapParagraph } from '../terminalText';
 import type { ClientBatch } from '../../answers/input/clientBatch';
 
 class ClientLog {
@@ -49,7 +49,7 @@ export class ClientReport {
   }
 
   /** Whether all client logs are among these files, and none has a failure. */
-  isSilentBut(files: readonly string[]): boolean {
+  hasOnlyCleanFiles(files: readonly string[]): boolean {
     return [...this.files].every(
       ([file, { failures }]) => files.includes(file) && failures.all.length === 0,
     );
@@ -73,28 +73,28 @@ export class ClientReport {
   }
 
   /** Looks up what the client logs mention, once all files are read. */
-  async link(record: ClusterRecord, complaints: Pick<InputProblems, 'say'>): Promise<void> {
+  async link(record: ClusterRecord, problems: Pick<InputProblems, 'say'>): Promise<void> {
     if (this.isEmpty) return;
-    const links = new AuditLinks(record, await this.listedHsms(complaints));
+    const links = new AuditLinks(record, await this.listedHsms(problems));
     this.links = {
       name: 'clientLinks',
       title: l10n.t('The client and the audit log'),
       columns: {
-        ...columns('kind'),
+        ...pickColumns('kind'),
         subject: { title: l10n.t('Subject') },
         what: { title: l10n.t('What') },
-        ...columns('file', 'line'),
+        ...pickColumns('file', 'line'),
       },
       rows: [...this.files].flatMap(([file, { mentions }]) =>
         links
-          .of(mentions)
+          .findLinks(mentions)
           .map(({ sentence, ...link }) => ({ ...link, line: link.line + 1, what: sentence, file })),
       ),
     };
   }
 
   private async listedHsms(
-    complaints: Pick<InputProblems, 'say'>,
+    problems: Pick<InputProblems, 'say'>,
   ): Promise<readonly ListedHsm[] | undefined> {
     const hasAddress = [...this.files.values()].some(({ mentions }) => mentions.addresses.size > 0);
     if (this.group === undefined || !hasAddress) return undefined;
@@ -102,10 +102,7 @@ export class ClientReport {
       return await this.group.hsms?.();
     } catch (error) {
       if (!(error instanceof HumanError)) throw error;
-      complaints.say(
-        this.group.name,
-        l10n.t('addresses are not linked to HSMs. {0}', error.message),
-      );
+      problems.say(this.group.name, l10n.t('addresses are not linked to HSMs. {0}', error.message));
       return undefined;
     }
   }
@@ -121,8 +118,8 @@ export class ClientReport {
   /** Messages and remedies are too long for columns, so each row is a paragraph. */
   text(io: Pick<Io, 'hasColours' | 'width'>, isLocal: boolean): string {
     const others = [...this.files.values()].reduce((sum, log) => sum + log.failures.otherErrors, 0);
-    const note = others === 0 ? '' : `${wrapped(io, otherErrorsSentence(others), '  ')}\n`;
-    const none = countedOrNone(
+    const note = others === 0 ? '' : `${wrapParagraph(io, otherErrorsSentence(others), '  ')}\n`;
+    const none = pluraliseOrNone(
       this.lines,
       'No line of the client is selected.',
       'No failure was found in 1 line of the client.',
@@ -148,7 +145,7 @@ export class ClientReport {
         const usecs = (ms: number | undefined) => (ms === undefined ? null : ms * 1000);
         const fact = failureFact(failure);
         return {
-          what: failureTitle(failure, (ms) => formatMoment(ms * 1000, isLocal)),
+          what: formatFailureTitle(failure, (ms) => formatMoment(ms * 1000, isLocal)),
           count,
           first: usecs(first.line.time),
           last: usecs(last.time),
@@ -171,11 +168,11 @@ export class ClientReport {
         count: { title: l10n.t('Times') },
         first: { title: l10n.t('First'), form: 'time' },
         last: { title: l10n.t('Last'), form: 'time' },
-        ...columns('hsm'),
+        ...pickColumns('hsm'),
         key: { title: l10n.t('Key') },
         what: { title: l10n.t('What') },
         remedy: { title: l10n.t('What to do') },
-        ...columns('file', 'line'),
+        ...pickColumns('file', 'line'),
       },
       rows,
     };
@@ -187,7 +184,7 @@ function adviceLines(failure: ClientFailure): readonly string[] {
   const fact = failureFact(failure);
   const { sentences, facts } = fact
     ? { sentences: [l10n.t(fact.meaning)], facts: adviceFacts(fact) }
-    : unexplained(failure.first.line, failure.related);
+    : describeUnexplained(failure.first.line, failure.related);
   return [...sentences, ...[...relatedFacts(failure), ...facts].map((pair) => pair.join(': '))];
 }
 
@@ -205,6 +202,6 @@ function paragraph(row: RecordRow, io: Pick<Io, 'width'>, isLocal: boolean): str
   const lines = [text('what'), where.filter(Boolean).join(', '), ...advice];
   return lines
     .filter(Boolean)
-    .map((line = '', at) => `${wrapped(io, line, at === 0 ? '  ' : '    ', 6)}\n`)
+    .map((line = '', at) => `${wrapParagraph(io, line, at === 0 ? '  ' : '    ', 6)}\n`)
     .join('');
 }

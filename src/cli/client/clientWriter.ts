@@ -1,12 +1,12 @@
 import { getOrAdd } from '../../log/maps';
 import type { EventWriter } from '../../log/print/eventWriter';
 import { ClientMemory } from '../../log/client/indexing/clientMemory';
-import { maxPatternLength, type LinePattern } from '../../log/client/indexing/linePattern';
-import { lineTemplate, maxPrintedLength } from '../../log/client/indexing/lineTemplate';
+import { maxPatternBytes, type LinePattern } from '../../log/client/indexing/linePattern';
+import { learnLineTemplate, maxPrintedLength } from '../../log/client/indexing/lineTemplate';
 import type { ClientPiece } from '../../log/client/indexing/clientPiece';
 import { withRemedy } from '../../log/client/lines/clientLine';
 import { NearbyRemedies } from '../../log/client/nearbyRemedies';
-import type { Format } from '../decode/format';
+import type { OutputFormat } from '../decode/format';
 import type { ClientBatch } from '../../answers/input/clientBatch';
 
 /** Special template addresses: no template is possible, or none has been learned yet. */
@@ -49,12 +49,12 @@ export class ClientWriter {
   /** The start of the minute in the memory's clock, in Unix ms. */
   private minute = NaN;
   /** The UTC offset of the templates, in minutes. */
-  private ahead = 0;
+  private offsetMinutes = 0;
   /** Bytes used in the output buffer. */
   private at = 0;
 
   constructor(
-    private readonly format: Pick<Format, 'client' | 'isLocal' | 'showsRemedies'>,
+    private readonly format: Pick<OutputFormat, 'client' | 'isLocal' | 'showsRemedies'>,
     private readonly writer: Pick<EventWriter, 'add' | 'addBytes' | 'isFull'>,
   ) {}
 
@@ -95,7 +95,7 @@ export class ClientWriter {
       const kind = kinds[row] ?? 0;
       const time = times[row] ?? NaN;
       const hasTime = !Number.isNaN(time);
-      const isShown =
+      const canPrintTime =
         !hasTime || (time >= this.minute && time < this.minute + 60_000) || this.setClock(time);
       const slot = 2 * kind + Number(hasTime);
       const pattern = patterns[kind];
@@ -106,7 +106,7 @@ export class ClientWriter {
         remedy === undefined || pattern === undefined
           ? (templates[slot] ?? none)
           : this.templateOf(pattern, hasTime, batch, remedy);
-      if (template < 0 || !isShown) {
+      if (template < 0 || !canPrintTime) {
         const { line, source } = batch.client(next);
         this.add(this.format.client({ line: withRemedy(line, remedy), source }));
         continue;
@@ -142,7 +142,7 @@ export class ClientWriter {
     if (known !== undefined && first >= known.from && first < known.to) return known;
     const wanted = (columns.starts[batch.rowInPiece(to - 1)] ?? 0) + 1 - first;
     const length = Math.min(Math.max(wanted, windowBytes.least), windowBytes.most);
-    const room = length + maxPatternLength;
+    const room = length + maxPatternBytes;
     if (this.sourceEnd + room > this.memory.source.length) {
       this.loaded.clear();
       this.sourceEnd = 0;
@@ -177,14 +177,14 @@ export class ClientWriter {
     batch: ClientBatch,
     remedy?: string,
   ): number {
-    const zoneMs = hasTime ? this.ahead * 60_000 : undefined;
-    const parts = lineTemplate(pattern, zoneMs, (line, lineNumber, offset) =>
+    const zoneMs = hasTime ? this.offsetMinutes * 60_000 : undefined;
+    const parts = learnLineTemplate(pattern, zoneMs, (line, lineNumber, offset) =>
       this.format.client(
         {
           line: withRemedy(line, remedy),
           source: batch.source(lineNumber, offset, pattern.bytes.length),
         },
-        this.ahead,
+        this.offsetMinutes,
       ),
     );
     const address = parts === undefined ? none : this.memory.store(parts);
@@ -205,8 +205,8 @@ export class ClientWriter {
   private setClock(ms: number): boolean {
     if (ms < century.from || ms >= century.to) return false;
     const ahead = this.format.isLocal === true ? -new Date(ms).getTimezoneOffset() : 0;
-    if (ahead !== this.ahead) this.forgetTemplates();
-    this.ahead = ahead;
+    if (ahead !== this.offsetMinutes) this.forgetTemplates();
+    this.offsetMinutes = ahead;
     this.minute = ms - (ms % 60_000);
     encoder.encodeInto(new Date(ms + ahead * 60_000).toISOString(), this.memory.clock);
     return true;

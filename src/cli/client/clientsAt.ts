@@ -7,7 +7,7 @@ import type { Batch } from '../../answers/input/eventBatch';
 import type { LogFile } from '../../answers/input/logFile';
 import { BatchTimes } from '../../answers/input/batchTimes';
 import { ClientReport } from './clientReport';
-import { periodIn } from '../where/periodOptions';
+import { resolvePeriod } from '../where/periodOptions';
 import { dependsOnLog } from '../where/period';
 import type { Io } from '../io';
 
@@ -17,21 +17,21 @@ type Selection = Pick<Search, 'terms' | 'time'>;
  * The client lines to report: those of the period, up to `--at`, that match `--where`. A time such as
  * 03:12 is relative to the logs, so it needs a second pass once their time span is known.
  */
-export class ClientsAt {
+export class ClientLineCollector {
   /** Undefined if it depends on the times of the logs, or on their labels. */
   private readonly known: Selection | undefined;
   /** The files to read again, how many lines they had, and the batches of a pipe. */
-  private readonly later = new Map<LogFile, { lines: number; readonly kept: Batch[] }>();
+  private readonly deferred = new Map<LogFile, { lines: number; readonly kept: Batch[] }>();
   private readonly report: ClientReport;
   private readonly span = new BatchTimes();
 
   constructor(
-    private readonly words: CommandArgs,
+    private readonly args: CommandArgs,
     private readonly io: Pick<Io, 'identify' | 'now'>,
     private readonly isState = true,
   ) {
     this.report = new ClientReport(isState);
-    const fixed = dependsOnLog(words, isState) ? undefined : this.selection(undefined);
+    const fixed = dependsOnLog(args, isState) ? undefined : this.selection(undefined);
     this.known = fixed && !needsLabels(fixed) ? fixed : undefined;
   }
 
@@ -45,7 +45,7 @@ export class ClientsAt {
       this.count(batch, this.known);
       return;
     }
-    const read = getOrAdd(this.later, file, () => ({ lines: 0, kept: [] }));
+    const read = getOrAdd(this.deferred, file, () => ({ lines: 0, kept: [] }));
     read.lines += batch.length;
     if (file.isOnce) read.kept.push(batch);
     this.span.add(batch);
@@ -58,11 +58,11 @@ export class ClientsAt {
   /** @param search `--where`, with its labels looked up */
   async end(
     log: LogTimes | undefined,
-    complaints: Pick<InputProblems, 'failed'>,
+    problems: Pick<InputProblems, 'failed'>,
     search?: Search,
   ): Promise<ClientReport> {
     const selection = { time: this.selection(log).time, terms: search?.terms ?? [] };
-    for (const [file, read] of this.later) {
+    for (const [file, read] of this.deferred) {
       try {
         for await (const batch of file.isOnce ? read.kept : file.batches()) {
           this.count(batch, selection);
@@ -70,7 +70,7 @@ export class ClientsAt {
         }
       } catch (error) {
         // An error after the last line was reported the first time.
-        if (read.lines > 0) complaints.failed(file.name, error);
+        if (read.lines > 0) problems.failed(file.name, error);
       }
     }
     return this.report;
@@ -81,7 +81,7 @@ export class ClientsAt {
   }
 
   private selection(log: LogTimes | undefined): Selection {
-    const { search, time, at = Infinity } = periodIn(this.words, this.io, log, this.isState);
+    const { search, time, at = Infinity } = resolvePeriod(this.args, this.io, log, this.isState);
     return { terms: search?.terms ?? [], time: { ...time, to: Math.min(time.to, at + 1) } };
   }
 }

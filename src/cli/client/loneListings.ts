@@ -1,23 +1,26 @@
 import * as l10n from '@vscode/l10n';
-import { columns } from '../../cluster/report/columns';
+import { pickColumns } from '../../cluster/report/columns';
 import {
   type InventoryColumn,
   keyColumns,
   userColumns,
 } from '../../cluster/names/inventoryColumns';
-import { forReading } from '../../cluster/names/namedTables';
+import { formatForReading } from '../../cluster/names/namedTables';
 import type { RecordRow, RecordTable } from '../../cluster/report/recordTable';
 import type { NamedListing } from '../../log/listings/listing';
 import { roleOfCliName } from '../../log/reference/userTypes';
 import type { InputProblems } from '../inputProblems';
-import { type Io, tell } from '../io';
-import { tableTexts } from '../record/moments';
+import { type Io, printNote } from '../io';
+import { renderRecordTables } from '../record/moments';
 import type { ClientReport } from './clientReport';
 
 /** Warns that JSON and CSV omit listings that come without an audit log. */
 export function noteLoneListings({ loneListings }: InputProblems, io: Io): void {
   if (loneListings.length > 0)
-    tell(io, l10n.t('without an audit log, only --format text shows the listed users and keys.'));
+    printNote(
+      io,
+      l10n.t('without an audit log, only --format text shows the listed users and keys.'),
+    );
 }
 
 /** For people: the users and keys of listings that have no audit log, then the failures of clients. */
@@ -45,12 +48,17 @@ export function loneListingsText(
     const listed = Object.entries<InventoryColumn<never>>(
       name === 'users' ? userColumns() : keyColumns(),
     ).filter(([key, { version }]) => version === 2 || ['name', 'role', 'handle'].includes(key));
-    return { name, title, rows, columns: { ...Object.fromEntries(listed), ...columns('file') } };
+    return {
+      name,
+      title,
+      rows,
+      columns: { ...Object.fromEntries(listed), ...pickColumns('file') },
+    };
   };
   const tables = [table('users', l10n.t('Users'), users), table('keys', l10n.t('Keys'), keys)];
-  const isSilent = client.isSilentBut(listings.map(({ file }) => file));
+  const isSilent = client.hasOnlyCleanFiles(listings.map(({ file }) => file));
   return [
-    ...tableTexts(tables.map(forReading), io, isLocal),
+    ...renderRecordTables(tables.map(formatForReading), io, isLocal),
     ...(isSilent ? [] : [client.text(io, isLocal)]),
   ].join('\n');
 }

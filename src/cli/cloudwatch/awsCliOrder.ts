@@ -6,7 +6,7 @@ import {
   environmentRegion,
   hasKeys,
   nonEmpty,
-  profileInUse,
+  findProfileInUse,
   usesEnvironmentKeys,
 } from '../../sources/cloudwatch/profiles';
 import type { AwsConnection } from '../../sources/connections/connection';
@@ -20,7 +20,7 @@ export async function compareWithAwsCli(connection: AwsConnection, isRegionGiven
   // Whether an exported session is used shows only when signing in.
   if (hasExportedSession(connection) || (await usesEnvironmentKeys(connection.profile)))
     return undefined;
-  const { name, found } = await profileInUse(connection.profile);
+  const { name, found } = await findProfileInUse(connection.profile);
   const theirs = awsCliChoice(connection, isRegionGiven) ?? skippedWebIdentity(connection, found);
   return theirs && describeDifference(name, connection.region, theirs);
 }

@@ -1,13 +1,13 @@
 import * as l10n from '@vscode/l10n';
-import { amount } from '../../cluster/findings/rules/values';
+import { parseAmount } from '../../cluster/findings/rules/values';
 import { printable, quoted } from '../../log/text/printable';
-import { clientSettings } from '../../sources/cloudwatch/calls/clientSettings';
+import { buildClientSettings } from '../../sources/cloudwatch/calls/clientSettings';
 import { CloudWatchSource } from '../../sources/cloudwatch/cloudWatchSource';
 import type { ProcessInput } from '../../sources/cloudwatch/credentials/credentialProcess';
 import { SignInNeeded } from '../../sources/cloudwatch/credentials/environmentFallback';
-import { noSuchProfile } from '../../sources/cloudwatch/errors/credentialsAdvice';
-import { loadSignIn, mfaCode, MfaSessions } from '../../sources/cloudwatch/mfaSessions';
-import { defaultRegion, profileInUse } from '../../sources/cloudwatch/profiles';
+import { explainMissingProfile } from '../../sources/cloudwatch/errors/credentialsAdvice';
+import { loadSignIn, parseMfaCode, MfaSessions } from '../../sources/cloudwatch/mfaSessions';
+import { findDefaultRegion, findProfileInUse } from '../../sources/cloudwatch/profiles';
 import {
   environmentProxy,
   hasProxy,
@@ -16,16 +16,16 @@ import {
 import { isEndpoint, isRegion } from '../../sources/connections/connectionCheck';
 import type { AwsConnection } from '../../sources/connections/connection';
 import { HumanError } from '../../sources/humanError';
-import { type LogSource, allStreams } from '../../sources/logSource';
+import { type LogSource, listAllStreams } from '../../sources/logSource';
 import type { Cluster, StreamName } from '../../sources/logGroup';
-import { type CommandArgs, type Option, stringValue, stringValues } from '../command';
-import { tell, type Io } from '../io';
+import { type CommandArgs, type CliOption, stringValue, stringValues } from '../command';
+import { printNote, type Io } from '../io';
 import { explainMissingChunk } from '../missingChunk';
 import { compareWithAwsCli, describeIgnoredKeys } from './awsCliOrder';
 import { arnsAmong } from './groupOperands';
 import { getOrAdd } from '../../log/maps';
 
-export const connectionOptions: Readonly<Record<string, Option>> = {
+export const connectionOptions: Readonly<Record<string, CliOption>> = {
   profile: {
     value: 'NAME',
     about: () =>
@@ -60,38 +60,39 @@ export const connectionOptions: Readonly<Record<string, Option>> = {
   },
 };
 
-export const cacheOption: Option = {
+export const cacheOption: CliOption = {
   value: 'DIR',
   about: () => l10n.t('keep the events of a log group in this folder, and fetch only new ones'),
 };
 
-export const refetchOption: Option = {
+export const refetchOption: CliOption = {
   value: 'DURATION',
   about: () => l10n.t('how far back to fetch cached events again (default: 14d)'),
-  validate: (text) => (amount(text) >= 0 ? undefined : l10n.t('needs a duration such as 1h or 3d')),
+  validate: (text) =>
+    parseAmount(text) >= 0 ? undefined : l10n.t('needs a duration such as 1h or 3d'),
 };
 
 /**
- * @param words whose operands are log groups, and have passed `validateGroups`
+ * @param args whose operands are log groups, and have passed `validateGroups`
  * @throws HumanError if the options give no usable region
  */
-export async function connectionOf(words: CommandArgs): Promise<AwsConnection> {
-  const profile = stringValue(words, 'profile');
-  const endpoint = stringValue(words, 'endpoint');
+export async function resolveConnection(args: CommandArgs): Promise<AwsConnection> {
+  const profile = stringValue(args, 'profile');
+  const endpoint = stringValue(args, 'endpoint');
   const given = {
     name: profile ?? 'default',
     byOptions: true,
     ...(profile !== undefined && { profile }),
     ...(endpoint !== undefined && { endpoint }),
-    ...(words.values['linked-accounts'] === true && { linkedAccounts: true as const }),
+    ...(args.values['linked-accounts'] === true && { linkedAccounts: true as const }),
   } as const;
   await loadSignIn().catch(explainMissingChunk);
-  const inUse = await profileInUse(profile);
-  const region = stringValue(words, 'region') ?? (await impliedRegion(words.words, profile));
+  const inUse = await findProfileInUse(profile);
+  const region = stringValue(args, 'region') ?? (await impliedRegion(args.operands, profile));
   if (region === undefined) {
     // A misspelt profile has no region either, so report the real cause.
     if (inUse.named && inUse.found === undefined) {
-      throw new HumanError(noSuchProfile({ ...given, region: '' }, inUse.name).message);
+      throw new HumanError(explainMissingProfile({ ...given, region: '' }, inUse.name).message);
     }
     throw new HumanError(
       l10n.t('No region is named. Add --region, such as --region eu-central-1, or set AWS_REGION.'),
@@ -116,7 +117,7 @@ async function impliedRegion(
   const arns = arnsAmong(groups);
   const named = arns[0]?.region;
   if (named !== undefined && arns.length === groups.length) return named;
-  const usual = await defaultRegion(profile);
+  const usual = await findDefaultRegion(profile);
   if (named === undefined || usual === undefined || usual === named) return named ?? usual;
   throw new HumanError(
     l10n.t(
@@ -128,11 +129,11 @@ async function impliedRegion(
 }
 
 /** The connection notes printed in each run. A run connects once for each log group, and would repeat them. */
-const said = new WeakMap<object, Set<string>>();
+const printedNotes = new WeakMap<object, Set<string>>();
 
-function tellOnce(io: Pick<Io, 'complain'>, message: string): void {
-  const messages = getOrAdd(said, io, () => new Set<string>());
-  if (!messages.has(message)) tell(io, message);
+function printOnce(io: Pick<Io, 'complain'>, message: string): void {
+  const messages = getOrAdd(printedNotes, io, () => new Set<string>());
+  if (!messages.has(message)) printNote(io, message);
   messages.add(message);
 }
 
@@ -141,18 +142,18 @@ function tellOnce(io: Pick<Io, 'complain'>, message: string): void {
  * @param signal cancels the prompt
  * @throws HumanError if the options are unusable
  */
-export async function sourceOf(
-  words: CommandArgs,
+export async function connectToCloudWatch(
+  args: CommandArgs,
   io: Pick<Io, 'ask' | 'complain' | 'rates'>,
   signal?: AbortSignal,
   { retriesLists = true } = {},
 ): Promise<LogSource> {
-  const connection = await connectionOf(words);
-  const arns = arnsAmong(words.words);
-  const { signIn, found } = await profileInUse(connection.profile);
-  const isRegionGiven = arns.length > 0 || words.values.region !== undefined;
+  const connection = await resolveConnection(args);
+  const arns = arnsAmong(args.operands);
+  const { signIn, found } = await findProfileInUse(connection.profile);
+  const isRegionGiven = arns.length > 0 || args.values.region !== undefined;
   const difference = await compareWithAwsCli(connection, isRegionGiven);
-  if (difference !== undefined) tellOnce(io, difference);
+  if (difference !== undefined) printOnce(io, difference);
   // Silences the SDK's warning about future Node.js support.
   process.env.AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED = 'true';
   const settings = environmentProxy();
@@ -160,7 +161,7 @@ export async function sourceOf(
   const options = { mfa: sessionsOf(io, signal), proxy };
   if (io.ask && signIn === 'process' && !found?.asksForMfa) {
     // Later, the progress line would erase the process's prompt.
-    const { credentials } = await clientSettings(connection, options);
+    const { credentials } = await buildClientSettings(connection, options);
     await credentials().catch((error: unknown) => {
       // The first call reports an interruption, and explains the SDK's errors.
       if (error instanceof HumanError && !signal?.aborted) throw error;
@@ -171,7 +172,7 @@ export async function sourceOf(
     onSharedName: (name, account, others) => {
       const sentence =
         'Reading {0} in account {1}. For another account’s log group of that name, use its ARN: {2}';
-      tellOnce(io, l10n.t(sentence, name, account, printable(others.join(' '), Infinity)));
+      printOnce(io, l10n.t(sentence, name, account, printable(others.join(' '), Infinity)));
     },
     onListTrouble: retriesLists ? retryReporter(io) : undefined,
     ...(io.rates && { rates: io.rates }),
@@ -188,8 +189,8 @@ function sessionsOf(io: Pick<Io, 'ask' | 'complain'>, signal: AbortSignal | unde
   return (run.sessions ??= new MfaSessions(
     (name, device) => askForMfaCode(io, name, device, signIns.get(io)?.signal),
     {
-      warn: (message) => tell(io, message),
-      onKeysIgnored: (profile, region) => tellOnce(io, describeIgnoredKeys(profile, region)),
+      warn: (message) => printNote(io, message),
+      onKeysIgnored: (profile, region) => printOnce(io, describeIgnoredKeys(profile, region)),
     },
     processInput(io),
   ));
@@ -227,7 +228,7 @@ async function askForMfaCode(
     );
     const typed = await ask(`${question} `, signal);
     if (typed === undefined || typed.trim() === '') return undefined;
-    const code = mfaCode(typed);
+    const code = parseMfaCode(typed);
     if (code !== undefined) return code;
     say(`${l10n.t('A code has six digits. Press Enter to cancel.')}\n`);
   }
@@ -235,9 +236,9 @@ async function askForMfaCode(
 }
 
 /** Prints a `HumanError`. Anything else is a bug and is rethrown. */
-export function complain(io: Pick<Io, 'complain'>, error: unknown): void {
+export function printHumanError(io: Pick<Io, 'complain'>, error: unknown): void {
   if (!(error instanceof HumanError)) throw error;
-  tell(io, error.message);
+  printNote(io, error.message);
   if (error.remedy !== 'showLog') return;
   // The editor would log the cause; the command line has no log.
   const [reason = ''] = String(error.cause).split('\n');
@@ -245,29 +246,29 @@ export function complain(io: Pick<Io, 'complain'>, error: unknown): void {
 }
 
 /** The distinct `--stream` values; undefined if there are none. */
-export function namedStreams(words: CommandArgs): readonly string[] | undefined {
-  const names = stringValues(words, 'stream');
+export function namedStreams(args: CommandArgs): readonly string[] | undefined {
+  const names = stringValues(args, 'stream');
   return names.length === 0 ? undefined : [...new Set(names)];
 }
 
 /** The `--stream` values, or else all streams. */
-export async function requestedStreams(
-  words: CommandArgs,
+export async function listRequestedStreams(
+  args: CommandArgs,
   source: LogSource,
   cluster: Cluster,
   signal: AbortSignal,
 ): Promise<readonly StreamName[]> {
-  const named = namedStreams(words);
+  const named = namedStreams(args);
   if (named !== undefined) return named.map((name) => ({ cluster, name }));
-  return allStreams(source, cluster, signal);
+  return listAllStreams(source, cluster, signal);
 }
 
 /** Prints each distinct error that is being retried, since an outage can last a minute or more. */
 export function retryReporter(io: Pick<Io, 'complain'>): (trouble: HumanError) => void {
-  const told = new Set<string>();
+  const printed = new Set<string>();
   return ({ message }) => {
-    if (told.has(message)) return;
-    told.add(message);
-    tell(io, l10n.t('Still trying: {0}', message));
+    if (printed.has(message)) return;
+    printed.add(message);
+    printNote(io, l10n.t('Still trying: {0}', message));
   };
 }

@@ -1,21 +1,21 @@
 import * as l10n from '@vscode/l10n';
 import { printableLines } from '../../log/text/printable';
 import { ClientBatch } from '../../answers/input/clientBatch';
-import { type CommandArgs, type Option, stringValue } from '../command';
+import { type CommandArgs, type CliOption, stringValue } from '../command';
 import { formatOption } from '../inputOptions';
-import type { Format } from '../decode/format';
+import type { OutputFormat } from '../decode/format';
 import { FormattedOutput } from '../decode/formattedOutput';
-import { eventFormat, eventLimit, printOptions } from '../decode/printOptions';
+import { chooseOutputFormat, eventLimit, printOptions } from '../decode/printOptions';
 import type { EventBatch } from '../../answers/input/eventBatch';
-import { tell, type Io } from '../io';
-import { WhoLogs } from '../../answers/input/whoLogs';
-import { fetchedBatch, type PrintedEvent } from '../../answers/input/fetchedBatch';
-import { FetchedClients } from './fetchedClients';
-import { watching } from '../progress';
-import { periodOf } from '../where/period';
-import type { SearchedTime } from '../../log/search/searchTimes';
+import { printNote, type Io } from '../io';
+import { SenderAttribution } from '../../answers/input/whoLogs';
+import { indexFetchedEvents, type PrintedEvent } from '../../answers/input/fetchedBatch';
+import { ClientLineSplitter } from './fetchedClients';
+import { statusRunner } from '../progress';
+import { parsePeriodArgs } from '../where/period';
+import type { UsecsRange } from '../../log/search/searchTimes';
 
-export const fetchedOptions: Readonly<Record<string, Option>> = {
+export const fetchedOptions: Readonly<Record<string, CliOption>> = {
   format: {
     ...formatOption('raw', 'table', 'ndjson', 'csv'),
     about: () => l10n.t('default: table on a terminal, raw in a pipe'),
@@ -30,27 +30,27 @@ const writtenAtOnce = 200;
 export class EventPrinter {
   private readonly limit: number;
   /** Undefined for raw output. */
-  private readonly format: Format | undefined;
+  private readonly format: OutputFormat | undefined;
   private output: FormattedOutput | undefined;
   /** Attributes commands to users from the events seen so far. */
-  private readonly who: WhoLogs;
-  private readonly clients = new FetchedClients();
-  private readonly period: SearchedTime;
+  private readonly who: SenderAttribution;
+  private readonly clients = new ClientLineSplitter();
+  private readonly period: UsecsRange;
   count = 0;
   /** Entries dropped because they are not audit events and the format cannot show them. */
   leftOut = 0;
 
   constructor(
     private readonly io: Io,
-    words: CommandArgs,
+    args: CommandArgs,
   ) {
-    this.period = periodOf(words, Date.now()).time;
-    this.limit = eventLimit(words);
-    const { columns, local, utc } = words.values;
+    this.period = parsePeriodArgs(args, Date.now()).time;
+    this.limit = eventLimit(args);
+    const { columns, local, utc } = args.values;
     const isTable = io.isTerminal || [columns, local, utc].some((one) => one !== undefined);
-    const format = stringValue(words, 'format') ?? (isTable ? 'table' : 'raw');
-    this.format = format === 'raw' ? undefined : eventFormat(format, words, io);
-    this.who = new WhoLogs(['-'], this.format?.needsEvidence === true, watching(io));
+    const format = stringValue(args, 'format') ?? (isTable ? 'table' : 'raw');
+    this.format = format === 'raw' ? undefined : chooseOutputFormat(format, args, io);
+    this.who = new SenderAttribution(['-'], this.format?.needsEvidence === true, statusRunner(io));
   }
 
   /** Whether `--limit` has been reached. */
@@ -59,8 +59,8 @@ export class EventPrinter {
   }
 
   async print(fetched: readonly PrintedEvent[]): Promise<void> {
-    const come = fetched.filter((entry) => !this.isJustOutside(entry));
-    const events = come.slice(0, this.limit - this.count);
+    const inPeriod = fetched.filter((entry) => !this.isJustOutside(entry));
+    const events = inPeriod.slice(0, this.limit - this.count);
     if (events.length === 0) return;
     this.count += events.length;
     const { format } = this;
@@ -69,7 +69,7 @@ export class EventPrinter {
       return;
     }
     const batches = this.clients
-      .split(come, events.length)
+      .split(inPeriod, events.length)
       .map((run) => (run instanceof ClientBatch ? run : this.batch(run, format.needsWho)));
     const audit = batches.find((batch) => batch.client === undefined && batch.length > 0);
     // Audit events do not fit the header of client lines: a new table begins.
@@ -94,7 +94,7 @@ export class EventPrinter {
             '{0} entries are not audit events and are left out. --format raw shows them.',
             this.leftOut,
           );
-    tell(this.io, sentence);
+    printNote(this.io, sentence);
   }
 
   /** CloudWatch selects whole milliseconds. Where the period divides one, the printed time decides. */
@@ -103,12 +103,12 @@ export class EventPrinter {
     const start = entry.event.timestamp * 1000;
     const divides = (time: number): boolean => time > start && time < start + 1000;
     if (!divides(from) && !divides(to)) return false;
-    const batch = fetchedBatch([entry]);
+    const batch = indexFetchedEvents([entry]);
     return batch.length > 0 && (batch.time(0) < from || batch.time(0) >= to);
   }
 
   private batch(events: readonly PrintedEvent[], needsWho: boolean): EventBatch {
-    const batch = fetchedBatch(events);
+    const batch = indexFetchedEvents(events);
     return needsWho ? this.who.attribute(0, batch) : batch;
   }
 

@@ -2,17 +2,17 @@ import * as l10n from '@vscode/l10n';
 import { HumanError } from '../../sources/humanError';
 import type { LogSource } from '../../sources/logSource';
 import type { Cluster } from '../../sources/logGroup';
-import type { TimeRange } from '../../sources/timeRange';
-import { type CommandArgs, type Option, exitCodes } from '../command';
+import type { MsRange } from '../../sources/timeRange';
+import { type CommandArgs, type CliOption, exitCodes } from '../command';
 import { matchExitCode } from '../inputOptions';
-import { type Io, tell } from '../io';
-import { complain, sourceOf, namedStreams } from './connectionOptions';
-import { localAdvice } from './operandAdvice';
-import { clusterOf } from './groupOperands';
+import { type Io, printNote } from '../io';
+import { printHumanError, connectToCloudWatch, namedStreams } from './connectionOptions';
+import { suggestDecode } from './operandAdvice';
+import { parseGroupOperand } from './groupOperands';
 import { EventPrinter } from './eventPrinter';
-import { timeRangeOf } from './timeOption';
+import { resolveFetchRange } from './timeOption';
 
-export const streamsOption: Option = {
+export const streamsOption: CliOption = {
   value: 'NAME',
   about: () => l10n.t('only this stream; can be repeated (default: all)'),
   multiple: true,
@@ -22,7 +22,7 @@ export const streamsOption: Option = {
 export interface EventRequest {
   readonly source: LogSource;
   readonly cluster: Cluster;
-  readonly range: TimeRange;
+  readonly range: MsRange;
   readonly printer: EventPrinter;
   /** The `--stream` values; undefined means all streams. */
   readonly streams: readonly string[] | undefined;
@@ -34,17 +34,17 @@ export interface EventRequest {
  * @throws HumanError if the connection options are unusable
  */
 export async function resolveEventRequest(
-  words: CommandArgs,
+  args: CommandArgs,
   io: Io,
   now: number,
   signal: AbortSignal,
   { since, retriesLists = true }: { readonly since?: number; readonly retriesLists?: boolean } = {},
 ): Promise<EventRequest> {
-  const source = await sourceOf(words, io, signal, { retriesLists });
-  const cluster = clusterOf(words.words[0] ?? '');
-  const range = timeRangeOf(words, now, since);
-  const printer = new EventPrinter(io, words);
-  return { source, cluster, range, printer, streams: namedStreams(words) };
+  const source = await connectToCloudWatch(args, io, signal, { retriesLists });
+  const cluster = parseGroupOperand(args.operands[0] ?? '');
+  const range = resolveFetchRange(args, now, since);
+  const printer = new EventPrinter(io, args);
+  return { source, cluster, range, printer, streams: namedStreams(args) };
 }
 
 export interface CommandResult {
@@ -54,11 +54,11 @@ export interface CommandResult {
 }
 
 /** @returns the exit code */
-function finish(words: CommandArgs, io: Io, { isWhole, hasMatch }: CommandResult): number {
+function finish(args: CommandArgs, io: Io, { isWhole, hasMatch }: CommandResult): number {
   if (!isWhole) io.markIncomplete?.();
-  const advice = isWhole || hasMatch || 'query' in words.values ? undefined : localAdvice(words);
+  const advice = isWhole || hasMatch || 'query' in args.values ? undefined : suggestDecode(args);
   if (advice !== undefined) io.complain(`cloudhsm-logs: ${advice}\n`);
-  if (words.values['exit-code'] !== true) return isWhole ? exitCodes.done : exitCodes.found;
+  if (args.values['exit-code'] !== true) return isWhole ? exitCodes.done : exitCodes.found;
   return matchExitCode(hasMatch, isWhole);
 }
 
@@ -66,23 +66,23 @@ function finish(words: CommandArgs, io: Io, { isWhole, hasMatch }: CommandResult
  * Runs a command until it ends or is interrupted, prints any error and returns the exit code.
  * @param run receives the controller that an interrupt aborts
  */
-export async function untilInterrupted(
-  words: CommandArgs,
+export async function runUntilInterrupted(
+  args: CommandArgs,
   io: Io,
   run: (stopping: AbortController) => Promise<CommandResult>,
 ): Promise<number> {
   const stopping = new AbortController();
   const stop = (): void => stopping.abort();
-  const ends = io.onInterrupt(stop);
+  const removeHandler = io.onInterrupt(stop);
   try {
-    return finish(words, io, await run(stopping));
+    return finish(args, io, await run(stopping));
   } catch (error) {
     const isInterrupted = stopping.signal.aborted && !(error instanceof HumanError);
-    if (isInterrupted) tell(io, l10n.t('Interrupted before anything was read.'));
-    else complain(io, error);
-    return finish(words, io, { isWhole: false, hasMatch: false });
+    if (isInterrupted) printNote(io, l10n.t('Interrupted before anything was read.'));
+    else printHumanError(io, error);
+    return finish(args, io, { isWhole: false, hasMatch: false });
   } finally {
-    ends();
+    removeHandler();
     stop();
   }
 }

@@ -1,29 +1,35 @@
 import * as l10n from '@vscode/l10n';
-import { matching, queryPattern } from '../../log/cloudwatchSearch/searchQuery';
+import { filterByQuery, buildFilterPattern } from '../../log/cloudwatchSearch/searchQuery';
 import { systemClock } from '../../sources/clock';
 import { unreadMessages } from '../../sources/fetch/fetchMessages';
-import type { Command, CommandArgs } from '../command';
+import type { CliCommand, CommandArgs } from '../command';
 import { validatePrintOptions } from '../decode/printOptions';
 import { exitCodeOption } from '../inputOptions';
-import { tell, type Io } from '../io';
+import { printNote, type Io } from '../io';
 import { formatEventProgress, Progress } from '../progress';
 import {
   type CommandResult,
   resolveEventRequest,
   streamsOption,
-  untilInterrupted,
+  runUntilInterrupted,
 } from './eventRequest';
-import { connectionOptions, requestedStreams, retryReporter } from './connectionOptions';
-import { withRecognisedStart } from './fetchedClients';
+import { connectionOptions, listRequestedStreams, retryReporter } from './connectionOptions';
+import { bufferUntilRecognised } from './fetchedClients';
 import { validateOperand } from './operandAdvice';
 import { fetchedOptions } from './eventPrinter';
-import { printFound } from './searchCommand';
-import { searchWarnings, searchQuery } from './searchOptions';
-import { FetchedRange } from '../../sources/fetch/fetchedRange';
+import { searchAndPrint } from './searchCommand';
+import { searchWarnings, buildSearchQuery } from './searchOptions';
+import { OrderedFetch } from '../../sources/fetch/fetchedRange';
 import { validateNoLabels, whereOption } from '../where/whereOption';
-import { clockNotes, printRange, sinceOption, validateTimeRange, untilOption } from './timeOption';
+import {
+  clockSkewNotes,
+  printRange,
+  sinceOption,
+  validateTimeRange,
+  untilOption,
+} from './timeOption';
 
-export const fetch: Command = {
+export const fetchCommand: CliCommand = {
   name: 'fetch',
   operands: 'GROUP',
   options: {
@@ -46,44 +52,44 @@ export const fetch: Command = {
     l10n.t('some of the log could not be read'),
     l10n.t('the arguments are invalid'),
   ],
-  validate: (words) =>
-    validateOperand('fetch', words) ??
-    validateNoLabels(words) ??
-    validateTimeRange(words) ??
-    validatePrintOptions(words),
-  run: (words, io) => untilInterrupted(words, io, ({ signal }) => run(words, io, signal)),
+  validate: (args) =>
+    validateOperand('fetch', args) ??
+    validateNoLabels(args) ??
+    validateTimeRange(args) ??
+    validatePrintOptions(args),
+  run: (args, io) => runUntilInterrupted(args, io, ({ signal }) => run(args, io, signal)),
 };
 
-async function run(words: CommandArgs, io: Io, signal: AbortSignal): Promise<CommandResult> {
-  const query = searchQuery(words);
+async function run(args: CommandArgs, io: Io, signal: AbortSignal): Promise<CommandResult> {
+  const query = buildSearchQuery(args);
   // Filtering on the server transfers less.
-  if (queryPattern(query) !== '') return printFound(words, io, signal, Infinity);
-  tell(io, ...searchWarnings(words));
+  if (buildFilterPattern(query) !== '') return searchAndPrint(args, io, signal, Infinity);
+  printNote(io, ...searchWarnings(args));
   const { source, cluster, range, printer } = await resolveEventRequest(
-    words,
+    args,
     io,
     systemClock.now(),
     signal,
   );
-  printRange(words, io, range);
+  printRange(args, io, range);
   const progress = new Progress(io, systemClock, formatEventProgress);
-  const streams = await progress.during(() => requestedStreams(words, source, cluster, signal));
-  const fetched = new FetchedRange({
+  const streams = await progress.during(() => listRequestedStreams(args, source, cluster, signal));
+  const fetched = new OrderedFetch({
     source,
     streams,
     range,
     signal,
     onTrouble: retryReporter(io),
     onProgress: ({ events, pages, pagesLeft }) =>
-      progress.reached(events, pagesLeft === undefined ? undefined : pages / (pages + pagesLeft)),
+      progress.update(events, pagesLeft === undefined ? undefined : pages / (pages + pagesLeft)),
   });
   await progress.during(async () => {
-    for await (const events of withRecognisedStart(fetched.events())) {
+    for await (const events of bufferUntilRecognised(fetched.events())) {
       if (fetched.unread.length > 0) io.requireExitCode?.();
       await printer.print(
         query.where === undefined
           ? events
-          : matching(
+          : filterByQuery(
               query,
               events,
               ({ event }) => event.message,
@@ -96,7 +102,7 @@ async function run(words: CommandArgs, io: Io, signal: AbortSignal): Promise<Com
   const { unread } = fetched;
   printer.reportLeftOut();
   if (printer.count === 0 && unread.length === 0) {
-    const { since, until, where } = words.values;
+    const { since, until, where } = args.values;
     const isPart = (since ?? until) !== undefined;
     const sentence =
       where !== undefined
@@ -106,10 +112,10 @@ async function run(words: CommandArgs, io: Io, signal: AbortSignal): Promise<Com
               'There are no events in this time range. “cloudhsm-logs streams” shows when each HSM last wrote.',
             )
           : l10n.t('There are no events.');
-    tell(io, sentence);
+    printNote(io, sentence);
     // An empty result for a period or search is valid, so it must replace an earlier output file.
     if (!isPart && where === undefined) io.markNothingRead?.();
   }
-  tell(io, ...clockNotes(words, source), ...unreadMessages(unread));
+  printNote(io, ...clockSkewNotes(args, source), ...unreadMessages(unread));
   return { isWhole: unread.length === 0, hasMatch: printer.count > 0 };
 }

@@ -1,6 +1,6 @@
 import { getOrAdd } from '../../log/maps';
 import { looksLikeAuditLog } from '../../log/text/looksLikeAuditLog';
-import { beginsClientLog, hasEvents } from '../../log/client/indexing/clientIndex';
+import { beginsClientLog, hasAuditEvents } from '../../log/client/indexing/clientIndex';
 import { ClientReader } from '../../log/client/indexing/clientReader';
 import { LineMatchers } from '../../log/client/indexing/lineMatcher';
 import { lineTimestamps } from '../../sources/eventOrder';
@@ -22,7 +22,7 @@ interface ClientStream {
  * appeared, every stream that did not begin with audit events is a client log, named
  * `GROUP:STREAM`. An audit event in it is still read as one.
  */
-export class FetchedClients {
+export class ClientLineSplitter {
   /** What came first in each stream: an audit event or a client line. */
   private readonly kinds = new Map<string, 'audit' | 'client'>();
   private hasClients = false;
@@ -101,7 +101,7 @@ const maxUnrecognised = 2000;
  * Joins the first batches until one shows what kind of log this is. Otherwise an application's first
  * lines would be read differently, depending on where a batch happens to end.
  */
-export async function* withRecognisedStart<Entry extends StreamEvent>(
+export async function* bufferUntilRecognised<Entry extends StreamEvent>(
   batches: AsyncIterable<readonly Entry[]>,
 ): AsyncGenerator<readonly Entry[]> {
   let held: readonly Entry[] | undefined = [];
@@ -123,5 +123,5 @@ export async function* withRecognisedStart<Entry extends StreamEvent>(
 
 /** Applications name opcodes too, so the text must also parse. */
 function isEvent(message: string): boolean {
-  return hasEvents(message) && looksLikeAuditLog(message);
+  return hasAuditEvents(message) && looksLikeAuditLog(message);
 }

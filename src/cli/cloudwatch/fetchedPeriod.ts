@@ -1,40 +1,40 @@
-import { fetchedBatch } from '../../answers/input/fetchedBatch';
+import { indexFetchedEvents } from '../../answers/input/fetchedBatch';
 import type { StreamEvent } from '../../sources/fetch/eventMerge';
-import { FetchedRange, type RangeRequest } from '../../sources/fetch/fetchedRange';
-import type { Unread } from '../../sources/fetch/rangeFetch';
+import { OrderedFetch, type RangeRequest } from '../../sources/fetch/fetchedRange';
+import type { UnreadRange } from '../../sources/fetch/rangeFetch';
 import { fewStreams } from '../../sources/fetch/fetchPlan';
 import type { KnownStream } from '../../sources/logGroup';
-import { firstPage } from '../../sources/logSource';
-import { endOfTime, type TimeRange } from '../../sources/timeRange';
+import { readFirstPage } from '../../sources/logSource';
+import { endOfTime, type MsRange } from '../../sources/timeRange';
 
 /** CloudWatch's timestamp of an event is not the HSM's own, so this much more is fetched. */
-export const marginMs = 86_400_000;
+export const fetchMarginMs = 86_400_000;
 /** The margin before a period. Only a clock that is ahead prints a time after the timestamp. */
 const driftMs = 15 * 60_000;
 /** Among more streams, the short-lived ones take fewer requests if they are fetched together. */
 const manyStreams = 20;
 
 /** Fetches the events whose printed times are in a range, and some around them. */
-export class FetchedPeriod {
-  private readonly fetches: FetchedRange[] = [];
+export class PeriodFetch {
+  private readonly fetches: OrderedFetch[] = [];
   /** The latest entry of each stream so far. */
   private readonly latest = new Map<string, StreamEvent>();
 
-  constructor(private readonly asked: RangeRequest) {}
+  constructor(private readonly request: RangeRequest) {}
 
   /** The ranges missing before the last event yielded so far. Complete once `events` has ended. */
-  get unread(): readonly Unread[] {
+  get unread(): readonly UnreadRange[] {
     return this.fetches.flatMap(({ unread }) => unread);
   }
 
   async *events(): AsyncIterable<readonly StreamEvent[]> {
-    const { streams, range } = this.asked;
+    const { streams, range } = this.request;
     const newest = streams
       .toSorted((one, other) => (other.lastEventTime ?? 0) - (one.lastEventTime ?? 0))
       .slice(0, fewStreams);
-    const leads = await Promise.all(newest.map((stream) => this.leadOf(stream)));
+    const leads = await Promise.all(newest.map((stream) => this.measureLeadMs(stream)));
     const from = Math.max(0, range.from - driftMs - Math.max(0, ...leads));
-    const to = Math.min(endOfTime, range.to + marginMs);
+    const to = Math.min(endOfTime, range.to + fetchMarginMs);
     yield* this.fetch(streams, { from, to });
     // Events that were delayed or imported can have any later timestamp.
     const later = { from: to, to: endOfTime };
@@ -51,15 +51,15 @@ export class FetchedPeriod {
   }
 
   /** Reads the first event in a range, for the streams that may be costly to fetch there. */
-  private async peek(streams: readonly KnownStream[], range: TimeRange): Promise<StreamEvent[]> {
+  private async peek(streams: readonly KnownStream[], range: MsRange): Promise<StreamEvent[]> {
     if (range.from >= range.to) return [];
-    const { source, signal } = this.asked;
+    const { source, signal } = this.request;
     const active = streams.filter(({ lastEventTime = Infinity }) => lastEventTime >= range.from);
     const costly = active.length > manyStreams ? active.filter(isLongLived) : active;
     const options = { direction: 'newer', range, pageEvents: 1 } as const;
     const entries = costly.map(async (stream) => {
       // If the problem persists, the fetch itself reports it.
-      const [event] = await firstPage(source, stream, signal, options).catch(() => []);
+      const [event] = await readFirstPage(source, stream, signal, options).catch(() => []);
       return event === undefined ? [] : [{ stream, event }];
     });
     return (await Promise.all(entries)).flat();
@@ -71,38 +71,40 @@ export class FetchedPeriod {
   }
 
   /** How far the printed time of a stream's newest event is ahead of its timestamp, in ms. */
-  private async leadOf(stream: KnownStream): Promise<number> {
-    const { source, signal } = this.asked;
+  private async measureLeadMs(stream: KnownStream): Promise<number> {
+    const { source, signal } = this.request;
     // If the problem persists, the fetch itself reports it.
-    const page = await firstPage(source, stream, signal, { pageEvents: 1 }).catch(() => undefined);
+    const page = await readFirstPage(source, stream, signal, { pageEvents: 1 }).catch(
+      () => undefined,
+    );
     const event = page?.at(-1);
-    if (event === undefined) return page === undefined ? marginMs : 0;
-    const batch = fetchedBatch([{ stream, event }]);
+    if (event === undefined) return page === undefined ? fetchMarginMs : 0;
+    const batch = indexFetchedEvents([{ stream, event }]);
     const lead = batch.length > 0 ? Math.ceil(batch.time(0) / 1000) - event.timestamp : NaN;
-    return Number.isFinite(lead) ? lead : marginMs;
+    return Number.isFinite(lead) ? lead : fetchMarginMs;
   }
 
   private get seemsEmpty(): boolean {
-    return this.unread.length === 0 && fetchedBatch([...this.latest.values()]).length === 0;
+    return this.unread.length === 0 && indexFetchedEvents([...this.latest.values()]).length === 0;
   }
 
   /** Whether an entry's printed time is after the range. */
   private isPast(entry: StreamEvent | undefined): boolean {
-    const batch = fetchedBatch(entry === undefined ? [] : [entry]);
-    return batch.length > 0 && batch.time(0) >= this.asked.range.to * 1000;
+    const batch = indexFetchedEvents(entry === undefined ? [] : [entry]);
+    return batch.length > 0 && batch.time(0) >= this.request.range.to * 1000;
   }
 
   private async *fetch(
     streams: readonly KnownStream[],
-    range: TimeRange,
+    range: MsRange,
   ): AsyncIterable<readonly StreamEvent[]> {
     if (range.from >= range.to) return;
-    const fetched = new FetchedRange({ ...this.asked, streams, range });
+    const fetched = new OrderedFetch({ ...this.request, streams, range });
     this.fetches.push(fetched);
     for await (const entries of fetched.events()) yield this.remember(entries);
   }
 }
 
 function isLongLived({ creationTime = 0, lastEventTime = Infinity }: KnownStream): boolean {
-  return lastEventTime - creationTime > marginMs;
+  return lastEventTime - creationTime > fetchMarginMs;
 }

@@ -1,33 +1,33 @@
 import * as l10n from '@vscode/l10n';
-import { amount } from '../../cluster/findings/rules/values';
+import { parseAmount } from '../../cluster/findings/rules/values';
 import { systemClock } from '../../sources/clock';
 import { readGroupSafety } from '../../sources/clusterHealth/groupSafety';
-import { CachedStreams } from '../../sources/archive/cachedStreams';
+import { ArchivedStreams } from '../../sources/archive/cachedStreams';
 import { unreadMessages } from '../../sources/fetch/fetchMessages';
 import { HumanError } from '../../sources/humanError';
-import { type LogSource, allStreams } from '../../sources/logSource';
-import { allTime, type TimeRange } from '../../sources/timeRange';
+import { type LogSource, listAllStreams } from '../../sources/logSource';
+import { allTime, type MsRange } from '../../sources/timeRange';
 import { ClientBatch } from '../../answers/input/clientBatch';
 import type { Note } from '../../answers/note';
 import type { ExpiringLog } from '../../answers/questions/filedLogs';
-import { groupRetention } from '../../answers/input/groupLog';
+import { fetchGroupRetention } from '../../answers/input/groupLog';
 import { UnfetchedParts } from '../../answers/input/inputErrors';
 import { type CommandArgs, stringValue } from '../command';
-import { type Io, tell } from '../io';
+import { type Io, printNote } from '../io';
 import {
-  connectionOf,
+  resolveConnection,
   namedStreams,
-  requestedStreams,
+  listRequestedStreams,
   retryReporter,
-  sourceOf,
+  connectToCloudWatch,
 } from './connectionOptions';
-import { clusterOf, validateGroups } from './groupOperands';
-import { fetchedBatch } from '../../answers/input/fetchedBatch';
-import { FetchedClients } from './fetchedClients';
-import { FetchedPeriod } from './fetchedPeriod';
-import { FetchedRange } from '../../sources/fetch/fetchedRange';
+import { parseGroupOperand, validateGroups } from './groupOperands';
+import { indexFetchedEvents } from '../../answers/input/fetchedBatch';
+import { ClientLineSplitter } from './fetchedClients';
+import { PeriodFetch } from './fetchedPeriod';
+import { OrderedFetch } from '../../sources/fetch/fetchedRange';
 
-type GroupFetch = FetchedRange | FetchedPeriod | CachedStreams;
+type GroupFetch = OrderedFetch | PeriodFetch | ArchivedStreams;
 
 interface GroupOptions {
   /** Whether to read client logs; otherwise their lines are stray text. */
@@ -35,23 +35,23 @@ interface GroupOptions {
   /** Leaves out events with an earlier timestamp, unless there is a cache. Unix ms. */
   readonly since?: number | undefined;
   /** The printed times that are needed, if not all are. */
-  readonly period?: TimeRange | undefined;
+  readonly period?: MsRange | undefined;
   readonly onFetched?: ((events: number) => void) | undefined;
 }
 
 /**
  * Presents a log group, in time order, as a file that can be read once.
- * @param words supplies the connection options, `--stream`, `--cache`, `--refetch` and `--no-cloudtrail`
+ * @param args supplies the connection options, `--stream`, `--cache`, `--refetch` and `--no-cloudtrail`
  */
-export function groupLog(
+export function openGroupLog(
   name: string,
-  words: CommandArgs,
+  args: CommandArgs,
   io: Io,
   options: GroupOptions,
 ): ExpiringLog {
   let source: LogSource | undefined;
   let fetched: GroupFetch | undefined;
-  const asksTrail = words.values['no-cloudtrail'] !== true;
+  const asksTrail = args.values['no-cloudtrail'] !== true;
   const begun = io.now?.() ?? systemClock.now();
   return {
     name,
@@ -60,42 +60,43 @@ export function groupLog(
     get readAt() {
       return begun + (source?.clockAhead ?? 0);
     },
-    lapses: () => (fetched instanceof CachedStreams ? fetched.lapses : []),
+    lapses: () => (fetched instanceof ArchivedStreams ? fetched.lapses : []),
     notes: () => (fetched === undefined ? [] : omissionNotes(name, fetched)),
     async hsms() {
       const health = await source?.health?.();
-      return (await health?.facts(clusterOf(name)))?.hsms;
+      return (await health?.facts(parseGroupOperand(name)))?.hsms;
     },
     safety: async (hasKeyStore) =>
-      source && readGroupSafety(source, clusterOf(name), hasKeyStore, undefined, asksTrail),
+      source && readGroupSafety(source, parseGroupOperand(name), hasKeyStore, undefined, asksTrail),
     retention: async () =>
-      source && groupRetention(source, clusterOf(name), (sentence) => tell(io, sentence)),
+      source &&
+      fetchGroupRetention(source, parseGroupOperand(name), (sentence) => printNote(io, sentence)),
     async *batches() {
       const stopping = new AbortController();
       const { signal } = stopping;
-      const ends = io.onInterrupt(() => stopping.abort());
+      const removeHandler = io.onInterrupt(() => stopping.abort());
       let mayBePath =
         !/^(?:arn:|\/aws\/cloudhsm\/)/.test(name) && io.identify?.(name) === undefined;
       try {
-        const own: CommandArgs = { ...words, words: [name] };
+        const own: CommandArgs = { ...args, operands: [name] };
         const mistake = validateGroups(own);
         if (mistake !== undefined) throw new HumanError(`${mistake}.`);
-        source = await sourceOf(own, io, signal);
-        fetched = await wholeGroup(source, own, io, signal, options);
+        source = await connectToCloudWatch(own, io, signal);
+        fetched = await createGroupFetch(source, own, io, signal, options);
         // Named streams are not listed, so the log group may not exist.
         mayBePath &&= namedStreams(own) !== undefined;
-        const clients = options.hasClients ? new FetchedClients() : undefined;
+        const clients = options.hasClients ? new ClientLineSplitter() : undefined;
         for await (const events of fetched.events()) {
           mayBePath = false;
           if (omissionNotes(name, fetched).length > 0) io.requireExitCode?.();
           options.onFetched?.(events.length);
           for (const run of clients?.split(events) ?? [events])
-            yield run instanceof ClientBatch ? run : fetchedBatch(run);
+            yield run instanceof ClientBatch ? run : indexFetchedEvents(run);
         }
         if (fetched.unread.length > 0) throw new UnfetchedParts(unreadMessages(fetched.unread));
       } catch (error) {
         if (mayBePath && !signal.aborted)
-          tell(
+          printNote(
             io,
             l10n.t('{0}: there is no such file or folder, so it was taken for a log group.', name),
           );
@@ -104,7 +105,7 @@ export function groupLog(
         }
         throw new HumanError(l10n.t('It was interrupted.'), undefined, { cause: error });
       } finally {
-        ends();
+        removeHandler();
         stopping.abort();
       }
     },
@@ -113,7 +114,7 @@ export function groupLog(
 
 /** Says what is missing among the events that have been yielded so far. */
 function omissionNotes(file: string, fetched: GroupFetch): readonly Note[] {
-  const { deleted = [], damage = [] } = fetched instanceof CachedStreams ? fetched : {};
+  const { deleted = [], damage = [] } = fetched instanceof ArchivedStreams ? fetched : {};
   return [
     ...unreadMessages(fetched.unread).map((sentence): Note => ({ code: 'unread', file, sentence })),
     ...deleted.map(({ stream: hsm, sentence, hasExpired }): Note => {
@@ -123,44 +124,44 @@ function omissionNotes(file: string, fetched: GroupFetch): readonly Note[] {
   ];
 }
 
-/** @param words whose one operand is the log group */
-async function wholeGroup(
+/** @param args whose one operand is the log group */
+async function createGroupFetch(
   source: LogSource,
-  words: CommandArgs,
+  args: CommandArgs,
   io: Io,
   signal: AbortSignal,
   { since = allTime.from, period }: GroupOptions,
 ): Promise<GroupFetch> {
-  const cluster = clusterOf(words.words[0] ?? '');
-  const folder = stringValue(words, 'cache');
-  const refetch = stringValue(words, 'refetch');
+  const cluster = parseGroupOperand(args.operands[0] ?? '');
+  const folder = stringValue(args, 'cache');
+  const refetch = stringValue(args, 'refetch');
   if (folder === undefined) {
-    if (refetch !== undefined) tell(io, l10n.t('--refetch has no effect without --cache.'));
-    const streams = await requestedStreams(words, source, cluster, signal);
+    if (refetch !== undefined) printNote(io, l10n.t('--refetch has no effect without --cache.'));
+    const streams = await listRequestedStreams(args, source, cluster, signal);
     const request = { source, streams, signal, onTrouble: retryReporter(io) };
     return period === undefined
-      ? new FetchedRange({ ...request, range: { ...allTime, from: since } })
-      : new FetchedPeriod({ ...request, range: period });
+      ? new OrderedFetch({ ...request, range: { ...allTime, from: since } })
+      : new PeriodFetch({ ...request, range: period });
   }
   // Always list the streams: the cache needs their ARNs and their creation and ingestion times.
-  const listed = await allStreams(source, cluster, signal);
-  const streams = namedStreams(words)?.map(
+  const listed = await listAllStreams(source, cluster, signal);
+  const streams = namedStreams(args)?.map(
     (name) => listed.find((stream) => stream.name === name) ?? { cluster, name },
   );
-  const { region, endpoint = '' } = await connectionOf(words);
+  const { region, endpoint = '' } = await resolveConnection(args);
   const redirected = (await source.endpoints?.()) ?? [];
-  return new CachedStreams({
+  return new ArchivedStreams({
     source,
     folder,
     key: [region, endpoint, ...redirected.map(({ url }) => url)],
     cluster,
     streams: streams ?? listed,
     listed,
-    refetchMs: refetch === undefined ? undefined : Math.ceil(amount(refetch) / 1000),
+    refetchMs: refetch === undefined ? undefined : Math.ceil(parseAmount(refetch) / 1000),
     clock: systemClock,
     random: () => Math.random(),
     signal,
     onTrouble: retryReporter(io),
-    tell: (sentence) => tell(io, sentence),
+    tell: (sentence) => printNote(io, sentence),
   });
 }

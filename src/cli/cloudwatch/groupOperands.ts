@@ -7,7 +7,7 @@ import type { Cluster } from '../../sources/logGroup';
 import { type CommandArgs, stringValue } from '../command';
 
 /** Resolves a log group name, a log group ARN or a cluster id. */
-export function clusterOf(name: string): Cluster {
+export function parseGroupOperand(name: string): Cluster {
   const parsed = parseLogGroupArn(name);
   const logGroup =
     parsed?.logGroup ?? (/^cluster-[^/]+$/.test(name) ? defaultLogGroupPrefix + name : name);
@@ -19,30 +19,30 @@ export function arnsAmong(groups: readonly string[]): readonly LogGroupArn[] {
 }
 
 export function validateGroups(args: CommandArgs, most = 1): string | undefined {
-  const { words } = args;
-  if (words.length === 0) return l10n.t('specify a log group');
-  if (words.length > most) {
+  const { operands } = args;
+  if (operands.length === 0) return l10n.t('specify a log group');
+  if (operands.length > most) {
     return most === 1
-      ? l10n.t('it takes one log group, not also {0}', quoted(words[1] ?? ''))
-      : l10n.t('it takes {0} log groups at most, not {1}', most, words.length);
+      ? l10n.t('it takes one log group, not also {0}', quoted(operands[1] ?? ''))
+      : l10n.t('it takes {0} log groups at most, not {1}', most, operands.length);
   }
-  const odd = words.find((name) => !isGroupName(name));
+  const odd = operands.find((name) => !isGroupName(name));
   if (odd !== undefined) {
     return l10n.t(
       '{0} is not a log group: use its name, its ARN or the id of a cluster',
       quoted(odd, 200),
     );
   }
-  return contradiction(arnsAmong(words), stringValue(args, 'region'));
+  return findArnConflict(arnsAmong(operands), stringValue(args, 'region'));
 }
 
 function isGroupName(name: string): boolean {
   const parsed = parseLogGroupArn(name);
-  return isLogGroupPrefix(clusterOf(name).logGroup) && (!parsed || isRegion(parsed.region));
+  return isLogGroupPrefix(parseGroupOperand(name).logGroup) && (!parsed || isRegion(parsed.region));
 }
 
 /** @param region the value of `--region` */
-function contradiction(
+function findArnConflict(
   arns: readonly LogGroupArn[],
   region: string | undefined,
 ): string | undefined {

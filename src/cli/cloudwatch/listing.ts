@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import type { LogSource } from '../../sources/logSource';
 import { type CommandArgs, stringValue, exitCodes } from '../command';
-import { tell, type Io } from '../io';
-import { complain, sourceOf } from './connectionOptions';
+import { printNote, type Io } from '../io';
+import { printHumanError, connectToCloudWatch } from './connectionOptions';
 
 export function listExits(): readonly [string, string, string] {
   return [
@@ -12,7 +12,7 @@ export function listExits(): readonly [string, string, string] {
   ];
 }
 
-export interface Listing<Item> {
+export interface ResourceList<Item> {
   /** The key of the list in the JSON object. */
   readonly key: string;
   readonly pages: (source: LogSource) => AsyncIterable<{ readonly items: readonly Item[] }>;
@@ -26,26 +26,26 @@ export interface Listing<Item> {
 }
 
 /** Prints a list page by page and returns the exit code. JSON and tables are printed whole or not at all. */
-export async function printListing<Item>(
-  words: CommandArgs,
+export async function printResourceList<Item>(
+  args: CommandArgs,
   io: Io,
-  { key, pages, line, table, json, none }: Listing<Item>,
+  { key, pages, line, table, json, none }: ResourceList<Item>,
 ): Promise<number> {
   try {
     const all: Item[] = [];
-    const isJson = stringValue(words, 'format') === 'json';
+    const isJson = stringValue(args, 'format') === 'json';
     const isTable = !isJson && io.isTerminal && table !== undefined;
-    for await (const { items } of pages(await sourceOf(words, io))) {
+    for await (const { items } of pages(await connectToCloudWatch(args, io))) {
       all.push(...items);
       if (!isJson && !isTable) await io.write(items.map((item) => `${line(item)}\n`).join(''));
     }
     if (isJson) await io.write(`{"v":1,"${key}":[${all.map(json).join()}]}\n`);
-    if (all.length === 0) tell(io, await none());
+    if (all.length === 0) printNote(io, await none());
     else if (isTable) await io.write(table(all));
     return exitCodes.done;
   } catch (error) {
     io.markIncomplete?.();
-    complain(io, error);
+    printHumanError(io, error);
     return exitCodes.found;
   }
 }

@@ -1,45 +1,45 @@
 /** Finds the command that was meant if `fetch`, `search` or `tail` gets anything but one log group. */
 import { existsSync } from 'node:fs';
 import * as l10n from '@vscode/l10n';
-import { meantSearch } from '../../log/search/meantSearch';
-import { allOf } from '../../log/search/search';
-import { quotedValueOf } from '../../log/search/searchTokens';
+import { suggestColonSyntax } from '../../log/search/meantSearch';
+import { joinSearches } from '../../log/search/search';
+import { quoteSearchValue } from '../../log/search/searchTokens';
 import { quoted } from '../../log/text/printable';
 import { type CommandArgs, stringValue, stringValues } from '../command';
 import { printOptions } from '../decode/printOptions';
-import { groupName } from '../operands';
+import { logGroupPattern } from '../operands';
 import { withSuggestion } from '../suggestion';
 import { validateGroups } from './groupOperands';
-import { searchQuery } from './searchOptions';
+import { buildSearchQuery } from './searchOptions';
 
 /** The options that mean the same to `decode`. */
-const kept = ['sample', 'since', 'until', 'format', 'exit-code', 'output'];
+const decodeOptions = ['sample', 'since', 'until', 'format', 'exit-code', 'output'];
 
-const asTerm = (word: string): string => meantSearch(word) ?? word;
+const asTerm = (word: string): string => suggestColonSyntax(word) ?? word;
 
 /** The `decode` command that does the same with the operands, if they exist on this machine. */
-export function localAdvice(args: CommandArgs): string | undefined {
-  const words = args.words.filter((word) => existsSync(word) && !groupName.test(word));
+export function suggestDecode(args: CommandArgs): string | undefined {
+  const operands = args.operands.filter((word) => existsSync(word) && !logGroupPattern.test(word));
   const isSample = args.values.sample === true;
-  if (!isSample && (words.length === 0 || words[0] !== args.words[0])) return undefined;
-  const { filter, text } = searchQuery(args);
-  const where = allOf(
+  if (!isSample && (operands.length === 0 || operands[0] !== args.operands[0])) return undefined;
+  const { filter, text } = buildSearchQuery(args);
+  const where = joinSearches(
     filter?.text ?? '',
-    text === undefined ? '' : quotedValueOf(text),
+    text === undefined ? '' : quoteSearchValue(text),
     stringValue(args, 'where') ?? '',
-    ...args.words.filter((word) => !words.includes(word)).map(asTerm),
+    ...args.operands.filter((word) => !operands.includes(word)).map(asTerm),
   );
   const options = Object.entries(args.values).filter(
-    ([name, value]) => (kept.includes(name) || name in printOptions) && value !== 'raw',
+    ([name, value]) => (decodeOptions.includes(name) || name in printOptions) && value !== 'raw',
   );
   const sentence = isSample
     ? l10n.t('the sample is not in CloudWatch. To read it, run:')
     : l10n.t(
         'this command reads only CloudWatch. To read {0} on this machine, run:',
-        quoted(words[0] ?? ''),
+        quoted(operands[0] ?? ''),
       );
   const values = { ...Object.fromEntries(options), ...(where !== '' && { where }) };
-  return withSuggestion(sentence, 'decode', { words, values });
+  return withSuggestion(sentence, 'decode', { operands, values });
 }
 
 /**
@@ -47,26 +47,28 @@ export function localAdvice(args: CommandArgs): string | undefined {
  * because log groups are often named after the files that they collect.
  */
 export function validateOperand(command: string, args: CommandArgs): string | undefined {
-  const [group = '', ...rest] = args.words;
+  const [group = '', ...rest] = args.operands;
   const mistake = validateGroups(args);
   const isPath = mistake !== undefined || args.values.sample === true || /^\.|\/$/.test(group);
-  return (isPath ? localAdvice(args) : undefined) ?? optionAdvice(command, args, rest) ?? mistake;
+  return (
+    (isPath ? suggestDecode(args) : undefined) ?? suggestOptions(command, args, rest) ?? mistake
+  );
 }
 
 /** Suggests `--stream` for extra operands, or `--where` in the case of `search`. */
-function optionAdvice(
+function suggestOptions(
   command: string,
   args: CommandArgs,
   rest: readonly string[],
 ): string | undefined {
-  if (rest.length === 0 || rest.some((word) => groupName.test(word))) return undefined;
+  if (rest.length === 0 || rest.some((word) => logGroupPattern.test(word))) return undefined;
   const streams = rest.filter((word) => command !== 'search' || word.startsWith('hsm-'));
   const terms = rest.filter((word) => !streams.includes(word)).map(asTerm);
   const values = {
     ...args.values,
     stream: [...stringValues(args, 'stream'), ...streams],
-    ...(terms.length > 0 && { where: allOf(stringValue(args, 'where') ?? '', ...terms) }),
+    ...(terms.length > 0 && { where: joinSearches(stringValue(args, 'where') ?? '', ...terms) }),
   };
   const sentence = l10n.t('it takes one log group, and everything else as an option. Run:');
-  return withSuggestion(sentence, command, { words: args.words.slice(0, 1), values });
+  return withSuggestion(sentence, command, { operands: args.operands.slice(0, 1), values });
 }

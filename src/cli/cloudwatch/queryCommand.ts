@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { alignedTable } from '../../cluster/report/alignedTable';
+import { formatAlignedTable } from '../../cluster/report/alignedTable';
 import { quoted } from '../../log/text/printable';
 import { textWidth } from '../../log/text/textWidth';
 import { systemClock } from '../../sources/clock';
@@ -12,29 +12,29 @@ import {
   type InsightsQuery,
 } from '../../sources/insights/insightsSource';
 import type { InsightsTable } from '../../sources/insights/insightsTable';
-import { readQueryDocument, runnableQuery } from '../../sources/insights/queryDocument';
+import { parseQueryDocument, buildRunnableQuery } from '../../sources/insights/queryDocument';
 import {
   estimateBytes,
   formatEstimate,
   priceMessage,
   scannedMessage,
 } from '../../sources/insights/queryCost';
-import { type Command, type CommandArgs, stringValue, type Option } from '../command';
+import { type CliCommand, type CommandArgs, stringValue, type CliOption } from '../command';
 import { formatOption, exitCodeOption } from '../inputOptions';
-import { tell, type Io } from '../io';
-import { validateLocal, localOption, localClock } from '../localClock';
-import { type CommandResult, untilInterrupted } from './eventRequest';
-import { connectionOptions, sourceOf, retryReporter } from './connectionOptions';
-import { clusterOf, validateGroups } from './groupOperands';
+import { printNote, type Io } from '../io';
+import { validateLocal, localOption, formatLocalIso } from '../localClock';
+import { type CommandResult, runUntilInterrupted } from './eventRequest';
+import { connectionOptions, connectToCloudWatch, retryReporter } from './connectionOptions';
+import { parseGroupOperand, validateGroups } from './groupOperands';
 import {
-  clockNotes,
+  clockSkewNotes,
   printRange,
   sinceOption,
   validateTimeRange,
-  timeRangeOf,
+  resolveFetchRange,
   untilOption,
 } from './timeOption';
-import { wrapped } from '../terminalText';
+import { wrapParagraph } from '../terminalText';
 import { tableLines, resultNdjson, resultCsv } from '../../sources/insights/tableText';
 import { text } from 'node:stream/consumers';
 import { type LibraryQuery, queryLibrary } from '../../sources/insights/queryLibrary';
@@ -42,7 +42,7 @@ import { ByteQueue } from '../../sources/files/byteQueue';
 import { Utf8 } from '../../sources/files/textEncoding';
 import { formatIsoRange } from '../../sources/timeRange';
 
-const queryOption: Option = {
+const queryOption: CliOption = {
   choices: () => Object.fromEntries(queryLibrary().map(({ id, title }) => [id, title])),
   value: 'TEXT',
   about: () =>
@@ -51,38 +51,39 @@ const queryOption: Option = {
     ),
 };
 
-function validateQuery(words: CommandArgs): string | undefined {
-  const query = stringValue(words, 'query');
+function validateQuery(args: CommandArgs): string | undefined {
+  const queryCommand = stringValue(args, 'query');
   const names = queryLibrary().map(({ id }) => id);
-  if (query === undefined) {
+  if (queryCommand === undefined) {
     return l10n.t('specify --query: one of {0}, or - for standard input', names.join(', '));
   }
-  if (query === '-' || names.includes(query) || isText(query)) return undefined;
+  if (queryCommand === '-' || names.includes(queryCommand) || isText(queryCommand))
+    return undefined;
   return l10n.t(
     'there is no query {0}. --query is one of {1}, the text of a query, or - for standard input.',
-    quoted(query),
+    quoted(queryCommand),
     names.join(', '),
   );
 }
 
-function findLibraryQuery(words: CommandArgs): LibraryQuery | undefined {
-  return queryLibrary().find(({ id }) => id === stringValue(words, 'query'));
+function findLibraryQuery(args: CommandArgs): LibraryQuery | undefined {
+  return queryLibrary().find(({ id }) => id === stringValue(args, 'query'));
 }
 
-async function queryTextOf(words: CommandArgs, io: Io): Promise<string> {
-  const query = stringValue(words, 'query') ?? '';
-  if (query === '-') return text((await Utf8.of(new ByteQueue(io.read('-')))).chunks);
-  return findLibraryQuery(words)?.text ?? query;
+async function readQueryText(args: CommandArgs, io: Io): Promise<string> {
+  const queryCommand = stringValue(args, 'query') ?? '';
+  if (queryCommand === '-') return text((await Utf8.of(new ByteQueue(io.read('-')))).chunks);
+  return findLibraryQuery(args)?.text ?? queryCommand;
 }
 
 /** Library ids contain no whitespace, while every valid query does. */
-function isText(query: string): boolean {
-  return /\s/.test(query.trim());
+function isText(queryCommand: string): boolean {
+  return /\s/.test(queryCommand.trim());
 }
 
 const defaultLookbackMs = 86_400_000;
 
-export const query: Command = {
+export const queryCommand: CliCommand = {
   name: 'query',
   operands: 'GROUP…',
   options: {
@@ -108,34 +109,34 @@ export const query: Command = {
     l10n.t('some of the log could not be read'),
     l10n.t('the arguments are invalid'),
   ],
-  validate: (words) =>
-    (isDocument(words) ? undefined : validateGroups(words, maxLogGroups)) ??
-    validateQuery(words) ??
-    validateTimeRange(words) ??
-    validateLocal(words),
-  run: (words, io) => untilInterrupted(words, io, ({ signal }) => run(words, io, signal)),
+  validate: (args) =>
+    (isDocument(args) ? undefined : validateGroups(args, maxLogGroups)) ??
+    validateQuery(args) ??
+    validateTimeRange(args) ??
+    validateLocal(args),
+  run: (args, io) => runUntilInterrupted(args, io, ({ signal }) => run(args, io, signal)),
 };
 
 /** A query on standard input may name its log groups in its header. */
-function isDocument({ values, words }: CommandArgs): boolean {
-  return values.query === '-' && words.length === 0;
+function isDocument({ values, operands }: CommandArgs): boolean {
+  return values.query === '-' && operands.length === 0;
 }
 
-async function run(words: CommandArgs, io: Io, signal: AbortSignal): Promise<CommandResult> {
+async function run(args: CommandArgs, io: Io, signal: AbortSignal): Promise<CommandResult> {
   const now = systemClock.now();
-  const { insights } = await sourceOf(words, io, signal);
+  const { insights } = await connectToCloudWatch(args, io, signal);
   if (insights === undefined) throw new HumanError(l10n.t('Only CloudWatch answers queries.'));
-  const back = findLibraryQuery(words)?.needsAllTime === true ? Infinity : defaultLookbackMs;
-  const asked = await resolveQuery(words, io, now, Math.max(0, now - back));
-  printRange(words, io, asked.range);
-  if (words.values.estimate === true) {
-    await io.write(`${await estimate(insights, asked, now, signal)}\n`);
+  const lookbackMs = findLibraryQuery(args)?.needsAllTime === true ? Infinity : defaultLookbackMs;
+  const request = await resolveQuery(args, io, now, Math.max(0, now - lookbackMs));
+  printRange(args, io, request.range);
+  if (args.values.estimate === true) {
+    await io.write(`${await estimate(insights, request, now, signal)}\n`);
     return { isWhole: true, hasMatch: true };
   }
-  const table = await tableOf(insights, asked, signal, retryReporter(io));
+  const table = await runQuery(insights, request, signal, retryReporter(io));
   if (table.unread.length > 0) io.requireExitCode?.();
-  await io.write(tableText(table, stringValue(words, 'format'), words.values.local === true, io));
-  tell(io, ...clockNotes(words, insights, back), ...notes(table, asked));
+  await io.write(tableText(table, stringValue(args, 'format'), args.values.local === true, io));
+  printNote(io, ...clockSkewNotes(args, insights, lookbackMs), ...notes(table, request));
   return { isWhole: table.unread.length === 0, hasMatch: table.rows.length > 0 };
 }
 
@@ -144,31 +145,31 @@ async function run(words: CommandArgs, io: Io, signal: AbortSignal): Promise<Com
  * @throws HumanError if the header is invalid
  */
 async function resolveQuery(
-  words: CommandArgs,
+  args: CommandArgs,
   io: Io,
   now: number,
   usualStart: number,
 ): Promise<InsightsQuery> {
-  const text = await queryTextOf(words, io);
-  const document = readQueryDocument(text);
-  const { since, until } = words.values;
+  const text = await readQueryText(args, io);
+  const document = parseQueryDocument(text);
+  const { since, until } = args.values;
   const isTimed = (since ?? until) !== undefined || !document.header.has('range');
-  const asked = runnableQuery(
+  const request = buildRunnableQuery(
     document,
     { now, newest: undefined },
     {
       connection: 'default',
-      ...(words.words.length > 0 && {
-        logGroups: words.words.map((name) => clusterOf(name).logGroup),
+      ...(args.operands.length > 0 && {
+        logGroups: args.operands.map((name) => parseGroupOperand(name).logGroup),
       }),
-      ...(isTimed && { range: timeRangeOf(words, now, usualStart) }),
+      ...(isTimed && { range: resolveFetchRange(args, now, usualStart) }),
     },
   );
-  if (!('text' in asked)) {
-    throw new HumanError(asked.map(({ message }) => message).join(' '));
+  if (!('text' in request)) {
+    throw new HumanError(request.map(({ message }) => message).join(' '));
   }
   // Keep the header, so that error positions match the user's text.
-  return { ...asked, text };
+  return { ...request, text };
 }
 
 /** Describes the most that a query can scan, and its cost. */
@@ -186,14 +187,14 @@ async function estimate(
     : l10n.t('The query {0} ({1}).', formatEstimate(bytes), priceMessage());
 }
 
-async function tableOf(
+async function runQuery(
   insights: InsightsSource,
-  asked: InsightsQuery,
+  request: InsightsQuery,
   signal: AbortSignal,
   onTrouble: (trouble: HumanError) => void,
 ): Promise<InsightsTable> {
   const surroundings = { clock: systemClock, random: () => Math.random(), signal, onTrouble };
-  const running = runInsights(insights, asked, surroundings);
+  const running = runInsights(insights, request, surroundings);
   try {
     for (;;) {
       const { done, value } = await running.next();
@@ -201,12 +202,12 @@ async function tableOf(
       if (value.trouble !== undefined) onTrouble(value.trouble);
     }
   } catch (error) {
-    throw error instanceof QuerySyntaxError ? withPlace(error, asked.text) : error;
+    throw error instanceof QuerySyntaxError ? withLineAndColumn(error, request.text) : error;
   }
 }
 
 /** Converts the service's character offset to a line and column. */
-function withPlace(mistake: QuerySyntaxError, text: string): HumanError {
+function withLineAndColumn(mistake: QuerySyntaxError, text: string): HumanError {
   if (mistake.place === undefined) return mistake;
   const before = text.slice(0, mistake.place.from).split('\n');
   const column = (before.at(-1)?.length ?? 0) + 1;
@@ -261,18 +262,18 @@ function tableText(
     case 'csv':
       return resultCsv(table);
     default:
-      return table.columns.length === 0 ? '' : fitted(isLocal ? localTable(table) : table, io);
+      return table.columns.length === 0 ? '' : fitTable(isLocal ? localTable(table) : table, io);
   }
 }
 
-function fitted(table: Pick<InsightsTable, 'columns' | 'rows'>, io: Io): string {
+function fitTable(table: Pick<InsightsTable, 'columns' | 'rows'>, io: Io): string {
   const lines = [...tableLines(table)];
   const { width: room = Infinity } = io;
   if (lines.every((line) => textWidth(line) <= room)) return `${lines.join('\n')}\n`;
   const columns = Object.fromEntries(table.columns.map((title, at) => [at, { title }]));
   const rows = table.rows.map((cells) => Object.fromEntries(cells.entries()));
-  const note = (text: string): string => wrapped(io, text);
-  return alignedTable(
+  const note = (text: string): string => wrapParagraph(io, text);
+  return formatAlignedTable(
     { name: 'rows', title: l10n.t('Rows'), columns, rows },
     { time: String, room, note },
   );
@@ -281,7 +282,7 @@ function fitted(table: Pick<InsightsTable, 'columns' | 'rows'>, io: Io): string 
 function localTable({ columns, rows }: InsightsTable): Pick<InsightsTable, 'columns' | 'rows'> {
   const local = (cell: string | undefined): string | undefined =>
     cell !== undefined && insightsTime.test(cell)
-      ? localClock(Date.parse(`${cell.replace(' ', 'T')}Z`) * 1000, 3)
+      ? formatLocalIso(Date.parse(`${cell.replace(' ', 'T')}Z`) * 1000, 3)
       : cell;
   return { columns, rows: rows.map((cells) => cells.map(local)) };
 }

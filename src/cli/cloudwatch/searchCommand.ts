@@ -2,32 +2,38 @@ import * as l10n from '@vscode/l10n';
 import { systemClock } from '../../sources/clock';
 import type { StreamEvent } from '../../sources/fetch/eventMerge';
 import {
-  maxFound,
+  maxSearchResults,
   searchableRange,
   searchLogs,
   type SearchResult,
 } from '../../sources/search/logSearch';
-import type { Command, CommandArgs } from '../command';
+import type { CliCommand, CommandArgs } from '../command';
 import { validatePrintOptions } from '../decode/printOptions';
 import { exitCodeOption } from '../inputOptions';
-import { tell, type Io } from '../io';
+import { printNote, type Io } from '../io';
 import { formatEventProgress, Progress } from '../progress';
 import {
   type CommandResult,
   resolveEventRequest,
   streamsOption,
-  untilInterrupted,
+  runUntilInterrupted,
 } from './eventRequest';
 import { connectionOptions, retryReporter } from './connectionOptions';
-import { localAdvice, validateOperand } from './operandAdvice';
+import { suggestDecode, validateOperand } from './operandAdvice';
 import { fetchedOptions } from './eventPrinter';
-import { searchWarnings, validateSearch, searchOptions, searchQuery } from './searchOptions';
-import { clockNotes, printRange, sinceOption, validateTimeRange, untilOption } from './timeOption';
+import { searchWarnings, validateSearch, searchOptions, buildSearchQuery } from './searchOptions';
+import {
+  clockSkewNotes,
+  printRange,
+  sinceOption,
+  validateTimeRange,
+  untilOption,
+} from './timeOption';
 import { formatIsoRange } from '../../sources/timeRange';
 
-const defaultBack = 86_400_000;
+const defaultLookbackMs = 86_400_000;
 
-export const search: Command = {
+export const searchCommand: CliCommand = {
   name: 'search',
   operands: 'GROUP',
   options: {
@@ -51,47 +57,49 @@ export const search: Command = {
     l10n.t('part of the time range could not be searched'),
     l10n.t('the arguments are invalid'),
   ],
-  validate(words) {
-    const wrong = validateSearch(words);
+  validate(args) {
+    const wrong = validateSearch(args);
     return (
-      validateOperand('search', words) ??
-      (wrong && (localAdvice(words) ?? wrong)) ??
-      validateTimeRange(words) ??
-      validatePrintOptions(words)
+      validateOperand('search', args) ??
+      (wrong && (suggestDecode(args) ?? wrong)) ??
+      validateTimeRange(args) ??
+      validatePrintOptions(args)
     );
   },
-  run: (words, io) =>
-    untilInterrupted(words, io, ({ signal }) => printFound(words, io, signal, defaultBack)),
+  run: (args, io) =>
+    runUntilInterrupted(args, io, ({ signal }) =>
+      searchAndPrint(args, io, signal, defaultLookbackMs),
+    ),
 };
 
 /**
  * Searches CloudWatch and prints the matches.
  * @param back the default lookback, in ms
  */
-export async function printFound(
-  words: CommandArgs,
+export async function searchAndPrint(
+  args: CommandArgs,
   io: Io,
   signal: AbortSignal,
   back: number,
 ): Promise<CommandResult> {
   const now = systemClock.now();
-  const asked = await resolveEventRequest(words, io, now, signal, {
+  const request = await resolveEventRequest(args, io, now, signal, {
     since: Math.max(0, now - back),
   });
-  const { source, cluster, streams, printer } = asked;
-  tell(io, ...searchWarnings(words));
-  const range = searchableRange(asked.range);
-  printRange(words, io, range);
+  const { source, cluster, streams, printer } = request;
+  printNote(io, ...searchWarnings(args));
+  const range = searchableRange(request.range);
+  printRange(args, io, range);
   const progress = new Progress(io, systemClock, formatEventProgress);
   const result = await progress.during(() =>
     searchLogs(
       source,
-      { cluster, streams, query: searchQuery(words), range },
+      { cluster, streams, query: buildSearchQuery(args), range },
       {
         clock: systemClock,
         random: () => Math.random(),
         signal,
-        onProgress: ({ part, found }) => progress.reached(found, part),
+        onProgress: ({ part, found }) => progress.update(found, part),
         onTrouble: retryReporter(io),
       },
     ),
@@ -105,24 +113,24 @@ export async function printFound(
   );
   printer.reportLeftOut();
   if (printer.count === 0 && result.unread.length === 0) {
-    tell(
+    printNote(
       io,
       l10n.t(
         'Nothing was found. --since searches further back; text is case-sensitive, and CloudWatch finds a name only as you typed it or in lower case.',
       ),
     );
   }
-  tell(io, ...clockNotes(words, source, back), ...missing(result));
+  printNote(io, ...clockSkewNotes(args, source, back), ...describeUnsearched(result));
   return { isWhole: result.unread.length === 0, hasMatch: printer.count > 0 };
 }
 
 /** What was not searched, and why. */
-function* missing({ unread, failure, isCapped }: SearchResult): Generator<string> {
+function* describeUnsearched({ unread, failure, isCapped }: SearchResult): Generator<string> {
   if (failure !== undefined) yield failure.message;
   if (isCapped) {
     yield l10n.t(
       'The search stopped at {0} events. Narrow the time range or the search.',
-      maxFound.toLocaleString('en-US'),
+      maxSearchResults.toLocaleString('en-US'),
     );
   }
   for (const range of unread) yield l10n.t('Not searched to the end: {0}.', formatIsoRange(range));

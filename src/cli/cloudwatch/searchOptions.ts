@@ -1,28 +1,28 @@
 import * as l10n from '@vscode/l10n';
 import { categoryOf } from '../../log/event/category';
-import { anyOf } from '../../log/search/searchText';
+import { formatAnyOfTerm } from '../../log/search/searchText';
 import { allTimes } from '../../log/search/searchTimes';
-import { allOf, asksFor } from '../../log/search/search';
+import { joinSearches, usesField } from '../../log/search/search';
 import {
-  maxPatternLength,
-  queryPattern,
+  maxFilterPatternLength,
+  buildFilterPattern,
   type SearchQuery,
-  withFilter,
+  toQueryFilter,
 } from '../../log/cloudwatchSearch/searchQuery';
 import { quoted } from '../../log/text/printable';
 import { defaultLogGroupPrefix } from '../../sources/connections/connection';
-import { clusterOf } from './groupOperands';
+import { parseGroupOperand } from './groupOperands';
 import { parseWhere, validateNoLabels, whereOption } from '../where/whereOption';
-import { type CommandArgs, type Option, stringValue, stringValues } from '../command';
+import { type CommandArgs, type CliOption, stringValue, stringValues } from '../command';
 import {
   unknownOpcodeMessage,
   invalidOpcodeMessage,
-  opcodeName,
+  normaliseOpcode,
   opcodeNames,
 } from '../../log/cloudwatchSearch/opcodeInput';
 
 /** The event filters that `search` and `tail` share. */
-export const filterOptions: Readonly<Record<string, Option>> = {
+export const filterOptions: Readonly<Record<string, CliOption>> = {
   failed: { about: () => l10n.t('only commands that failed') },
   opcode: {
     value: 'NAME',
@@ -53,7 +53,7 @@ export const filterOptions: Readonly<Record<string, Option>> = {
   where: whereOption,
 };
 
-export const searchOptions: Readonly<Record<string, Option>> = {
+export const searchOptions: Readonly<Record<string, CliOption>> = {
   ...filterOptions,
   pattern: {
     value: 'TEXT',
@@ -62,13 +62,13 @@ export const searchOptions: Readonly<Record<string, Option>> = {
   },
 };
 
-export function validateFilters(words: CommandArgs): string | undefined {
-  const key = stringValues(words, 'key').find((text) => !/^\d{1,19}$/.test(text));
+export function validateFilters(args: CommandArgs): string | undefined {
+  const key = stringValues(args, 'key').find((text) => !/^\d{1,19}$/.test(text));
   if (key !== undefined) {
     return l10n.t('--key {0} is not a key handle, which is a number such as 262177', quoted(key));
   }
   const known = categories();
-  const category = stringValues(words, 'category').find((name) => !known.includes(name));
+  const category = stringValues(args, 'category').find((name) => !known.includes(name));
   if (category !== undefined) {
     return l10n.t(
       'there is no category {0}: --category is one of {1}',
@@ -76,15 +76,15 @@ export function validateFilters(words: CommandArgs): string | undefined {
       known.join(', '),
     );
   }
-  return validateNoLabels(words);
+  return validateNoLabels(args);
 }
 
-export function validateSearch(words: CommandArgs): string | undefined {
-  const mistake = validateFilters(words);
+export function validateSearch(args: CommandArgs): string | undefined {
+  const mistake = validateFilters(args);
   if (mistake !== undefined) return mistake;
-  const { filter, text = '', pattern = '', where } = searchQuery(words);
-  if (pattern.length > maxPatternLength) {
-    return l10n.t('--pattern takes {0} characters at most', maxPatternLength);
+  const { filter, text = '', pattern = '', where } = buildSearchQuery(args);
+  if (pattern.length > maxFilterPatternLength) {
+    return l10n.t('--pattern takes {0} characters at most', maxFilterPatternLength);
   }
   if (filter || text !== '' || pattern !== '' || where) return undefined;
   return l10n.t(
@@ -93,17 +93,17 @@ export function validateSearch(words: CommandArgs): string | undefined {
 }
 
 /** Values of one option are combined with OR, different options with AND. */
-export function searchQuery(words: CommandArgs): SearchQuery {
-  const [text, pattern] = [stringValue(words, 'text'), stringValue(words, 'pattern')];
-  const where = parseWhere(words, Date.now());
+export function buildSearchQuery(args: CommandArgs): SearchQuery {
+  const [text, pattern] = [stringValue(args, 'text'), stringValue(args, 'pattern')];
+  const where = parseWhere(args, Date.now());
   return {
-    ...withFilter(
-      allOf(
-        words.values.failed === true ? 'is:failed' : '',
-        anyOf('what', stringValues(words, 'category')),
-        anyOf('opcode', stringValues(words, 'opcode').map(opcodeName)),
-        anyOf('user', stringValues(words, 'user')),
-        anyOf('key', stringValues(words, 'key')),
+    ...toQueryFilter(
+      joinSearches(
+        args.values.failed === true ? 'is:failed' : '',
+        formatAnyOfTerm('what', stringValues(args, 'category')),
+        formatAnyOfTerm('opcode', stringValues(args, 'opcode').map(normaliseOpcode)),
+        formatAnyOfTerm('user', stringValues(args, 'user')),
+        formatAnyOfTerm('key', stringValues(args, 'key')),
       ),
     ),
     ...(text !== undefined && { text }),
@@ -114,19 +114,19 @@ export function searchQuery(words: CommandArgs): SearchQuery {
 }
 
 /** Notes about a search: unknown opcodes, doubtful terms, and how much CloudWatch can filter. */
-export function searchWarnings(words: CommandArgs): readonly string[] {
-  const opcodes = stringValues(words, 'opcode').flatMap(
-    (word) => unknownOpcodeMessage(opcodeName(word)) ?? [],
+export function searchWarnings(args: CommandArgs): readonly string[] {
+  const opcodes = stringValues(args, 'opcode').flatMap(
+    (word) => unknownOpcodeMessage(normaliseOpcode(word)) ?? [],
   );
-  const query = searchQuery(words);
+  const query = buildSearchQuery(args);
   const { where } = query;
-  const notes = [...opcodes, ...clientLogNotes(words, query)];
+  const notes = [...opcodes, ...clientLogNotes(args, query)];
   if (where === undefined) return notes;
-  const pattern = queryPattern(query);
+  const pattern = buildFilterPattern(query);
   return [
     ...notes,
     ...where.faults.map(({ sentence }) => sentence),
-    ...(asksFor(where, 'by', 'user')
+    ...(usesField(where, 'by', 'user')
       ? [
           l10n.t(
             'Only events that name the user are found. To find the other commands they sent, run “cloudhsm-logs decode” on the whole log.',
@@ -143,8 +143,11 @@ export function searchWarnings(words: CommandArgs): readonly string[] {
 }
 
 /** Only text and patterns match client lines, and a group outside CloudHSM's own may hold those. */
-function clientLogNotes({ words }: CommandArgs, { filter, where }: SearchQuery): readonly string[] {
-  const { logGroup } = clusterOf(words[0] ?? '');
+function clientLogNotes(
+  { operands }: CommandArgs,
+  { filter, where }: SearchQuery,
+): readonly string[] {
+  const { logGroup } = parseGroupOperand(operands[0] ?? '');
   if (logGroup.startsWith(defaultLogGroupPrefix) || (!filter && !where)) return [];
   return [
     l10n.t(

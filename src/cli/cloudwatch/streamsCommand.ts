@@ -4,15 +4,15 @@ import { printable } from '../../log/text/printable';
 import { padToWidth, textWidth } from '../../log/text/textWidth';
 import type { LogStream } from '../../sources/logGroup';
 import { styled } from '../colours';
-import type { Command } from '../command';
+import type { CliCommand } from '../command';
 import type { Io } from '../io';
-import { localClock, validateLocal, localOption } from '../localClock';
+import { formatLocalIso, validateLocal, localOption } from '../localClock';
 import { connectionOptions } from './connectionOptions';
-import { clusterOf, validateGroups } from './groupOperands';
+import { parseGroupOperand, validateGroups } from './groupOperands';
 import { formatOption } from '../inputOptions';
-import { listExits, printListing } from './listing';
+import { listExits, printResourceList } from './listing';
 
-export const streams: Command = {
+export const streamsCommand: CliCommand = {
   name: 'streams',
   operands: 'GROUP',
   options: {
@@ -27,18 +27,19 @@ export const streams: Command = {
       'Lists the streams of a log group, most recent first. In a pipe, each line has the name, a tab and the time of the last event, or “-”. That time can lag by an hour or more: use fetch to see whether there are newer events. GROUP is a log group or a cluster id.',
     ),
   exits: listExits,
-  validate: (words) => validateGroups(words) ?? validateLocal(words),
-  run(words, io) {
+  validate: (args) => validateGroups(args) ?? validateLocal(args),
+  run(args, io) {
     const iso = (ms: number): string => new Date(ms).toISOString();
-    const isLocal = words.values.local === true;
-    const time = (ms: number): string => (isLocal ? (localClock(ms * 1000, 3) ?? '-') : iso(ms));
+    const isLocal = args.values.local === true;
+    const time = (ms: number): string =>
+      isLocal ? (formatLocalIso(ms * 1000, 3) ?? '-') : iso(ms);
     const cells = ({ name, lastEventTime: last }: LogStream): Row => [
       printable(name),
       last === undefined ? '-' : time(last),
     ];
-    return printListing(words, io, {
+    return printResourceList(args, io, {
       key: 'streams',
-      pages: (source) => source.streams(clusterOf(words.words[0] ?? '')),
+      pages: (source) => source.streams(parseGroupOperand(args.operands[0] ?? '')),
       line: (stream) => cells(stream).join('\t'),
       table: (all) => withHeader(all.map(cells), io),
       json: ({ name, lastEventTime: last }) =>

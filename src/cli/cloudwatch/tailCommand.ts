@@ -1,21 +1,27 @@
 import * as l10n from '@vscode/l10n';
 import { systemClock } from '../../sources/clock';
 import { liveCost, liveForOneSession } from '../../sources/tail/livePolicy';
-import { tail as tailEvents, type TailState } from '../../sources/tail/tail';
-import type { Command } from '../command';
+import { tailEvents, type TailState } from '../../sources/tail/tail';
+import type { CliCommand } from '../command';
 import { validatePrintOptions } from '../decode/printOptions';
-import { tell, type Io } from '../io';
-import { resolveEventRequest, streamsOption, untilInterrupted } from './eventRequest';
+import { printNote, type Io } from '../io';
+import { resolveEventRequest, streamsOption, runUntilInterrupted } from './eventRequest';
 import { connectionOptions } from './connectionOptions';
 import { validateOperand } from './operandAdvice';
 import { fetchedOptions } from './eventPrinter';
-import { searchWarnings, searchQuery, validateFilters, filterOptions } from './searchOptions';
-import { printRange, sinceOption, validateTimeRange, timeRangeOf, untilOption } from './timeOption';
+import { searchWarnings, buildSearchQuery, validateFilters, filterOptions } from './searchOptions';
+import {
+  printRange,
+  sinceOption,
+  validateTimeRange,
+  resolveFetchRange,
+  untilOption,
+} from './timeOption';
 
-const defaultBack = 600_000;
-const defaultSince = `${defaultBack / 60_000}m`;
+const defaultLookbackMs = 600_000;
+const defaultSince = `${defaultLookbackMs / 60_000}m`;
 
-export const tail: Command = {
+export const tailCommand: CliCommand = {
   name: 'tail',
   operands: 'GROUP',
   options: {
@@ -39,28 +45,28 @@ export const tail: Command = {
     l10n.t('the log can no longer be read'),
     l10n.t('the arguments are invalid'),
   ],
-  validate: (words) =>
-    validateOperand('tail', words) ??
-    validateFilters(words) ??
-    validateTimeRange(words) ??
-    validatePrintOptions(words),
-  run: (words, io) =>
-    untilInterrupted(words, io, async (stopping) => {
-      tell(io, ...searchWarnings(words));
+  validate: (args) =>
+    validateOperand('tail', args) ??
+    validateFilters(args) ??
+    validateTimeRange(args) ??
+    validatePrintOptions(args),
+  run: (args, io) =>
+    runUntilInterrupted(args, io, async (stopping) => {
+      printNote(io, ...searchWarnings(args));
       const start = systemClock.now();
       // A tail keeps reading its known streams while the list fails.
-      const asked = await resolveEventRequest(words, io, start, stopping.signal, {
+      const request = await resolveEventRequest(args, io, start, stopping.signal, {
         retriesLists: false,
       });
-      const { cluster, streams, printer, source } = asked;
-      const rangeAt = (now: number) => timeRangeOf(words, now, now - defaultBack, true);
-      printRange(words, io, rangeAt(start));
-      let told: TailState | undefined;
+      const { cluster, streams, printer, source } = request;
+      const rangeAt = (now: number) => resolveFetchRange(args, now, now - defaultLookbackMs, true);
+      printRange(args, io, rangeAt(start));
+      let reported: TailState | undefined;
       const events = tailEvents({
         source,
         cluster,
         streams,
-        query: searchQuery(words),
+        query: buildSearchQuery(args),
         since: (now) => rangeAt(now).from,
         until: (now) => rangeAt(now).to,
         ordersBacklog: true,
@@ -68,8 +74,8 @@ export const tail: Command = {
         signal: stopping.signal,
         whyNotLive: liveForOneSession(systemClock),
         onState(state) {
-          reportChange(io, told, state);
-          told = state;
+          reportChange(io, reported, state);
+          reported = state;
           if (state.failure !== undefined) io.requireExitCode?.();
         },
       });
@@ -80,21 +86,21 @@ export const tail: Command = {
         if (!hasReported) printer.reportLeftOut();
         if (printer.isFull) break;
       }
-      if (told?.failure !== undefined) throw told.failure;
+      if (reported?.failure !== undefined) throw reported.failure;
       return { isWhole: true, hasMatch: printer.count > 0 };
     }),
 };
 
 /** Reports changes of the tail's state on standard error. */
-function reportChange(io: Io, told: TailState | undefined, state: TailState): void {
+function reportChange(io: Io, reported: TailState | undefined, state: TailState): void {
   const { isSampled, reason, trouble, unasked, way } = state;
-  if (unasked !== undefined && unasked !== told?.unasked) tell(io, unasked);
-  if (way !== told?.way) {
+  if (unasked !== undefined && unasked !== reported?.unasked) printNote(io, unasked);
+  if (way !== reported?.way) {
     if (way === 'live') {
-      tell(io, l10n.t('Live Tail: events come as CloudWatch gets them. {0}', liveCost()));
+      printNote(io, l10n.t('Live Tail: events come as CloudWatch gets them. {0}', liveCost()));
     }
     if (way === 'polling') {
-      tell(
+      printNote(
         io,
         l10n.t(
           'Polling every two seconds, including for events up to an hour late. {0}',
@@ -103,14 +109,14 @@ function reportChange(io: Io, told: TailState | undefined, state: TailState): vo
       );
     }
   }
-  if (trouble !== undefined && trouble !== told?.trouble) {
-    tell(io, l10n.t('Still trying: {0}', trouble.message));
+  if (trouble !== undefined && trouble !== reported?.trouble) {
+    printNote(io, l10n.t('Still trying: {0}', trouble.message));
   }
-  if (trouble === undefined && told?.trouble !== undefined) {
-    tell(io, l10n.t('The log can be read again. Catching up.'));
+  if (trouble === undefined && reported?.trouble !== undefined) {
+    printNote(io, l10n.t('The log can be read again. Catching up.'));
   }
-  if (isSampled && told?.isSampled !== true) {
-    tell(
+  if (isSampled && reported?.isSampled !== true) {
+    printNote(
       io,
       l10n.t(
         'More than 500 events a second are arriving, so CloudWatch sends only a sample live. The rest follow within half a minute.',

@@ -1,15 +1,15 @@
 import * as l10n from '@vscode/l10n';
-import type { CommandArgs, Option } from '../command';
-import { tell, type Io } from '../io';
-import { localClock } from '../localClock';
+import type { CommandArgs, CliOption } from '../command';
+import { printNote, type Io } from '../io';
+import { formatLocalIso } from '../localClock';
 import type { LogSource } from '../../sources/logSource';
-import { allTime, type TimeRange, searchedRange, inUsecs } from '../../sources/timeRange';
-import { periodOf } from '../where/period';
+import { allTime, type MsRange, toMsRange, toSearchedTime } from '../../sources/timeRange';
+import { parsePeriodArgs } from '../where/period';
 import { isoMicroseconds } from '../../log/time/moments';
-import type { SearchedTime } from '../../log/search/searchTimes';
+import type { UsecsRange } from '../../log/search/searchTimes';
 
 /** @param usual the default to show in the help, such as `1d` */
-export function sinceOption(usual?: () => string): Option {
+export function sinceOption(usual?: () => string): CliOption {
   const about = (): string =>
     l10n.t(
       'the start time: 2h or 3d before now, 23:50, 2026-03-12, 2026-03-12T03:12:07Z, seconds since 1970; UTC unless an offset is given',
@@ -20,14 +20,14 @@ export function sinceOption(usual?: () => string): Option {
   };
 }
 
-export const untilOption: Option = {
+export const untilOption: CliOption = {
   value: 'TIME',
   about: () => l10n.t('the end time, exclusive'),
 };
 
 /** Validates the times of a command that counts them all from now. */
-export function validateTimeRange(words: CommandArgs): string | undefined {
-  const { mistake, conflict } = periodOf(words, Date.now());
+export function validateTimeRange(args: CommandArgs): string | undefined {
+  const { mistake, conflict } = parsePeriodArgs(args, Date.now());
   return mistake ?? conflict;
 }
 
@@ -36,33 +36,36 @@ export function validateTimeRange(words: CommandArgs): string | undefined {
  * @param since the default start, in Unix ms. It moves back with an end in the past.
  * @param waits whether an end such as `17:00` means the next one after the default start, as for `tail`
  */
-export function timeRangeOf(
-  words: CommandArgs,
+export function resolveFetchRange(
+  args: CommandArgs,
   now: number,
   since = allTime.from,
   waits = false,
-): TimeRange {
-  const { time } = periodOf(words, now);
-  if (time.from !== -Infinity) return searchedRange(time);
-  const { to } = searchedRange(waits ? periodOf(words, now, { start: since * 1000 }).time : time);
+): MsRange {
+  const { time } = parsePeriodArgs(args, now);
+  if (time.from !== -Infinity) return toMsRange(time);
+  const { to } = toMsRange(waits ? parsePeriodArgs(args, now, { start: since * 1000 }).time : time);
   return { from: Math.max(allTime.from, since + Math.min(0, to - now)), to };
 }
 
 /** Prints how the times were interpreted, unless the range is the whole log. */
-export function printRange(words: CommandArgs, io: Pick<Io, 'complain'>, range: TimeRange): void {
+export function printRange(args: CommandArgs, io: Pick<Io, 'complain'>, range: MsRange): void {
   if (range.from !== allTime.from || range.to !== allTime.to)
-    printPeriod(words, io, inUsecs(range));
+    printPeriod(args, io, toSearchedTime(range));
 }
 
 export function printPeriod(
-  words: CommandArgs,
+  args: CommandArgs,
   io: Pick<Io, 'complain'>,
-  { from, to }: SearchedTime,
+  { from, to }: UsecsRange,
 ): void {
-  const clock = words.values.local === true ? localClock : isoMicroseconds;
-  const shown = (usecs: number): string => clock(usecs)?.replace(/(\.\d{3})000/, '$1') ?? '';
-  const start = from > 0 ? shown(from) : l10n.t('the start');
-  tell(io, l10n.t('Time: {0} to {1}.', start, to < Infinity ? shown(to) : l10n.t('the end')));
+  const clock = args.values.local === true ? formatLocalIso : isoMicroseconds;
+  const formatTime = (usecs: number): string => clock(usecs)?.replace(/(\.\d{3})000/, '$1') ?? '';
+  const start = from > 0 ? formatTime(from) : l10n.t('the start');
+  printNote(
+    io,
+    l10n.t('Time: {0} to {1}.', start, to < Infinity ? formatTime(to) : l10n.t('the end')),
+  );
 }
 
 /**
@@ -70,13 +73,13 @@ export function printPeriod(
  * does.
  * @param back the default lookback, in ms
  */
-export function clockNotes(
-  words: CommandArgs,
+export function clockSkewNotes(
+  args: CommandArgs,
   { clockAhead = 0 }: Pick<LogSource, 'clockAhead'>,
   back = Infinity,
 ): readonly string[] {
   const [one, other] = [0, 1].map((now) =>
-    timeRangeOf(words, now + 1e12, Math.max(0, now + 1e12 - back)),
+    resolveFetchRange(args, now + 1e12, Math.max(0, now + 1e12 - back)),
   );
   const minutes = Math.round(Math.abs(clockAhead) / 60_000);
   if (minutes === 0 || (one?.from === other?.from && one?.to === other?.to)) return [];

@@ -1,15 +1,15 @@
 import * as l10n from '@vscode/l10n';
 import { quoted } from '../../log/text/printable';
-import { type Command, exitCodes } from '../command';
-import { scripts } from './scripts';
-import { wordLists } from './wordLists';
+import { type CliCommand, exitCodes } from '../command';
+import { completionScripts } from './scripts';
+import { buildCompletionLists } from './wordLists';
 
 /** @param commands returns all commands, including this one */
-export function completion(commands: () => readonly Command[]): Command {
-  const shells = Object.keys(scripts).join(', ');
+export function createCompletionCommand(commands: () => readonly CliCommand[]): CliCommand {
+  const shells = Object.keys(completionScripts).join(', ');
   return {
     name: 'completion',
-    operands: Object.keys(scripts).join('|'),
+    operands: Object.keys(completionScripts).join('|'),
     options: {},
     example: 'bash',
     summary: () => l10n.t('print a shell completion script'),
@@ -22,15 +22,15 @@ export function completion(commands: () => readonly Command[]): Command {
       l10n.t('not used'),
       l10n.t('the arguments are invalid'),
     ],
-    validate({ words }) {
-      const [shell] = words;
+    validate({ operands }) {
+      const [shell] = operands;
       if (shell === undefined) return l10n.t('specify a shell: {0}', shells);
-      return words.length === 1 && Object.hasOwn(scripts, shell)
+      return operands.length === 1 && Object.hasOwn(completionScripts, shell)
         ? undefined
-        : l10n.t('the shell must be one of {0}, not {1}', shells, quoted(words.join(' ')));
+        : l10n.t('the shell must be one of {0}, not {1}', shells, quoted(operands.join(' ')));
     },
-    async run({ words: [shell = ''] }, io) {
-      await io.write(scripts[shell]?.(wordLists(commands())) ?? '');
+    async run({ operands: [shell = ''] }, io) {
+      await io.write(completionScripts[shell]?.(buildCompletionLists(commands())) ?? '');
       return exitCodes.done;
     },
   };

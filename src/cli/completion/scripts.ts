@@ -1,7 +1,9 @@
-import type { WordList } from './wordLists';
+import type { CompletionList } from './wordLists';
 
 /** Completion script generators, by shell. */
-export const scripts: Readonly<Record<string, (lists: readonly WordList[]) => string>> = {
+export const completionScripts: Readonly<
+  Record<string, (lists: readonly CompletionList[]) => string>
+> = {
   // bash treats `=` as a separate word, and falls back to files if nothing matches.
   bash: (lists) => `_cloudhsm_logs() {
   local word=\${COMP_WORDS[COMP_CWORD]} before=\${COMP_WORDS[COMP_CWORD-1]} words= listed=
@@ -77,10 +79,10 @@ compdef _cloudhsm_logs cloudhsm-logs
   switch -Wildcard ($place) {
 ${lists
   .map(({ command, option, words, takesFiles }) => {
-    const place = command === undefined ? '' : `${command} ${option ?? '*'}`;
+    const pattern = command === undefined ? '' : `${command} ${option ?? '*'}`;
     const names = words.map((word) => `found ${word.map(powershellQuoted).join(' ')}`).join('; ');
     const body = takesFiles ? `if ($word -like '-*') { ${names} }` : names;
-    return `    '${place}' { ${body}; break }`;
+    return `    '${pattern}' { ${body}; break }`;
   })
   .join('\n')}
   }
@@ -88,7 +90,7 @@ ${lists
 `,
 };
 
-function fishValue({ words, takesFiles, isList }: WordList): string {
+function fishValue({ words, takesFiles, isList }: CompletionList): string {
   if (takesFiles) return ' -r -F';
   const listed =
     isList === true ? `(commandline -ct | string replace -r '^--[^=]*=|[^,]*$' '' -a)` : '';
@@ -97,13 +99,13 @@ function fishValue({ words, takesFiles, isList }: WordList): string {
 }
 
 /** The `case` branches for bash and zsh. The first match wins. */
-function cases(lists: readonly WordList[], body: (list: WordList) => string): string {
+function cases(lists: readonly CompletionList[], body: (list: CompletionList) => string): string {
   return lists
     .map((list) => {
       const { command = '', option } = list;
-      const place = option === undefined ? `'${command}'` : `'${command} ${option}'`;
+      const pattern = option === undefined ? `'${command}'` : `'${command} ${option}'`;
       const others = command !== '' && option === undefined ? `\\ *` : '';
-      return `    ${place}${others}) ${body(list)} ;;`;
+      return `    ${pattern}${others}) ${body(list)} ;;`;
     })
     .join('\n');
 }

@@ -1,10 +1,10 @@
 import { commonOptions, optionsOf } from '../commonOptions';
-import type { Command, Option } from '../command';
+import type { CliCommand, CliOption } from '../command';
 
-export type Word = readonly [word: string, meaning: string];
+export type CompletionWord = readonly [word: string, meaning: string];
 
 /** The completions for one position on the command line. */
-export interface WordList {
+export interface CompletionList {
   /** Omitted when completing the command itself. */
   readonly command?: string;
   /**
@@ -12,7 +12,7 @@ export interface WordList {
    */
   readonly option?: string;
   /** Empty for free text. */
-  readonly words: readonly Word[];
+  readonly words: readonly CompletionWord[];
   readonly takesFiles: boolean;
   /** Whether several words can be joined by commas. */
   readonly isList?: boolean;
@@ -21,7 +21,7 @@ export interface WordList {
 }
 
 /** Derives the completions for every position from the command table. */
-export function wordLists(commands: readonly Command[]): readonly WordList[] {
+export function buildCompletionLists(commands: readonly CliCommand[]): readonly CompletionList[] {
   return [
     { words: commands.map((command) => [command.name, command.summary()]), takesFiles: false },
     ...commands.flatMap((command) => {
@@ -30,7 +30,7 @@ export function wordLists(commands: readonly Command[]): readonly WordList[] {
       const choices = /^[a-z|]+$/.test(operands) ? operands.split('|') : [];
       const all = Object.entries({ ...optionsOf(command), ...commonOptions });
       const values = all.flatMap(
-        ([option, { choices, items, prefixes, value }]): readonly WordList[] =>
+        ([option, { choices, items, prefixes, value }]): readonly CompletionList[] =>
           choices === undefined && value === undefined
             ? []
             : [
@@ -49,8 +49,8 @@ export function wordLists(commands: readonly Command[]): readonly WordList[] {
         {
           command: name,
           words: [
-            ...choices.map((word): Word => [word, word]),
-            ...all.map(([option, its]): Word => [`--${option}`, meaning(its)]),
+            ...choices.map((word): CompletionWord => [word, word]),
+            ...all.map(([option, its]): CompletionWord => [`--${option}`, meaning(its)]),
           ],
           takesFiles: operands.startsWith('FILE…'),
         },
@@ -59,6 +59,6 @@ export function wordLists(commands: readonly Command[]): readonly WordList[] {
   ];
 }
 
-function meaning({ about, choices }: Option): string {
+function meaning({ about, choices }: CliOption): string {
   return about?.() ?? Object.keys(choices?.() ?? {}).join(', ');
 }

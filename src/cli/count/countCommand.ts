@@ -1,22 +1,27 @@
 import * as l10n from '@vscode/l10n';
-import { countFields, countOf, type CountField, periods } from '../../answers/questions/count';
+import {
+  countFields,
+  countEventsBy,
+  type CountField,
+  countPeriods,
+} from '../../answers/questions/count';
 import { quoted } from '../../log/text/printable';
-import { type Command, type CommandArgs, stringValue } from '../command';
+import { type CliCommand, type CommandArgs, stringValue } from '../command';
 import { formatOption } from '../inputOptions';
 import { InputProblems } from '../inputProblems';
-import { tell, writeAll } from '../io';
-import { watched } from '../progress';
+import { printNote, writeAll } from '../io';
+import { runWithStatus } from '../progress';
 import {
   clusterOperands,
   clusterOptions,
   readLogSet,
   validateReading,
 } from '../record/readCluster';
-import { whereOption, checkedSearch } from '../where/whereOption';
-import { countCsv, countJson, countTable } from './countFormats';
-import { periodOptions, toldPeriod } from '../where/periodOptions';
-import { needsLabels, noSearch, within } from '../../log/search/search';
-import { joinedNames } from '../listings';
+import { whereOption, resolveSearch } from '../where/whereOption';
+import { renderCountCsv, renderCountJson, renderCountTable } from './countFormats';
+import { periodOptions, resolveAndPrintPeriod } from '../where/periodOptions';
+import { needsLabels, noSearch, limitToPeriod } from '../../log/search/search';
+import { joinListings } from '../listings';
 import { withLogEnd } from '../../log/search/nothingFound';
 
 const fields = (): Readonly<Record<CountField, string>> => ({
@@ -30,7 +35,7 @@ const fields = (): Readonly<Record<CountField, string>> => ({
   outcome: l10n.t('ok, failed or unknown'),
 });
 
-export const count: Command = {
+export const countCommand: CliCommand = {
   name: 'count',
   operands: clusterOperands,
   options: {
@@ -48,7 +53,8 @@ export const count: Command = {
     },
     per: {
       about: () => l10n.t('count each period separately, in UTC; weeks begin on Monday'),
-      choices: () => Object.fromEntries(periods.map((one) => [one, l10n.t('count per {0}', one)])),
+      choices: () =>
+        Object.fromEntries(countPeriods.map((one) => [one, l10n.t('count per {0}', one)])),
     },
     where: whereOption,
     ...periodOptions,
@@ -66,34 +72,42 @@ export const count: Command = {
     l10n.t('a file has no audit events'),
     l10n.t('a file could not be read completely, or the arguments are invalid'),
   ],
-  validate: (words) =>
-    words.values.by === undefined && words.values.per === undefined
+  validate: (args) =>
+    args.values.by === undefined && args.values.per === undefined
       ? l10n.t('specify --by FIELD, such as --by who,what')
-      : validateReading(words),
-  async run(words, io) {
-    const complaints = new InputProblems(io);
-    const set = await readLogSet(words, io, complaints);
-    const by = fieldsOf(words);
-    const per = periods.find((period) => period === words.values.per);
+      : validateReading(args),
+  async run(args, io) {
+    const problems = new InputProblems(io);
+    const set = await readLogSet(args, io, problems);
+    const by = fieldsOf(args);
+    const per = countPeriods.find((period) => period === args.values.per);
     try {
-      const { search: asked, given, time } = toldPeriod(words, io, set.times);
+      const { search: asked, given, time } = resolveAndPrintPeriod(args, io, set.times);
       const needsNames = by.includes('key') || (asked !== undefined && needsLabels(asked));
-      const names = needsNames ? joinedNames(set, io, complaints) : undefined;
-      const search = checkedSearch(asked, names, io);
-      const where = given === undefined ? search : within(search ?? noSearch, given);
-      const rows = watched(countOf(set, { by, per, where }), l10n.t('Counting the events'), io);
-      const format = stringValue(words, 'format');
+      const names = needsNames ? joinListings(set, io, problems) : undefined;
+      const search = resolveSearch(asked, names, io);
+      const where = given === undefined ? search : limitToPeriod(search ?? noSearch, given);
+      const rows = runWithStatus(
+        countEventsBy(set, { by, per, where }),
+        l10n.t('Counting the events'),
+        io,
+      );
+      const format = stringValue(args, 'format');
       const counted = { by, per, rows, hasLabels: names !== undefined && by.includes('key') };
-      if (format === 'json') await writeAll(io, countJson(counted));
-      else await writeAll(io, format === 'csv' ? countCsv(counted) : countTable(counted, io));
-      if (rows.length === 0 && complaints.events > 0)
-        tell(io, withLogEnd(l10n.t('No event matches.'), time, set.times.last));
+      if (format === 'json') await writeAll(io, renderCountJson(counted));
+      else
+        await writeAll(
+          io,
+          format === 'csv' ? renderCountCsv(counted) : renderCountTable(counted, io),
+        );
+      if (rows.length === 0 && problems.events > 0)
+        printNote(io, withLogEnd(l10n.t('No event matches.'), time, set.times.last));
     } catch (error) {
-      complaints.changed(error);
+      problems.reportChangedFile(error);
     }
-    complaints.reportIrregularities();
-    complaints.end(false);
-    return complaints.exitCode;
+    problems.reportIrregularities();
+    problems.end(false);
+    return problems.exitCode;
   },
 };
 
@@ -101,7 +115,7 @@ function namesIn(text: string): readonly string[] {
   return text.split(',').map((name) => name.trim().toLowerCase());
 }
 
-function fieldsOf(words: CommandArgs): readonly CountField[] {
-  const names = new Set(namesIn(stringValue(words, 'by') ?? ''));
+function fieldsOf(args: CommandArgs): readonly CountField[] {
+  const names = new Set(namesIn(stringValue(args, 'by') ?? ''));
   return [...names].flatMap((name) => countFields.find((field) => field === name) ?? []);
 }

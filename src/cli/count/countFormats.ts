@@ -1,5 +1,10 @@
 import * as l10n from '@vscode/l10n';
-import type { CountField, CountOptions, CountRow, Period } from '../../answers/questions/count';
+import type {
+  CountField,
+  CountOptions,
+  CountRow,
+  CountPeriod,
+} from '../../answers/questions/count';
 import { csvCell } from '../../log/export/csv';
 import { jsonString } from '../../log/export/jsonText';
 import { printable } from '../../log/text/printable';
@@ -17,7 +22,7 @@ interface Counted extends Pick<CountOptions, 'by' | 'per'> {
 }
 
 /** A row as JSON and CSV have it. */
-export function membersOf(
+export function countRowMembers(
   { by, per }: Pick<CountOptions, 'by' | 'per'>,
   row: CountRow,
 ): Readonly<Record<string, string | number | null>> {
@@ -35,24 +40,26 @@ function startOf(period: number | null): string | undefined {
   return period === null ? undefined : isoMicroseconds(period)?.replace('.000000', '');
 }
 
-export function* countJson(counted: Counted): Iterable<string> {
+export function* renderCountJson(counted: Counted): Iterable<string> {
   yield '{"v":1,"rows":[';
   for (const [at, row] of counted.rows.entries())
-    yield `${at > 0 ? ',' : ''}\n${jsonString(membersOf(counted, row))}`;
+    yield `${at > 0 ? ',' : ''}\n${jsonString(countRowMembers(counted, row))}`;
   yield ']}\n';
 }
 
-export function* countCsv(counted: Counted): Iterable<string> {
+export function* renderCountCsv(counted: Counted): Iterable<string> {
   const { by, per, rows, hasLabels } = counted;
   const counts = ['events', 'commands', ...(hasLabels ? ['label'] : [])];
   yield `${[...by, ...(per === undefined ? [] : ['period']), ...counts].join()}\r\n`;
   for (const row of rows) {
-    const cells = Object.values(membersOf(counted, row)).map((cell) => csvCell(String(cell ?? '')));
+    const cells = Object.values(countRowMembers(counted, row)).map((cell) =>
+      csvCell(String(cell ?? '')),
+    );
     yield `${cells.join()}\r\n`;
   }
 }
 
-const titles: Readonly<Record<CountField | Period, () => string>> = {
+const titles: Readonly<Record<CountField | CountPeriod, () => string>> = {
   who: () => l10n.t('Who'),
   user: () => l10n.t('User'),
   opcode: () => l10n.t('Opcode'),
@@ -68,12 +75,17 @@ const titles: Readonly<Record<CountField | Period, () => string>> = {
 };
 
 /** How much of an ISO time names a period. */
-const periodLengths: Readonly<Record<Period, number>> = { hour: 16, day: 10, week: 10, month: 7 };
+const periodLengths: Readonly<Record<CountPeriod, number>> = {
+  hour: 16,
+  day: 10,
+  week: 10,
+  month: 7,
+};
 
 const widestCell = 60;
 const longestBar = 40;
 
-export function* countTable(
+export function* renderCountTable(
   { by, per, rows }: Counted,
   io: Pick<Io, 'isTerminal' | 'width' | 'hasColours'>,
 ): Iterable<string> {

@@ -1,33 +1,33 @@
 import * as l10n from '@vscode/l10n';
 import { systemClock } from '../../sources/clock';
 import { ClientClocks } from '../client/clientClocks';
-import { stringValue, type Command, type CommandArgs, exitCodes } from '../command';
+import { stringValue, type CliCommand, type CommandArgs, exitCodes } from '../command';
 import { InputProblems } from '../inputProblems';
 import { formatOption, exitCodeOption, matchExitCode } from '../inputOptions';
-import type { EventRun } from '../../answers/input/timeOrder';
+import type { BatchRun } from '../../answers/input/timeOrder';
 import type { EventBatch, Batch } from '../../answers/input/eventBatch';
 import type { LogFile } from '../../answers/input/logFile';
-import { mergedEvents } from '../../answers/input/mergedEvents';
+import { mergeFileEvents } from '../../answers/input/mergedEvents';
 import type { Io } from '../io';
-import { whoFiles } from '../../answers/input/whoLogs';
+import { withSenders } from '../../answers/input/whoLogs';
 import { asksForNames } from '../../answers/input/searchedNames';
 import { needsLabels, noSearch } from '../../log/search/search';
 import { SearchedFiles } from '../where/searchedFiles';
 import { parseWhere, whereOption } from '../where/whereOption';
-import { formatEventProgress, Progress, readingProgress, watching } from '../progress';
-import type { Format } from './format';
+import { formatEventProgress, Progress, trackReading, statusRunner } from '../progress';
+import type { OutputFormat } from './format';
 import { FormattedOutput } from './formattedOutput';
-import { eventFormat, eventLimit, validatePrintOptions, printOptions } from './printOptions';
-import { namesAhead } from '../listings';
+import { chooseOutputFormat, eventLimit, validatePrintOptions, printOptions } from './printOptions';
+import { preloadNames } from '../listings';
 import {
-  clusterLogs,
+  openOperands,
   clusterOperands,
   clusterOptions,
   validateReading,
 } from '../record/readCluster';
 import { periodOptions } from '../where/periodOptions';
 
-export const decode: Command = {
+export const decodeCommand: CliCommand = {
   name: 'decode',
   operands: clusterOperands,
   options: {
@@ -49,46 +49,53 @@ export const decode: Command = {
     l10n.t('a file has no audit events'),
     l10n.t('a file could not be read completely, or the arguments are invalid'),
   ],
-  validate: (words) => validatePrintOptions(words) ?? validateReading(words),
-  async run(words, io) {
-    const complaints = new InputProblems(io);
-    const given = await clusterLogs(words, io, complaints, {
+  validate: (args) => validatePrintOptions(args) ?? validateReading(args),
+  async run(args, io) {
+    const problems = new InputProblems(io);
+    const given = await openOperands(args, io, problems, {
       hasClients: true,
       isStreamed: true,
-      needsHistory: needsHistory(words, io),
+      needsHistory: needsHistory(args, io),
     });
-    const format = eventFormat(stringValue(words, 'format'), words, io, given.length);
-    const ahead = await namesAhead(given, words, io, complaints, format.showsLabels);
+    const format = chooseOutputFormat(stringValue(args, 'format'), args, io, given.length);
+    const ahead = await preloadNames(given, args, io, problems, format.showsLabels);
     const { files: named, names } = ahead;
     if (names !== undefined) format.useLabels?.(names.labelAt);
-    const where = await SearchedFiles.of(words, ahead, io, format.needsWho);
+    const where = await SearchedFiles.of(args, ahead, io, format.needsWho);
     const files =
       where?.files ??
-      (format.needsWho ? whoFiles(named, format.needsEvidence === true, watching(io)) : named);
-    for (const { name } of files) complaints.begin(name);
+      (format.needsWho
+        ? withSenders(named, format.needsEvidence === true, statusRunner(io))
+        : named);
+    for (const { name } of files) problems.begin(name);
     try {
-      await print(files, format, eventLimit(words), complaints, io, where !== undefined);
+      await print(files, format, eventLimit(args), problems, io, where !== undefined);
       // Only --who fails if a file has changed, as its output is evidence. A table tolerates log rotation.
-      if (words.values.who === true) for (const file of files) await file.assertUnchanged?.();
+      if (args.values.who === true) for (const file of files) await file.assertUnchanged?.();
     } catch (error) {
-      complaints.changed(error);
+      problems.reportChangedFile(error);
     }
-    for (const file of given) complaints.addNotesOf(file);
+    for (const file of given) problems.addNotesOf(file);
     where?.end();
-    complaints.reportIrregularities(format.shows);
-    const isShown = where === undefined && files.length === 1 && format.between !== undefined;
-    complaints.end(isShown);
-    const code = complaints.exitCode;
-    if (words.values['exit-code'] !== true) return code;
-    return matchExitCode(where?.hasFound ?? complaints.events > 0, code < exitCodes.failed);
+    problems.reportIrregularities(format.shows);
+    const printsStrayText =
+      where === undefined && files.length === 1 && format.between !== undefined;
+    problems.end(printsStrayText);
+    const code = problems.exitCode;
+    if (args.values['exit-code'] !== true) return code;
+    return matchExitCode(where?.hasFound ?? problems.events > 0, code < exitCodes.failed);
   },
 };
 
 /** Whether events before the period are needed: senders come from logins, and labels from a key's history. */
-function needsHistory(words: CommandArgs, io: Io): boolean {
-  const { needsWho, showsLabels = false } = eventFormat(stringValue(words, 'format'), words, io);
-  const search = parseWhere(words, Date.now()) ?? noSearch;
-  const mayHaveKeyList = words.words.length > 1;
+function needsHistory(args: CommandArgs, io: Io): boolean {
+  const { needsWho, showsLabels = false } = chooseOutputFormat(
+    stringValue(args, 'format'),
+    args,
+    io,
+  );
+  const search = parseWhere(args, Date.now()) ?? noSearch;
+  const mayHaveKeyList = args.operands.length > 1;
   return (
     needsWho || asksForNames(search) || (mayHaveKeyList && (showsLabels || needsLabels(search)))
   );
@@ -96,66 +103,66 @@ function needsHistory(words: CommandArgs, io: Io): boolean {
 
 async function print(
   files: readonly LogFile[],
-  format: Format,
+  format: OutputFormat,
   limit: number,
-  complaints: InputProblems,
+  problems: InputProblems,
   io: Io,
   isReadBefore: boolean,
 ): Promise<void> {
   const [only] = files;
   const isMerged = files.length > 1;
   if (only !== undefined && !isMerged && !only.isOnce && format.needsWho && !isReadBefore) {
-    await readBefore(only, await readingProgress(io, files));
+    await runFirstPass(only, await trackReading(io, files));
   }
-  const reading = await readingProgress(io, files);
+  const reading = await trackReading(io, files);
   const clocks = new ClientClocks();
   const output = new FormattedOutput(format, io);
   /** Gives the table its columns if a merge begins with client lines. */
   let firstEvents: EventBatch | undefined;
   const runs = isMerged
-    ? mergedEvents(files, {
+    ? mergeFileEvents(files, {
         onBatch({ name }, batch) {
-          complaints.read(name, batch);
+          problems.read(name, batch);
           clocks.add(name, batch);
           if (batch.client === undefined && batch.length > 0) firstEvents ??= batch;
           reading(batch);
         },
-        failed: ({ name }, error) => complaints.failed(name, error),
+        failed: ({ name }, error) => problems.failed(name, error),
         flush: () => output.flush(),
       })
     : only === undefined
       ? []
-      : fileRuns(only, complaints, reading);
+      : fileRuns(only, problems, reading);
   let printed = 0;
   const printing = new Progress(io, systemClock, formatEventProgress);
   let all: number | undefined;
-  let isShown = false;
+  let hasFlushed = false;
   for await (const some of runs) {
     for (const { batch, from, to } of some) {
       // A merge has read all files before it yields, so the total is known.
-      if (isMerged) all ??= complaints.events;
+      if (isMerged) all ??= problems.events;
       if (batch.client === undefined || firstEvents === undefined) output.begin(batch, from, to);
       else output.begin(firstEvents);
       const last = Math.min(to, from + limit - printed);
       if (!isMerged || !output.tryWrite(batch, from, last)) {
         await output.write(batch, from, last, output.hasBegun && !isMerged, (row) => {
           const sum = printed + row - from;
-          if (all !== undefined) printing.reached(sum, sum / all);
+          if (all !== undefined) printing.update(sum, sum / all);
         });
       }
       printed += last - from;
       if (printed >= limit) return output.flush();
     }
     // Show the first events at once, and piped input as it arrives.
-    if (!isShown || only?.isOnce === true) await output.flush();
-    isShown = output.hasBegun;
+    if (!hasFlushed || only?.isOnce === true) await output.flush();
+    hasFlushed = output.hasBegun;
   }
   await output.flush();
-  clocks.warn(complaints);
+  clocks.warn(problems);
 }
 
 /** A first pass over the file, because later events can reveal who sent earlier ones. */
-async function readBefore(file: LogFile, reading: (batch: Batch) => void): Promise<void> {
+async function runFirstPass(file: LogFile, reading: (batch: Batch) => void): Promise<void> {
   try {
     for await (const batch of file.batches()) {
       if (batch.client !== undefined) return;
@@ -169,16 +176,16 @@ async function readBefore(file: LogFile, reading: (batch: Batch) => void): Promi
 /** The events of one file, in file order. */
 async function* fileRuns(
   file: LogFile,
-  complaints: InputProblems,
+  problems: InputProblems,
   reading: (batch: Batch) => void,
-): AsyncGenerator<readonly EventRun[], void, undefined> {
+): AsyncGenerator<readonly BatchRun[], void, undefined> {
   try {
     for await (const batch of file.batches()) {
-      complaints.read(file.name, batch);
+      problems.read(file.name, batch);
       reading(batch);
       yield [{ batch, from: 0, to: batch.length }];
     }
   } catch (error) {
-    complaints.failed(file.name, error);
+    problems.failed(file.name, error);
   }
 }

@@ -1,22 +1,22 @@
 import type { Irregularity } from '../../log/event/irregularity';
 import type { EventFormat } from '../../log/print/eventTemplate';
-import type { PlacedClientLine } from '../../answers/input/clientBatch';
+import type { LocatedClientLine } from '../../answers/input/clientBatch';
 import type { Batch } from '../../answers/input/eventBatch';
-import { csvCell, csvHeader, csvLine, whoCells } from '../../log/export/csv';
+import { csvCell, csvHeader, formatCsvEvent, formatSenderCells } from '../../log/export/csv';
 import { jsonString } from '../../log/export/jsonText';
-import { ndjsonLine, whoMembers } from '../../log/export/ndjson';
-import { clientJson } from '../../log/client/lines/clientJson';
-import { clientCsv } from '../../log/client/lines/clientCsv';
+import { formatNdjsonEvent, formatSenderMembers } from '../../log/export/ndjson';
+import { formatClientJson } from '../../log/client/lines/clientJson';
+import { formatClientCsv } from '../../log/client/lines/clientCsv';
 import type { LabelAt } from '../../log/listings/keyLabel';
 
 /** An output format for events. A batch's rows are requested in ascending runs. */
-export interface Format extends EventFormat {
+export interface OutputFormat extends EventFormat {
   /** The header, given the first events to be printed, or the first client lines if there are none. */
   head(batch: Batch, from: number, to: number): string;
   /** Marks the line of an event that arrived late. */
   late?(line: string): string;
   /** Formats a client line, including the newline. For `ahead`, see `formatLocalIso`. */
-  client(line: PlacedClientLine, ahead?: number): string;
+  client(line: LocatedClientLine, ahead?: number): string;
   /** Whether the header was for client lines alone: time, level and message. */
   readonly isClientOnly?: boolean;
   /** Whether it prints what to do about a client line. */
@@ -40,41 +40,43 @@ export interface Format extends EventFormat {
 const otherLines = ['other-text', 'other-label'] as const;
 
 /** The public JSON format, one event per line. */
-export const ndjsonFormat: Format = {
+export const ndjsonFormat: OutputFormat = {
   shows: otherLines,
   needsWho: false,
   showsRemedies: true,
   printName: jsonString,
   head: () => '',
-  cells: (event, text, origin) => [{ text: `${ndjsonLine(event, text, origin)}\n`, width: 0 }],
-  client: ({ line, source }) => `${clientJson(line, source)}\n`,
+  cells: (event, text, origin) => [
+    { text: `${formatNdjsonEvent(event, text, origin)}\n`, width: 0 },
+  ],
+  client: ({ line, source }) => `${formatClientJson(line, source)}\n`,
   between: undefined,
 };
 
-export const csvFormat: Format = {
+export const csvFormat: OutputFormat = {
   shows: otherLines,
   needsWho: false,
   showsRemedies: true,
   printName: csvCell,
   head: () => csvHeader(),
-  cells: (event, text, origin) => [{ text: csvLine(event, text, origin), width: 0 }],
-  client: ({ line, source }) => clientCsv(line, source),
+  cells: (event, text, origin) => [{ text: formatCsvEvent(event, text, origin), width: 0 }],
+  client: ({ line, source }) => formatClientCsv(line, source),
   between: undefined,
 };
 
 /** `--who` selects version 2 of the JSON format, and appends columns to CSV. */
-export const ndjsonWhoFormat: Format = {
+export const ndjsonWhoFormat: OutputFormat = {
   ...ndjsonFormat,
   needsWho: true,
   needsEvidence: true,
-  printWho: whoMembers,
+  printWho: formatSenderMembers,
 };
 
-export const csvWhoFormat: Format = {
+export const csvWhoFormat: OutputFormat = {
   ...csvFormat,
   head: () => csvHeader(true),
-  client: ({ line, source }) => clientCsv(line, source, true),
+  client: ({ line, source }) => formatClientCsv(line, source, true),
   needsWho: true,
   needsEvidence: true,
-  printWho: whoCells,
+  printWho: formatSenderCells,
 };

@@ -1,8 +1,13 @@
-import { EventWriter, originWithWho, printedText, fewRows } from '../../log/print/eventWriter';
+import {
+  EventWriter,
+  originWithSender,
+  joinPrintedCells,
+  fewRows,
+} from '../../log/print/eventWriter';
 import { ClientWriter } from '../client/clientWriter';
 import type { Batch, EventBatch } from '../../answers/input/eventBatch';
 import type { Io } from '../io';
-import type { Format } from './format';
+import type { OutputFormat } from './format';
 
 /** Writes events from any source in a format, with backpressure. */
 export class FormattedOutput {
@@ -12,7 +17,7 @@ export class FormattedOutput {
   hasBegun = false;
 
   constructor(
-    private readonly format: Format,
+    private readonly format: OutputFormat,
     private readonly io: Pick<Io, 'write'>,
   ) {
     this.writer = new EventWriter(format);
@@ -27,22 +32,22 @@ export class FormattedOutput {
 
   /**
    * Writes rows [from, to).
-   * @param hasBetween whether to include stray text, if the format can show it
+   * @param hasStrayText whether to include stray text, if the format can show it
    * @param reached called with the next row after each flush
    */
   async write(
     batch: Batch,
     from: number,
     to: number,
-    hasBetween: boolean,
+    hasStrayText: boolean,
     reached?: (row: number) => void,
   ): Promise<void> {
     if (batch.client === undefined) this.clientWriter?.flush();
-    const between = hasBetween ? this.format.between : undefined;
+    const between = hasStrayText ? this.format.between : undefined;
     const steps =
       batch.client !== undefined
         ? (this.clientWriter ??= new ClientWriter(this.format, this.writer)).write(batch, from, to)
-        : written(this.writer, this.format, batch, between, from, to);
+        : writeWithStrayText(this.writer, this.format, batch, between, from, to);
     for (const row of steps) {
       await this.flush();
       reached?.(row);
@@ -75,11 +80,11 @@ export class FormattedOutput {
  * Writes rows and the stray text between them. Yields the next row whenever the writer needs
  * flushing.
  */
-function* written(
+function* writeWithStrayText(
   writer: EventWriter,
-  format: Format,
+  format: OutputFormat,
   batch: EventBatch,
-  between: Format['between'],
+  between: OutputFormat['between'],
   from: number,
   to: number,
 ): Generator<number, void, undefined> {
@@ -87,16 +92,16 @@ function* written(
   for (const { before, text, line } of between === undefined ? [] : batch.rest.texts) {
     // Nothing is printed after the event that reaches `--limit`.
     if (before > to || (before === to && to < batch.length)) break;
-    yield* writtenRows(writer, format, batch, row, before);
+    yield* writeRows(writer, format, batch, row, before);
     row = before;
     writer.add(between?.(text, line) ?? '');
   }
-  yield* writtenRows(writer, format, batch, row, to);
+  yield* writeRows(writer, format, batch, row, to);
 }
 
-function* writtenRows(
+function* writeRows(
   writer: EventWriter,
-  format: Format,
+  format: OutputFormat,
   batch: EventBatch,
   from: number,
   to: number,
@@ -107,8 +112,12 @@ function* writtenRows(
     return;
   }
   for (let row = from; row < to; row++) {
-    const cells = format.cells(batch.event(row), batch.eventText(row), originWithWho(batch, row));
-    writer.add(isLate(row) ? format.late(printedText(cells)) : printedText(cells));
+    const cells = format.cells(
+      batch.event(row),
+      batch.eventText(row),
+      originWithSender(batch, row),
+    );
+    writer.add(isLate(row) ? format.late(joinPrintedCells(cells)) : joinPrintedCells(cells));
     if (writer.isFull) yield row + 1;
   }
 }

@@ -1,14 +1,20 @@
 import * as l10n from '@vscode/l10n';
 import { chosenColumns, columnTitle, eventColumns } from '../../log/export/decodedColumns';
 import { quoted } from '../../log/text/printable';
-import { type CommandArgs, type Option, stringValue } from '../command';
+import { type CommandArgs, type CliOption, stringValue } from '../command';
 import type { Io } from '../io';
 import { validateLocal, localOption } from '../localClock';
-import { type Format, ndjsonWhoFormat, ndjsonFormat, csvWhoFormat, csvFormat } from './format';
+import {
+  type OutputFormat,
+  ndjsonWhoFormat,
+  ndjsonFormat,
+  csvWhoFormat,
+  csvFormat,
+} from './format';
 import { TableFormat } from './tableFormat';
 
 /** The options shared by all commands that print events, except `--format`. */
-export const printOptions: Readonly<Record<string, Option>> = {
+export const printOptions: Readonly<Record<string, CliOption>> = {
   columns: {
     value: 'NAMES',
     about: () => l10n.t('the table columns to show, comma-separated: {0}', eventColumns.join(', ')),
@@ -40,36 +46,36 @@ export const printOptions: Readonly<Record<string, Option>> = {
   },
 };
 
-export function validatePrintOptions(words: CommandArgs): string | undefined {
-  const { columns, local, utc } = words.values;
+export function validatePrintOptions(args: CommandArgs): string | undefined {
+  const { columns, local, utc } = args.values;
   if (utc === true && local === true) return l10n.t('choose one of --utc and --local');
-  if (columns !== undefined && (stringValue(words, 'format') ?? 'table') !== 'table') {
+  if (columns !== undefined && (stringValue(args, 'format') ?? 'table') !== 'table') {
     return l10n.t('--columns is for the table; the other formats always include every field');
   }
-  return validateLocal(words);
+  return validateLocal(args);
 }
 
-export function eventLimit(words: CommandArgs): number {
-  return Number(stringValue(words, 'limit') ?? Infinity);
+export function eventLimit(args: CommandArgs): number {
+  return Number(stringValue(args, 'limit') ?? Infinity);
 }
 
 /** @param logs how many logs `decode` reads */
-export function eventFormat(
+export function chooseOutputFormat(
   name: string | undefined,
-  words: CommandArgs,
+  args: CommandArgs,
   io: Io,
   logs = 0,
-): Format {
+): OutputFormat {
   switch (name) {
     case 'ndjson':
-      return words.values.who === true ? ndjsonWhoFormat : ndjsonFormat;
+      return args.values.who === true ? ndjsonWhoFormat : ndjsonFormat;
     case 'csv':
-      return words.values.who === true ? csvWhoFormat : csvFormat;
+      return args.values.who === true ? csvWhoFormat : csvFormat;
     default: {
-      const columns = stringValue(words, 'columns')?.split(',');
+      const columns = stringValue(args, 'columns')?.split(',');
       return new TableFormat(io, {
         ...(columns !== undefined && { columns: chosenColumns(columns) }),
-        isLocal: words.values.local === true,
+        isLocal: args.values.local === true,
         isMerged: logs > 1,
         isStored: logs > 0,
       });

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { byCell, cell, none, tableCell } from '../../log/export/decodedCell';
+import { formatByCell, escapeCell, emptyCell, formatTableCell } from '../../log/export/decodedCell';
 import {
   columnTitle,
   defaultColumns,
@@ -10,23 +10,23 @@ import { eventTime, type LogEvent } from '../../log/event/auditEvent';
 import type { Irregularity } from '../../log/event/irregularity';
 import { outcomeOf } from '../../log/event/outcome';
 import type { EventOrigin } from '../../log/export/exportedEvent';
-import { originWithWho } from '../../log/print/eventWriter';
+import { originWithSender } from '../../log/print/eventWriter';
 import type { PrintedCell } from '../../log/print/textTemplate';
 import { printable } from '../../log/text/printable';
-import { withoutSecrets } from '../../log/text/secrets';
+import { maskSecrets } from '../../log/text/secrets';
 import { cutToWidth, padToWidth, textWidth } from '../../log/text/textWidth';
 import type { ClientLine } from '../../log/client/lines/clientLine';
 import { styled } from '../colours';
 import { clientCell, clientMessage, isClientError } from '../client/clientRow';
-import type { PlacedClientLine } from '../../answers/input/clientBatch';
+import type { LocatedClientLine } from '../../answers/input/clientBatch';
 import type { Batch } from '../../answers/input/eventBatch';
-import { type Io, tell } from '../io';
-import { localClock } from '../localClock';
-import type { Format } from './format';
+import { type Io, printNote } from '../io';
+import { formatLocalIso } from '../localClock';
+import type { OutputFormat } from './format';
 import type { LabelAt } from '../../log/listings/keyLabel';
 
 /** Column widths that later events rarely exceed. */
-const usual: Partial<Record<EventColumn, number>> = {
+const usualWidths: Partial<Record<EventColumn, number>> = {
   time: 27,
   outcome: 10,
   opcode: 29,
@@ -38,10 +38,10 @@ const usual: Partial<Record<EventColumn, number>> = {
 };
 
 /** Widths for a narrow terminal: 80 columns then show the key or user, and 100 the sender too. */
-const narrow: Partial<Record<EventColumn, number>> = { meaning: 22, subject: 23 };
+const narrowWidths: Partial<Record<EventColumn, number>> = { meaning: 22, subject: 23 };
 
 /** If not all columns fit, the last ones are left out. */
-const byUse: readonly EventColumn[] = [
+const byPriority: readonly EventColumn[] = [
   'time',
   'outcome',
   'meaning',
@@ -86,7 +86,7 @@ export interface TableOptions {
  * A streaming table with one line per event. Lines are cut to the terminal's width, unless
  * `--columns` is given.
  */
-export class TableFormat implements Format {
+export class TableFormat implements OutputFormat {
   private columns: readonly EventColumn[];
   private widths: readonly number[] = [];
   /** The maximum line width. */
@@ -95,14 +95,14 @@ export class TableFormat implements Format {
   private isNarrow = false;
   isClientOnly = false;
   private labelAt: LabelAt | undefined;
-  isUnique?: NonNullable<Format['isUnique']>;
+  isUnique?: NonNullable<OutputFormat['isUnique']>;
 
   constructor(
     private readonly io: Partial<Pick<Io, 'width' | 'hasColours' | 'complain'>>,
-    private readonly choice: TableOptions = {},
+    private readonly options: TableOptions = {},
   ) {
-    this.columns = choice.columns ?? defaultColumns;
-    this.room = choice.columns === undefined ? (io.width ?? Infinity) : Infinity;
+    this.columns = options.columns ?? defaultColumns;
+    this.room = options.columns === undefined ? (io.width ?? Infinity) : Infinity;
   }
 
   /** Unlabelled text follows the meaning, so it is only visible if that column is not cut. */
@@ -111,7 +111,7 @@ export class TableFormat implements Format {
   }
 
   head(batch: Batch, from: number, to: number): string {
-    this.isClientOnly = batch.client !== undefined && this.choice.columns === undefined;
+    this.isClientOnly = batch.client !== undefined && this.options.columns === undefined;
     const titles = this.isClientOnly ? this.clientLayout() : this.layout(batch, from, to);
     return `${styled(this.io, 'bold', this.line(titles))}\n`;
   }
@@ -119,24 +119,26 @@ export class TableFormat implements Format {
   /** Sets the widths and returns the titles. */
   private clientLayout(): readonly string[] {
     this.isNarrow = this.room < wideClientTable;
-    this.widths = [this.clock('1970-01-01T00:00:00.000000Z', 0).length, levelWidth];
+    this.widths = [this.formatTime('1970-01-01T00:00:00.000000Z', 0).length, levelWidth];
     return [this.titles()[0] ?? '', l10n.t('Level'), l10n.t('Message')];
   }
 
   /** Sets the columns and their widths, and returns the titles. */
   private layout(batch: Batch, from: number, to: number): readonly string[] {
-    this.widths = this.measured(batch, from, to);
+    this.widths = this.measureWidths(batch, from, to);
     if (this.widths.reduce((sum, width) => sum + width + gap.length, -gap.length) > this.room) {
       this.isNarrow = true;
-      this.columns = byUse;
-      const rows = this.sampled(batch, from, batch.length);
+      this.columns = byPriority;
+      const rows = this.sampleRows(batch, from, batch.length);
       const empty =
-        this.choice.isStored === true
-          ? oftenEmpty.filter((column) => rows.every((row) => row[byUse.indexOf(column)] === none))
+        this.options.isStored === true
+          ? oftenEmpty.filter((column) =>
+              rows.every((row) => row[byPriority.indexOf(column)] === emptyCell),
+            )
           : [];
-      const ordered = [...byUse.filter((column) => !empty.includes(column)), ...empty];
+      const ordered = [...byPriority.filter((column) => !empty.includes(column)), ...empty];
       this.columns = ordered;
-      this.widths = this.measured(batch, from, batch.length);
+      this.widths = this.measureWidths(batch, from, batch.length);
       let left = this.room;
       const count = this.widths.findIndex((width) => {
         const fits = left >= Math.min(width, minColumnWidth);
@@ -146,7 +148,7 @@ export class TableFormat implements Format {
       if (count > 0) {
         this.columns = ordered.slice(0, count);
         const hidden = ordered.slice(count).map(columnTitle).join(', ');
-        tell(
+        printNote(
           { complain: (text) => this.io.complain?.(text) },
           l10n.t('Not shown: {0}. Use --columns, or pipe to “less -S”.', hidden),
         );
@@ -177,7 +179,7 @@ export class TableFormat implements Format {
     return `${line.trimEnd()}  ${l10n.t('(late)')}\n`;
   }
 
-  client({ line }: PlacedClientLine, ahead?: number): string {
+  client({ line }: LocatedClientLine, ahead?: number): string {
     const text = this.line(this.clientTexts(line, ahead));
     return `${isClientError(line) ? styled(this.io, 'red', text) : text}\n`;
   }
@@ -185,12 +187,12 @@ export class TableFormat implements Format {
   /** By default the message spans the columns after time and outcome, which would be nearly empty. */
   private clientTexts(line: ClientLine, ahead?: number): readonly string[] {
     const cellOf = (column: EventColumn): string => {
-      const shown = clientCell(line, column);
+      const content = clientCell(line, column);
       return column === 'time' && line.time !== undefined
-        ? this.clock(shown, line.time * 1000, ahead)
-        : shown;
+        ? this.formatTime(content, line.time * 1000, ahead)
+        : content;
     };
-    if (this.choice.columns !== undefined) return this.choice.columns.map(cellOf);
+    if (this.options.columns !== undefined) return this.options.columns.map(cellOf);
     const message = clientMessage(line);
     return [
       cellOf('time'),
@@ -200,7 +202,7 @@ export class TableFormat implements Format {
   }
 
   get isLocal(): boolean {
-    return this.choice.isLocal === true;
+    return this.options.isLocal === true;
   }
 
   get needsWho(): boolean {
@@ -217,16 +219,16 @@ export class TableFormat implements Format {
       table.hasKey(row, (handle) => labelAt(handle, table.time(row)) !== undefined);
   }
 
-  get printWho(): Format['printWho'] {
-    return this.paddedCell('by', byCell);
+  get printWho(): OutputFormat['printWho'] {
+    return this.paddedCell('by', formatByCell);
   }
 
-  get printTime(): Format['printTime'] {
-    return this.isLocal ? (usecs) => this.clock(none, usecs) : undefined;
+  get printTime(): OutputFormat['printTime'] {
+    return this.isLocal ? (usecs) => this.formatTime(emptyCell, usecs) : undefined;
   }
 
-  get printName(): Format['printName'] {
-    return this.paddedCell('hsm', cell);
+  get printName(): OutputFormat['printName'] {
+    return this.paddedCell('hsm', escapeCell);
   }
 
   /** Undefined on a terminal, where a name affects where the line is cut. */
@@ -241,69 +243,70 @@ export class TableFormat implements Format {
   }
 
   readonly between = (text: string, line: number | undefined): string => {
-    const shown = printable(withoutSecrets(text), 80);
+    const content = printable(maskSecrets(text), 80);
     const sentence =
       line === undefined
-        ? l10n.t('not an audit event: {0}', shown)
-        : l10n.t('line {0} is not an audit event: {1}', line, shown);
+        ? l10n.t('not an audit event: {0}', content)
+        : l10n.t('line {0} is not an audit event: {1}', line, content);
     return `${cutToWidth(`! ${sentence}`, this.room)}\n`;
   };
 
   /** The cells of the first rows. */
-  private sampled(batch: Batch, from: number, to: number): readonly (readonly string[])[] {
+  private sampleRows(batch: Batch, from: number, to: number): readonly (readonly string[])[] {
     return Array.from({ length: Math.min(to - from, measuredEvents) }, (_, at) =>
       batch.client === undefined
-        ? this.texts(batch.event(from + at), originWithWho(batch, from + at))
+        ? this.texts(batch.event(from + at), originWithSender(batch, from + at))
         : this.clientTexts(batch.client(from + at).line),
     );
   }
 
   /** Estimates column widths from a sample of rows. */
-  private measured(batch: Batch, from: number, to: number): readonly number[] {
-    const lines = [this.titles(), ...this.sampled(batch, from, to)];
+  private measureWidths(batch: Batch, from: number, to: number): readonly number[] {
+    const lines = [this.titles(), ...this.sampleRows(batch, from, to)];
     return this.columns.map((column, index) => {
       const most = column === 'time' ? localTimeWidth : maxColumnWidths[column];
       const found = lines.reduce(
         (width, line) => Math.max(width, Math.min(textWidth(line[index] ?? ''), most)),
         0,
       );
-      const { [column]: expected = found } = usual;
+      const { [column]: expected = found } = usualWidths;
       if (!this.isNarrow) return Math.max(found, expected);
       return column === 'time' || column === 'by'
         ? Math.min(found, expected)
-        : (narrow[column] ?? expected);
+        : (narrowWidths[column] ?? expected);
     });
   }
 
   private titles(): readonly string[] {
     return this.columns.map((column) => {
-      if (column === 'time' && this.choice.isLocal === true) return l10n.t('Time (local)');
+      if (column === 'time' && this.options.isLocal === true) return l10n.t('Time (local)');
       return column === 'by' && this.isNarrow ? l10n.t('By (? inferred)') : columnTitle(column);
     });
   }
 
   private texts(event: LogEvent, origin: EventOrigin): readonly string[] {
-    const { who, stream = this.choice.isMerged === true ? origin.source?.file : undefined } =
+    const { who, stream = this.options.isMerged === true ? origin.source?.file : undefined } =
       origin;
     return this.columns.map((column) => {
       const context = { stream, who, labelAt: this.labelAt };
-      const shown = tableCell(event, column, context);
+      const content = formatTableCell(event, column, context);
       // All that is known of an unknown command is its name.
       const opcode =
-        column === 'meaning' && this.isNarrow ? tableCell(event, 'opcode', context) : '';
+        column === 'meaning' && this.isNarrow ? formatTableCell(event, 'opcode', context) : '';
       if (opcode.endsWith(' (unknown)')) return opcode;
       if (column === 'by' && this.isNarrow && who?.sure === 'inferred') {
-        return `${byCell({ ...who, sure: 'recorded' })}?`;
+        return `${formatByCell({ ...who, sure: 'recorded' })}?`;
       }
       if (column === 'subject' && this.isNarrow)
-        return shown.replace(/^(user "[^"\\]*") \(.*/, '$1');
-      if (column !== 'time' || shown === none) return shown;
-      return this.clock(shown, Number(eventTime(event)));
+        return content.replace(/^(user "[^"\\]*") \(.*/, '$1');
+      if (column !== 'time' || content === emptyCell) return content;
+      return this.formatTime(content, Number(eventTime(event)));
     });
   }
 
-  private clock(utc: string, usecs: number, ahead?: number): string {
-    const time = this.choice.isLocal === true ? (localClock(usecs, 6, ahead) ?? none) : utc;
+  private formatTime(utc: string, usecs: number, ahead?: number): string {
+    const time =
+      this.options.isLocal === true ? (formatLocalIso(usecs, 6, ahead) ?? emptyCell) : utc;
     return this.isNarrow ? time.replace(/\.\d+/, '') : time;
   }
 

@@ -10,7 +10,7 @@ import {
 } from '@modelcontextprotocol/server';
 import * as l10n from '@vscode/l10n';
 import { jsonString } from '../../log/export/jsonText';
-import { parsed } from '../../log/containers/json/parsedJson';
+import { tryParseJson } from '../../log/containers/json/parsedJson';
 import type { Io } from '../io';
 
 const maxLineLength = 1 << 20;
@@ -96,7 +96,7 @@ export class LineTransport implements Transport {
 
   private async receive(line: string): Promise<void> {
     if (line.trim() === '') return;
-    const value = line.length > maxLineLength ? undefined : parsed(line);
+    const value = line.length > maxLineLength ? undefined : tryParseJson(line);
     if (!this.acceptsBatches || !Array.isArray(value) || value.length === 0) {
       const message = messageIn(value);
       await (message === undefined ? this.write(refusalOf(value)) : this.pass(message));

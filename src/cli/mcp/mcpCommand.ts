@@ -1,12 +1,12 @@
 import * as l10n from '@vscode/l10n';
 import { rulesOption } from '../audit/rulesOption';
 import { explainMissingChunk } from '../missingChunk';
-import { complain } from '../cloudwatch/connectionOptions';
-import { type Command, exitCodes } from '../command';
+import { printHumanError } from '../cloudwatch/connectionOptions';
+import { type CliCommand, exitCodes } from '../command';
 import { clusterOptions, validateReading } from '../record/readCluster';
 import { periodOptions } from '../where/periodOptions';
 
-export const mcp: Command = {
+export const mcpCommand: CliCommand = {
   name: 'mcp',
   operands: 'FILE…|GROUP…',
   options: { rules: rulesOption, ...periodOptions, ...clusterOptions },
@@ -22,21 +22,21 @@ export const mcp: Command = {
     l10n.t('not used'),
     l10n.t('the arguments are invalid'),
   ],
-  validate: (words) =>
-    words.words.includes('-')
+  validate: (args) =>
+    args.operands.includes('-')
       ? l10n.t('standard input carries the questions, so save the log to a file first')
-      : validateReading(words),
-  async run(words, io) {
+      : validateReading(args),
+  async run(args, io) {
     const stopping = new AbortController();
     io.onInterrupt(() => stopping.abort());
     try {
-      const { serve } = await import(/* webpackChunkName: "mcp" */ './server.js').catch(
+      const { serveMcp } = await import(/* webpackChunkName: "mcp" */ './server.js').catch(
         explainMissingChunk,
       );
-      await serve(words, io, stopping);
+      await serveMcp(args, io, stopping);
       return exitCodes.done;
     } catch (error) {
-      complain(io, error);
+      printHumanError(io, error);
       return exitCodes.failed;
     }
   },

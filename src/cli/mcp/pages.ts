@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import { z } from 'zod';
-import { rowJson, type LazyTable } from '../../cluster/report/recordTable';
+import { formatRowJson, type LazyTable } from '../../cluster/report/recordTable';
 import { jsonString } from '../../log/export/jsonText';
-import { lazyList, type LazyList } from '../../log/lazyList';
+import { mapLazily, type LazyList } from '../../log/lazyList';
 import { printable } from '../../log/text/printable';
 import { HumanError } from '../../sources/humanError';
 
@@ -24,7 +24,7 @@ const coverage = z.object({
   readAt: z.string(),
 });
 
-export interface Answer {
+export interface ToolAnswer {
   /** Undefined if the answer does not rest on the logs. */
   readonly covers?: z.infer<typeof coverage> | undefined;
   readonly notes: readonly string[];
@@ -48,20 +48,20 @@ export function pageSchema(lists: Readonly<Record<string, string>>): z.ZodType {
 }
 
 /** Tables as lists, with the members that `--format json` gives them. */
-export function listsOf(tables: readonly LazyTable[]): Answer['lists'] {
+export function listsOf(tables: readonly LazyTable[]): ToolAnswer['lists'] {
   const rows = ({ rows: all, columns }: LazyTable): LazyList<unknown> =>
-    lazyList(all, (row): unknown => JSON.parse(rowJson(columns, row)));
+    mapLazily(all, (row): unknown => JSON.parse(formatRowJson(columns, row)));
   return Object.fromEntries(tables.map((table) => [table.name, rows(table)]));
 }
 
 /** Cuts the answers of a tool into pages. The latest answers are kept, so that their pages fit together. */
-export class Pages {
-  private readonly kept = new Map<number, Answer>();
+export class AnswerPager {
+  private readonly kept = new Map<number, ToolAnswer>();
   private answers = 0;
 
   constructor(private readonly tool: string) {}
 
-  first(answer: Answer): object {
+  first(answer: ToolAnswer): object {
     return this.page(answer, ++this.answers, 0);
   }
 
@@ -75,17 +75,17 @@ export class Pages {
     );
   }
 
-  private page(answer: Answer, number: number, start: number): object {
+  private page(answer: ToolAnswer, number: number, start: number): object {
     const lists = Object.entries(answer.lists);
     const totals = Object.fromEntries(lists.map(([name, { length }]) => [name, length]));
-    const untrusted: Record<string, unknown[]> = { notes: fewNotes(answer.notes) };
+    const untrusted: Record<string, unknown[]> = { notes: limitNotes(answer.notes) };
     const page = { covers: answer.covers, totals, cursor: null as string | null, untrusted };
     let room = maxPageBytes - bytesOf(page);
     let before = 0;
     for (const [name, rows] of lists) {
       if (before + rows.length >= start) untrusted[name] = [];
       for (let at = Math.max(0, start - before); at < rows.length; at++) {
-        const row = shortened(rows.at(at));
+        const row = shorten(rows.at(at));
         room -= bytesOf(row) + 1;
         if (room < 0 && before + at > start) {
           this.kept.set(number, answer);
@@ -101,22 +101,20 @@ export class Pages {
 }
 
 /** Notes take at most a third of a page. */
-function fewNotes(notes: readonly string[]): string[] {
+function limitNotes(notes: readonly string[]): string[] {
   let room = maxPageBytes / 3;
   const all = notes.map((note) => printable(note, maxSentenceLength));
-  const shown = all.filter((note) => (room -= bytesOf(note)) >= 0);
-  return shown.length < all.length ? [...shown, more(all.length - shown.length)] : shown;
+  const fitting = all.filter((note) => (room -= bytesOf(note)) >= 0);
+  return fitting.length < all.length ? [...fitting, more(all.length - fitting.length)] : fitting;
 }
 
-function shortened(value: unknown, member = ''): unknown {
+function shorten(value: unknown, member = ''): unknown {
   if (typeof value === 'string')
     return printable(value, sentenceMembers.test(member) ? maxSentenceLength : maxValueLength);
   if (typeof value !== 'object' || value === null) return value;
   if (!Array.isArray(value))
-    return Object.fromEntries(
-      Object.entries(value).map(([key, one]) => [key, shortened(one, key)]),
-    );
-  const items = value.slice(0, maxItems).map((item) => shortened(item, member));
+    return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, shorten(one, key)]));
+  const items = value.slice(0, maxItems).map((item) => shorten(item, member));
   return value.length > maxItems ? [...items, more(value.length - maxItems)] : items;
 }
 

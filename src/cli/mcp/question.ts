@@ -1,26 +1,26 @@
 import * as l10n from '@vscode/l10n';
 import type { LogSet } from '../../answers/logSet';
-import { faultOf, noteKinds, noteText } from '../../answers/note';
-import { faultsOf } from '../../answers/questions/audit';
+import { faultOfNote, noteKinds, noteText } from '../../answers/note';
+import { collectInputFaults } from '../../answers/questions/audit';
 import { whyNoEvents } from '../../answers/questions/events';
-import { eventFaults } from '../../cluster/findings/activity/eventFaults';
+import { findEventFaults } from '../../cluster/findings/activity/eventFaults';
 import { formatFaults } from '../../cluster/findings/detect/faultWords';
-import { missingEvents } from '../../cluster/record/tables/hsms';
+import { countMissingEvents } from '../../cluster/record/tables/hsms';
 import type { Search } from '../../log/search/search';
 import { atOnce, type Steps } from '../../log/slices';
 import { isoMicroseconds } from '../../log/time/moments';
 import { HumanError } from '../../sources/humanError';
-import { formatIsoRange, searchedRange } from '../../sources/timeRange';
-import type { Answer } from './pages';
+import { formatIsoRange, toMsRange } from '../../sources/timeRange';
+import type { ToolAnswer } from './pages';
 import type { LogSnapshot, ServedLogs } from './servedLogs';
 import { withLogEnd } from '../../log/search/nothingFound';
-import { meantSearch } from '../../log/search/meantSearch';
+import { suggestColonSyntax } from '../../log/search/meantSearch';
 
-export interface Question extends LogSnapshot {
+export interface ToolQuestion extends LogSnapshot {
   readonly search: Search | undefined;
 }
 
-export type Found = Pick<Answer, 'lists'> & Partial<Pick<Answer, 'notes'>>;
+export type ToolResult = Pick<ToolAnswer, 'lists'> & Partial<Pick<ToolAnswer, 'notes'>>;
 
 /** @throws HumanError if there is nothing to replay, since an empty answer would look like a pass */
 export function assertTimed({ times }: LogSet): void {
@@ -34,11 +34,11 @@ export function assertTimed({ times }: LogSet): void {
  * Puts a question to the logs as they are now, and adds what the answer covers.
  * @throws HumanError with the correction if the search is not understood
  */
-export function ask(
+export function askLogs(
   logs: ServedLogs,
   where: string | undefined,
-  find: (question: Question) => Found | Promise<Found>,
-): Promise<Answer> {
+  find: (question: ToolQuestion) => ToolResult | Promise<ToolResult>,
+): Promise<ToolAnswer> {
   return logs.read(async (snapshot) => {
     const { set } = snapshot;
     const { search: parsed, conflict } = logs.periodOf({ where }, set);
@@ -50,18 +50,20 @@ export function ask(
     const { lists, notes = [] } = await find({ ...snapshot, search });
     const why = search && atOnce(whyNoEvents(set, search));
     const { covers, notes: onInput } = atOnce(coverageOf(snapshot));
-    const meant = meantSearch(where ?? '');
+    const meant = suggestColonSyntax(where ?? '');
     const hint = meant ? l10n.t('To search a field, write a colon: {0}', meant) : [];
     return { covers, lists, notes: [why ?? [], hint, search?.notes ?? [], notes, onInput].flat() };
   });
 }
 
-function* coverageOf(snapshot: LogSnapshot): Steps<Omit<Answer, 'lists'>> {
+function* coverageOf(snapshot: LogSnapshot): Steps<Omit<ToolAnswer, 'lists'>> {
   const { set, period, notes, client, time } = snapshot;
   const { refusal, times, logs } = set;
   const record = refusal === undefined ? yield* set.record() : undefined;
   const all = [...notes, ...(record === undefined ? [] : yield* set.recordNotes())];
-  const faults = record ? [...(yield* faultsOf(set)), ...(yield* eventFaults(record))] : [];
+  const faults = record
+    ? [...(yield* collectInputFaults(set)), ...(yield* findEventFaults(record))]
+    : [];
   const remarks = [
     refusal,
     faults.length > 0 && l10n.t('The logs were read only in part: {0}.', formatFaults(faults)),
@@ -75,16 +77,17 @@ function* coverageOf(snapshot: LogSnapshot): Steps<Omit<Answer, 'lists'>> {
   const limit =
     'Answers are limited to the time from {0}, though “covers” describes the whole log. Earlier events still show what is routine and who was logged in.';
   const limits = period
-    ? [withLogEnd(l10n.t(limit, formatIsoRange(searchedRange(period))), period, times.last)]
+    ? [withLogEnd(l10n.t(limit, formatIsoRange(toMsRange(period))), period, times.last)]
     : [];
   return {
     covers: {
       from: iso(times.first),
       to: iso(times.last),
-      events: logs.reduce((sum, { log }) => sum + log.length, 0) - (yield* set.repeats()),
-      missingEvents: isCounted ? String(missingEvents(record.gaps)) : null,
+      events: logs.reduce((sum, { log }) => sum + log.length, 0) - (yield* set.countDuplicates()),
+      missingEvents: isCounted ? String(countMissingEvents(record.gaps)) : null,
       isFullyRead:
-        faults.length === 0 && all.every((one) => !noteKinds[one.code].exitCode && !faultOf(one)),
+        faults.length === 0 &&
+        all.every((one) => !noteKinds[one.code].exitCode && !faultOfNote(one)),
       readAt: new Date(time).toISOString(),
     },
     notes: [...limits, ...all.map(noteText), ...remarks.filter((one) => typeof one === 'string')],

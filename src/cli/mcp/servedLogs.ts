@@ -1,36 +1,36 @@
 import * as l10n from '@vscode/l10n';
 import type { LogSet } from '../../answers/logSet';
 import { type Note, noteText } from '../../answers/note';
-import { safetyOf, verdictOf } from '../../answers/questions/audit';
+import { fetchLogSafety, auditLogs } from '../../answers/questions/audit';
 import type { Verdict } from '../../cluster/findings/verdict';
-import { noSearch, within, type Search } from '../../log/search/search';
-import { type SearchedTime, allTimes, reaches } from '../../log/search/searchTimes';
+import { noSearch, limitToPeriod, type Search } from '../../log/search/search';
+import { type UsecsRange, allTimes, overlapsLog } from '../../log/search/searchTimes';
 import { atOnce } from '../../log/slices';
 import type { Clock } from '../../sources/clock';
 import { HumanError } from '../../sources/humanError';
 import { readRulesFile } from '../audit/rulesOption';
 import type { ClientReport } from '../client/clientReport';
-import { isGroup } from '../operands';
+import { isGroupOperand } from '../operands';
 import { type CommandArgs, stringValue } from '../command';
 import { InputProblems } from '../inputProblems';
 import type { Io } from '../io';
 import { readLogSet } from '../record/readCluster';
-import { periodIn } from '../where/periodOptions';
-import { type Period, periodOf } from '../where/period';
-import { ClientsAt } from '../client/clientsAt';
+import { resolvePeriod } from '../where/periodOptions';
+import { type ParsedPeriod, parsePeriodArgs } from '../where/period';
+import { ClientLineCollector } from '../client/clientsAt';
 import { withLogEnd } from '../../log/search/nothingFound';
 import { once } from '../../cluster/findings/series';
 
 /** AWS does not say promptly that a log group has changed, so it is asked for new events this often. */
 const groupAgeMs = 60_000;
 /** Clients give up on a request after about a minute. */
-const patienceMs = 25_000;
+const timeoutMs = 25_000;
 
 /** The logs as they were at one time. */
 export interface LogSnapshot {
   readonly set: LogSet;
   /** `--since` and `--until`. Relative times count from this reading. */
-  readonly period: SearchedTime | undefined;
+  readonly period: UsecsRange | undefined;
   /**
    * The times of a search narrow the period. For a log group, the first call asks CloudTrail.
    * @throws HumanError if the logs are not those of one cluster, or lie outside the period
@@ -48,14 +48,14 @@ export interface LogSnapshot {
 export class ServedLogs {
   private last: LogSnapshot | undefined;
   /** When the latest reading ended, Unix ms. */
-  private ended = 0;
+  private endedAtMs = 0;
   private refreshing: Promise<LogSnapshot> | undefined;
   /** What the latest reading has printed on standard error. */
-  private said: string[] = [];
+  private printed: string[] = [];
   private readonly io: Io;
 
   constructor(
-    private readonly words: CommandArgs,
+    private readonly args: CommandArgs,
     io: Io,
     private readonly clock: Clock,
     stopping: AbortSignal,
@@ -65,7 +65,7 @@ export class ServedLogs {
       // Standard input belongs to the protocol.
       ask: undefined,
       complain: (text) => {
-        this.said.push(text.replace(/^cloudhsm-logs: /, '').trim());
+        this.printed.push(text.replace(/^cloudhsm-logs: /, '').trim());
         io.complain(text);
       },
       onInterrupt(interrupted) {
@@ -79,61 +79,61 @@ export class ServedLogs {
    * Passes the logs as they are now to `answer`.
    * @throws HumanError if nothing can be read, or not yet. The reading then goes on.
    */
-  async read<Answer>(answer: (snapshot: LogSnapshot) => Promise<Answer>): Promise<Answer> {
-    this.refreshing ??= this.refreshed().finally(() => (this.refreshing = undefined));
+  async read<Result>(answer: (snapshot: LogSnapshot) => Promise<Result>): Promise<Result> {
+    this.refreshing ??= this.refresh().finally(() => (this.refreshing = undefined));
     const answered = new AbortController();
-    const tooLong = this.clock.sleep(patienceMs, answered.signal).then(() => {
+    const tooLong = this.clock.sleep(timeoutMs, answered.signal).then(() => {
       throw this.failure(l10n.t('The logs are still being read. Ask again in a moment.'));
     });
     return Promise.race([this.refreshing.then(answer), tooLong]).finally(() => answered.abort());
   }
 
   /** Reads the search or the time of a question as the command line would. */
-  periodOf(values: CommandArgs['values'], { times }: LogSet): Period {
-    const { words, io, clock } = this;
-    const isLive = words.words.some((word) => isGroup(word, words, io));
-    return periodOf({ words: [], values }, clock.now(), { log: times, isLive });
+  periodOf(values: CommandArgs['values'], { times }: LogSet): ParsedPeriod {
+    const { args, io, clock } = this;
+    const isLive = args.operands.some((word) => isGroupOperand(word, args, io));
+    return parsePeriodArgs({ operands: [], values }, clock.now(), { log: times, isLive });
   }
 
-  private async refreshed(): Promise<LogSnapshot> {
-    const { words, io, last } = this;
+  private async refresh(): Promise<LogSnapshot> {
+    const { args, io, last } = this;
     const time = this.clock.now();
     const version = await this.fileVersions();
-    const hasGroup = words.words.some((word) => isGroup(word, words, io));
-    const isRecent = time <= this.ended + groupAgeMs;
+    const hasGroup = args.operands.some((word) => isGroupOperand(word, args, io));
+    const isRecent = time <= this.endedAtMs + groupAgeMs;
     if (last?.version === version && (isRecent || !hasGroup)) return last;
     // Reuse a snapshot that took too long to read, or every retry on a growing log would time out too.
-    if (last !== undefined && isRecent && this.ended > last.time + patienceMs) return last;
-    [this.last, this.said] = [undefined, []];
-    const rules = (await readRulesFile(stringValue(words, 'rules'), io))?.rules;
+    if (last !== undefined && isRecent && this.endedAtMs > last.time + timeoutMs) return last;
+    [this.last, this.printed] = [undefined, []];
+    const rules = (await readRulesFile(stringValue(args, 'rules'), io))?.rules;
     if (rules === undefined) throw this.failure(l10n.t('The rules file must be corrected.'));
     const notes = new InputProblems(io);
     const then = { ...io, now: () => time };
-    const clients = new ClientsAt(words, then, false);
-    const set = await readLogSet(words, io, notes, {
+    const clients = new ClientLineCollector(args, then, false);
+    const set = await readLogSet(args, io, notes, {
       hasClients: true,
       onBatch(file, batch) {
         if (batch.client !== undefined) clients.add(file, batch);
       },
     });
     const times = Number.isFinite(set.times.last) ? set.times : clients.times;
-    const period = periodIn(words, then, times).given;
+    const period = resolvePeriod(args, then, times).given;
     const client = await clients.end(times, notes);
     notes.reportIrregularities();
     notes.end(false);
     if (notes.events === 0) throw this.failure(l10n.t('No events could be read.'));
-    this.ended = this.clock.now();
-    const asked = once(() => safetyOf(set));
+    this.endedAtMs = this.clock.now();
+    const asked = once(() => fetchLogSafety(set));
     let judged: Verdict | undefined;
     const verdict = async (search = noSearch): Promise<Verdict> => {
       const none = l10n.t('There are no events in the period of --since and --until.');
-      if (period && !reaches(period, set.times))
+      if (period && !overlapsLog(period, set.times))
         throw new HumanError(withLogEnd(none, period, set.times.last));
-      const searched = within(search, period).time;
-      const { from, to } = reaches(searched, set.times) ? searched : (period ?? allTimes);
+      const searched = limitToPeriod(search, period).time;
+      const { from, to } = overlapsLog(searched, set.times) ? searched : (period ?? allTimes);
       const safety = await asked();
       if (judged?.from !== from || judged.to !== to)
-        judged = atOnce(verdictOf(set, rules, { from, to, safety }));
+        judged = atOnce(auditLogs(set, rules, { from, to, safety }));
       return judged;
     };
     return (this.last = { set, period, verdict, client, notes: notes.all, time, version });
@@ -141,8 +141,8 @@ export class ServedLogs {
 
   /** Differs whenever a file was added, removed or written. */
   private async fileVersions(): Promise<string> {
-    const { words, io } = this;
-    const operands = [...words.words, stringValue(words, 'rules') ?? []].flat();
+    const { args, io } = this;
+    const operands = [...args.operands, stringValue(args, 'rules') ?? []].flat();
     const files = await Promise.all(operands.map((word) => io.filesOf(word)));
     const versions = files.flat().map((file) => {
       const { id, size, touched } = io.identify?.(file) ?? {};
@@ -152,7 +152,9 @@ export class ServedLogs {
   }
 
   private failure(sentence: string): HumanError {
-    const said = this.said.slice(0, 5).map((one) => noteText({ file: undefined, sentence: one }));
-    return new HumanError([sentence, ...said].join('\n'));
+    const printed = this.printed
+      .slice(0, 5)
+      .map((one) => noteText({ file: undefined, sentence: one }));
+    return new HumanError([sentence, ...printed].join('\n'));
   }
 }

@@ -7,18 +7,18 @@ import { type Clock, systemClock } from '../../sources/clock';
 import { ChangedFile } from '../../sources/files/fileBytes';
 import { makeTemporaryFolder } from '../../sources/files/temporaryPath';
 import { HumanError } from '../../sources/humanError';
-import { isGroup } from '../operands';
+import { isGroupOperand } from '../operands';
 import type { CommandArgs } from '../command';
-import { type Io, tell } from '../io';
+import { type Io, printNote } from '../io';
 import { version } from '../version';
 import { LineTransport } from './lineTransport';
-import { Pages, pageSchema } from './pages';
+import { AnswerPager, pageSchema } from './pages';
 import { ServedLogs } from './servedLogs';
 import { instructions, tools } from './tools';
 
 /** Answers requests until the input ends or `stopping` is aborted. */
-export async function serve(
-  words: CommandArgs,
+export async function serveMcp(
+  args: CommandArgs,
   io: Io,
   stopping: AbortController,
   clock: Clock = systemClock,
@@ -26,24 +26,24 @@ export async function serve(
   const { signal } = stopping;
   // With a cache, reading a log group again fetches only its new events.
   const needsCache =
-    !('cache' in words.values) && words.words.some((word) => isGroup(word, words, io));
+    !('cache' in args.values) && args.operands.some((word) => isGroupOperand(word, args, io));
   const cache = needsCache ? makeTemporaryFolder() : undefined;
-  const cached = { ...words, values: { cache: cache?.path, ...words.values } };
+  const cached = { ...args, values: { cache: cache?.path, ...args.values } };
   const logs = new ServedLogs(cached, io, clock, signal);
-  const connection = serveStdio(() => serverOf(logs), {
+  const connection = serveStdio(() => createServer(logs), {
     transport: new LineTransport(io, () => stopping.abort()),
-    onerror: ({ message }) => tell(io, message),
+    onerror: ({ message }) => printNote(io, message),
   });
   if (!signal.aborted) await once(signal, 'abort');
   await connection.close();
   cache?.remove();
 }
 
-function serverOf(logs: ServedLogs): McpServer {
+function createServer(logs: ServedLogs): McpServer {
   const server = new McpServer({ name: 'cloudhsm-logs', version }, { instructions });
   const cursor = z.string().optional().describe('From the last answer, for its next page.');
   for (const [name, tool] of Object.entries(tools)) {
-    const pages = new Pages(name);
+    const pages = new AnswerPager(name);
     const config = {
       description: tool.description,
       inputSchema: z.strictObject({ ...tool.input, cursor }),

@@ -1,27 +1,27 @@
 import * as l10n from '@vscode/l10n';
 import { z } from 'zod';
-import { explainWords } from '../../answers/explain';
-import { verdictWhere } from '../../answers/questions/audit';
-import { countFields, countOf, periods } from '../../answers/questions/count';
-import { eventsOf } from '../../answers/questions/events';
+import { explainArguments } from '../../answers/explain';
+import { filterVerdict } from '../../answers/questions/audit';
+import { countFields, countEventsBy, countPeriods } from '../../answers/questions/count';
+import { listBriefEvents } from '../../answers/questions/events';
 import { opcodes } from '../../log/reference/opcodes';
-import { noSearch, within } from '../../log/search/search';
+import { noSearch, limitToPeriod } from '../../log/search/search';
 import { searchFields } from '../../log/search/searchFields';
 import { allTimes } from '../../log/search/searchTimes';
-import { stateOf } from '../../answers/questions/state';
-import { historyOf, keySubject } from '../../answers/questions/life';
+import { buildStateAnswer } from '../../answers/questions/state';
+import { buildSubjectHistory, parseKeySubject } from '../../answers/questions/life';
 import { openIncidents } from '../../cluster/findings/verdict';
-import { stateAt } from '../../cluster/record/clusterState';
-import { stateTables } from '../../cluster/report/stateTables';
-import { stateHead } from '../../cluster/report/stateText';
+import { buildClusterState } from '../../cluster/record/clusterState';
+import { buildStateTables } from '../../cluster/report/stateTables';
+import { formatStateHeader } from '../../cluster/report/stateText';
 import { atOnce } from '../../log/slices';
-import { lazyList } from '../../log/lazyList';
+import { mapLazily } from '../../log/lazyList';
 import { quoted } from '../../log/text/printable';
 import { formatMoment } from '../record/moments';
 import { HumanError } from '../../sources/humanError';
-import { membersOf } from '../count/countFormats';
-import { type Answer, listsOf } from './pages';
-import { ask, assertTimed } from './question';
+import { countRowMembers } from '../count/countFormats';
+import { type ToolAnswer, listsOf } from './pages';
+import { askLogs, assertTimed } from './question';
 import type { ServedLogs } from './servedLogs';
 import { verdictLists, verdictNotes, verdictParts } from './verdictLists';
 
@@ -52,13 +52,13 @@ interface Tool {
   readonly input: z.ZodRawShape;
   /** Describes the rows of each list in the answer. */
   readonly lists: Readonly<Record<string, string>>;
-  answer(input: object, logs: ServedLogs): Promise<Answer>;
+  answer(input: object, logs: ServedLogs): Promise<ToolAnswer>;
 }
 
 function tool<Shape extends z.ZodRawShape>(
   definition: Omit<Tool, 'input' | 'answer'> & {
     readonly input: Shape;
-    answer(input: z.infer<z.ZodObject<Shape>>, logs: ServedLogs): Promise<Answer>;
+    answer(input: z.infer<z.ZodObject<Shape>>, logs: ServedLogs): Promise<ToolAnswer>;
   },
 ): Tool {
   return definition;
@@ -70,7 +70,10 @@ const time = (about: string) => z.string().max(64).optional().describe(about);
 const only = <Name extends string>(names: readonly Name[]) =>
   z.array(z.enum(names)).min(1).optional().describe('The lists to return. Default: all.');
 
-function chosen(lists: Answer['lists'], names: readonly string[] | undefined): Answer['lists'] {
+function chosen(
+  lists: ToolAnswer['lists'],
+  names: readonly string[] | undefined,
+): ToolAnswer['lists'] {
   return Object.fromEntries(
     Object.entries(lists).filter(([name]) => names?.includes(name) ?? true),
   );
@@ -87,7 +90,7 @@ export const tools: Readonly<Record<string, Tool>> = {
       client: 'Each distinct failure in the client logs, with its remedy.',
     },
     answer: (_, logs) =>
-      ask(logs, undefined, async ({ set, period, verdict, client }) => {
+      askLogs(logs, undefined, async ({ set, period, verdict, client }) => {
         const failures = listsOf(client.isEmpty ? [] : [client.table]);
         if (set.refusal !== undefined || !Number.isFinite(set.times.last))
           return { lists: failures };
@@ -95,7 +98,7 @@ export const tools: Readonly<Record<string, Tool>> = {
         const { notTested } = whole;
         const open = openIncidents(whole);
         const notes = verdictNotes(whole);
-        const headlines = lazyList(open, ({ id, group, level, headline }) => ({
+        const headlines = mapLazily(open, ({ id, group, level, headline }) => ({
           id,
           group,
           level,
@@ -103,7 +106,7 @@ export const tools: Readonly<Record<string, Tool>> = {
         }));
         const record = atOnce(set.record());
         const end = Math.min(record.last, (period?.to ?? Infinity) - 1);
-        const { hsms } = listsOf(stateTables(stateAt(record, end)));
+        const { hsms } = listsOf(buildStateTables(buildClusterState(record, end)));
         const untested = l10n.t('Rules that were not tested: {0}. See findings.', notTested.length);
         return {
           lists: { ...(hsms && { hsms }), ...failures, incidents: headlines },
@@ -126,9 +129,9 @@ export const tools: Readonly<Record<string, Tool>> = {
       routine: 'Regular work, which raises no finding.',
     },
     answer: (input, logs) =>
-      ask(logs, input.where, async ({ set, verdict: whole, search }) => {
+      askLogs(logs, input.where, async ({ set, verdict: whole, search }) => {
         assertTimed(set);
-        const verdict = atOnce(verdictWhere(set, await whole(search), search));
+        const verdict = atOnce(filterVerdict(set, await whole(search), search));
         const lists = verdictLists(verdict, set, input.incident);
         return { lists: chosen(lists, input.only), notes: verdictNotes(verdict) };
       }),
@@ -142,20 +145,24 @@ export const tools: Readonly<Record<string, Tool>> = {
         'One with copyOf is the same command, recorded by another HSM. With a key list, "labels" has the label of each key, or "".',
     },
     answer: (input, logs) =>
-      ask(logs, input.where, ({ set, period, search = noSearch }) => {
-        return { lists: { events: atOnce(eventsOf(set, within(search, period))) } };
+      askLogs(logs, input.where, ({ set, period, search = noSearch }) => {
+        return { lists: { events: atOnce(listBriefEvents(set, limitToPeriod(search, period))) } };
       }),
   }),
   count: tool({
     description:
       'Counts matching events by fields and period, largest first. Several HSMs record the same command, so "commands" is the number to report. "who" sent a command; "user" is the one it names.',
-    input: { by: z.array(z.enum(countFields)).optional(), per: z.enum(periods).optional(), where },
+    input: {
+      by: z.array(z.enum(countFields)).optional(),
+      per: z.enum(countPeriods).optional(),
+      where,
+    },
     lists: { rows: 'The fields, the start of the period in UTC, events and commands.' },
     answer: ({ by = [], per, where: text }, logs) =>
-      ask(logs, text, ({ set, period, search = noSearch }) => {
-        const options = { by: [...new Set(by)], per, where: within(search, period) };
-        const rows = atOnce(countOf(set, options));
-        return { lists: { rows: lazyList(rows, (row) => membersOf(options, row)) } };
+      askLogs(logs, text, ({ set, period, search = noSearch }) => {
+        const options = { by: [...new Set(by)], per, where: limitToPeriod(search, period) };
+        const rows = atOnce(countEventsBy(set, options));
+        return { lists: { rows: mapLazily(rows, (row) => countRowMembers(options, row)) } };
       }),
   }),
   history: tool({
@@ -176,13 +183,13 @@ export const tools: Readonly<Record<string, Tool>> = {
       events: 'Named by their HSMs ("on"), reboot counter and sequence number.',
     },
     answer: ({ key, user }, logs) =>
-      ask(logs, undefined, ({ set, period }) => {
+      askLogs(logs, undefined, ({ set, period }) => {
         if ((key === undefined) === (user === undefined))
           throw new HumanError(l10n.t('Specify either a key, such as 262177, or a user.'));
         assertTimed(set);
-        const subject = key === undefined ? { user: user ?? '' } : keySubject(String(key));
+        const subject = key === undefined ? { user: user ?? '' } : parseKeySubject(String(key));
         const { lives, events, gaps, note, isUnknownLabel } = atOnce(
-          historyOf(set, subject, period),
+          buildSubjectHistory(set, subject, period),
         );
         if (isUnknownLabel) throw new HumanError(note ?? '');
         const none = period ? 'No event in this period involves {0}.' : 'No event involves {0}.';
@@ -214,7 +221,7 @@ export const tools: Readonly<Record<string, Tool>> = {
       listings: 'The outputs of "key list" and "user list" that were given.',
     },
     answer: (input, logs) =>
-      ask(logs, input.where, ({ set, period: { to } = allTimes, search }) => {
+      askLogs(logs, input.where, ({ set, period: { to } = allTimes, search }) => {
         assertTimed(set);
         const record = atOnce(set.record());
         if (to <= record.first)
@@ -227,8 +234,8 @@ export const tools: Readonly<Record<string, Tool>> = {
         }
         if (at >= to)
           throw new HumanError(l10n.t('Specify a time before {0} (--until).', formatMoment(to)));
-        const { state, tables } = atOnce(stateOf(set, { at, where: search }));
-        const notes = stateHead(state, undefined, formatMoment).trim().split('\n');
+        const { state, tables } = atOnce(buildStateAnswer(set, { at, where: search }));
+        const notes = formatStateHeader(state, undefined, formatMoment).trim().split('\n');
         if (at > record.last)
           notes.push(l10n.t('The log ends earlier. Later changes are unknown.'));
         return { lists: chosen(listsOf(tables), input.only), notes };
@@ -240,7 +247,7 @@ export const tools: Readonly<Record<string, Tool>> = {
     input: { text: z.string().min(1).max(65_536) },
     lists: { explanations: 'With a link to the source, if there is one.' },
     async answer({ text }) {
-      const { descriptions, note, isExplained } = await explainWords([text.trim()]);
+      const { descriptions, note, isExplained } = await explainArguments([text.trim()]);
       const none = l10n.t('No explanation is known. The SDK’s own log may say more.');
       return {
         lists: { explanations: descriptions },

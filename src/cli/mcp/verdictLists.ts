@@ -1,17 +1,17 @@
 import * as l10n from '@vscode/l10n';
 import type { LogSet } from '../../answers/logSet';
-import { eventName } from '../../answers/questions/events';
+import { searchTextForEvent } from '../../answers/questions/events';
 import type { IncidentStep } from '../../cluster/findings/activity/wording';
-import { inGroups } from '../../cluster/findings/incidentGroups';
+import { groupIncidents } from '../../cluster/findings/incidentGroups';
 import { openIncidents, type Verdict } from '../../cluster/findings/verdict';
-import { lazyList, type LazyList } from '../../log/lazyList';
+import { mapLazily, type LazyList } from '../../log/lazyList';
 import { HumanError } from '../../sources/humanError';
 import { formatMoment } from '../record/moments';
 
 export const verdictParts = ['incidents', 'notTested', 'changes', 'routine'] as const;
 
 export function verdictNotes(verdict: Verdict): readonly string[] {
-  const [now] = inGroups(openIncidents(verdict), verdict, formatMoment);
+  const [now] = groupIncidents(openIncidents(verdict), verdict, formatMoment);
   if (verdict.isUnmatched === true)
     return [l10n.t('An empty list says nothing about incidents here.'), ...verdict.notes];
   return verdict.notes.concat(now?.note ?? []);
@@ -33,10 +33,10 @@ export function verdictLists(
     time: formatMoment(time),
     sentence,
     sure,
-    event: event === undefined ? null : eventName(set, event),
+    event: event === undefined ? null : searchTextForEvent(set, event),
   });
   const lists = {
-    incidents: lazyList(listed, (incident) => {
+    incidents: mapLazily(listed, (incident) => {
       const { id, level, headline, moreFindings, why, innocent, advice, review } = incident;
       return {
         ...{ id, level, headline, ongoing: incident.isOngoing, review: review?.reason ?? null },
@@ -45,9 +45,9 @@ export function verdictLists(
         ...{ moreFindings, why, innocent, advice },
       };
     }),
-    notTested: lazyList(notTested, ({ rule, reason }) => ({ rule: rule.id, reason })),
-    changes: lazyList(changes, (change) => ({ rule: change.rule.id, ...stepOf(change) })),
-    routine: lazyList(routine, ({ who, what, howOften, count, first, last }) => ({
+    notTested: mapLazily(notTested, ({ rule, reason }) => ({ rule: rule.id, reason })),
+    changes: mapLazily(changes, (change) => ({ rule: change.rule.id, ...stepOf(change) })),
+    routine: mapLazily(routine, ({ who, what, howOften, count, first, last }) => ({
       ...{ who, what, howOften, count },
       since: formatMoment(first),
       last: formatMoment(last),

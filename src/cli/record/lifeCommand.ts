@@ -1,29 +1,39 @@
 import * as l10n from '@vscode/l10n';
-import { csvKeys, tablesCsv, tablesJson } from '../../cluster/report/recordTable';
+import { csvKeys, formatTablesCsv, formatTablesJson } from '../../cluster/report/recordTable';
 import { logSpanMessage } from '../../cluster/report/stateText';
-import { allItems } from '../../log/lazyList';
+import { lazyListToArray } from '../../log/lazyList';
 import { atOnce } from '../../log/slices';
 import { quoted } from '../../log/text/printable';
-import { stringValue, type Command, type CommandArgs, exitCodes, UnusableOption } from '../command';
+import {
+  stringValue,
+  type CliCommand,
+  type CommandArgs,
+  exitCodes,
+  UnusableOption,
+} from '../command';
 import { InputProblems } from '../inputProblems';
-import { historyOf, type HistorySubject, keySubject } from '../../answers/questions/life';
-import { formatMoment, formatPlain, formatSecond, tableTexts } from './moments';
+import {
+  buildSubjectHistory,
+  type HistorySubject,
+  parseKeySubject,
+} from '../../answers/questions/life';
+import { formatMoment, formatWithoutZone, formatSecond, renderRecordTables } from './moments';
 import { readCluster, recordOptions, clusterOperands, validateReading } from './readCluster';
 import { joinSentences } from '../../cluster/findings/phrases';
-import { storyOf } from '../../answers/explorerModel/story';
+import { buildEventHistory } from '../../answers/explorerModel/story';
 import { readRulesFile, rulesOption } from '../audit/rulesOption';
-import { watched } from '../progress';
-import { wrapped } from '../terminalText';
-import { toldPeriod } from '../where/periodOptions';
-import { storyClock, storyText } from './storyText';
-import { tell } from '../io';
+import { runWithStatus } from '../progress';
+import { wrapParagraph } from '../terminalText';
+import { resolveAndPrintPeriod } from '../where/periodOptions';
+import { storyClock, renderStory } from './storyText';
+import { printNote } from '../io';
 import { withLabelledHandles } from '../../cluster/names/namedTables';
 import { withLogEnd } from '../../log/search/nothingFound';
 
 /** The columns that listings add. In CSV they come last, so that the others keep their places. */
 const labelColumns = ['handle', 'label', 'labels'];
 
-export const life: Command = {
+export const lifeCommand: CliCommand = {
   name: 'life',
   operands: clusterOperands,
   options: {
@@ -55,58 +65,66 @@ export const life: Command = {
     l10n.t('a file has no audit events, or no event involves the key or user'),
     l10n.t('a file could not be read completely, or the arguments are invalid'),
   ],
-  validate: (words) => validateSubject(words) ?? validateReading(words),
-  async run(words, io) {
-    const complaints = new InputProblems(io);
-    const given = await readRulesFile(stringValue(words, 'rules'), io);
+  validate: (args) => validateSubject(args) ?? validateReading(args),
+  async run(args, io) {
+    const problems = new InputProblems(io);
+    const given = await readRulesFile(stringValue(args, 'rules'), io);
     if (given === undefined) return exitCodes.failed;
-    const cluster = await readCluster(words, io, complaints);
+    const cluster = await readCluster(args, io, problems);
     if (cluster === undefined) return exitCodes.failed;
     const { set, record } = cluster;
-    const subject = subjectOf(words);
-    const { given: period, time: asked } = toldPeriod(words, io, set.times);
-    const history = atOnce(historyOf(set, subject, period));
+    const subject = subjectOf(args);
+    const { given: period, time: asked } = resolveAndPrintPeriod(args, io, set.times);
+    const history = atOnce(buildSubjectHistory(set, subject, period));
     const { version, note, lives, gaps } = history;
-    const tables = () => [lives, { ...history.events, rows: allItems(history.events.rows) }, gaps];
+    const tables = () => [
+      lives,
+      { ...history.events, rows: lazyListToArray(history.events.rows) },
+      gaps,
+    ];
     const [member, name] = askedFor(subject);
     if (history.isUnknownLabel) throw new UnusableOption(note ?? '');
-    if (note !== undefined) tell(io, note);
+    if (note !== undefined) printNote(io, note);
     if (history.events.rows.length === 0) {
       const none = period ? 'no event in this period involves {0}.' : 'no event involves {0}.';
-      tell(io, withLogEnd(l10n.t(none, quoted(name)), asked, record.last));
-      complaints.raise(exitCodes.found);
+      printNote(io, withLogEnd(l10n.t(none, quoted(name)), asked, record.last));
+      problems.raise(exitCodes.found);
     }
-    const format = stringValue(words, 'format');
-    const isLocal = words.values.local === true;
+    const format = stringValue(args, 'format');
+    const isLocal = args.values.local === true;
     if (format === 'csv') {
       const all = tables();
       const first = csvKeys(all).filter((key) => !labelColumns.includes(key));
-      await io.write(tablesCsv(all, first));
+      await io.write(formatTablesCsv(all, first));
     } else if (format === 'json') {
-      await io.write(tablesJson({ v: version, [member]: name }, tables()));
+      await io.write(formatTablesJson({ v: version, [member]: name }, tables()));
     } else {
       const parts: string[] = [];
-      const isAll = words.values.all === true;
-      const time = isAll || history.events.rows.length === 0 ? formatSecond : formatPlain;
+      const isAll = args.values.all === true;
+      const time = isAll || history.events.rows.length === 0 ? formatSecond : formatWithoutZone;
       if (isAll) {
-        parts.push(...tableTexts(tables().map(withLabelledHandles), io, isLocal, formatMoment));
+        parts.push(
+          ...renderRecordTables(tables().map(withLabelledHandles), io, isLocal, formatMoment),
+        );
       } else {
-        const clock = storyClock(isLocal);
-        const steps = storyOf(set, subject, { rules: given.rules, clock, period });
-        parts.push(...storyText(watched(steps, l10n.t('Applying the rules'), io), io, isLocal));
+        const format = storyClock(isLocal);
+        const steps = buildEventHistory(set, subject, { rules: given.rules, format, period });
+        parts.push(
+          ...renderStory(runWithStatus(steps, l10n.t('Applying the rules'), io), io, isLocal),
+        );
         if (gaps.rows.some(({ after }) => after !== null))
-          parts.push(...tableTexts([gaps], io, isLocal, time));
+          parts.push(...renderRecordTables([gaps], io, isLocal, time));
       }
       const span = joinSentences(
         logSpanMessage(record, (usecs) => time(usecs, isLocal)),
         gaps.rows.some(({ after }) => after === null) && l10n.t('Earlier events are not in it.'),
       );
-      if (Number.isFinite(record.first)) parts.push(`${wrapped(io, span)}\n`);
+      if (Number.isFinite(record.first)) parts.push(`${wrapParagraph(io, span)}\n`);
       await io.write(parts.join('\n'));
     }
-    complaints.reportIrregularities();
-    complaints.end(false);
-    return complaints.exitCode;
+    problems.reportIrregularities();
+    problems.end(false);
+    return problems.exitCode;
   },
 };
 
@@ -115,9 +133,9 @@ function validateSubject({ values: { key, user } }: CommandArgs): string | undef
   return hasOne ? undefined : l10n.t('specify either --key KEY or --user NAME');
 }
 
-function subjectOf(words: CommandArgs): HistorySubject {
-  const key = stringValue(words, 'key');
-  return key === undefined ? { user: stringValue(words, 'user') ?? '' } : keySubject(key);
+function subjectOf(args: CommandArgs): HistorySubject {
+  const key = stringValue(args, 'key');
+  return key === undefined ? { user: stringValue(args, 'user') ?? '' } : parseKeySubject(key);
 }
 
 /** The member of the JSON that says what was asked for. */

@@ -1,19 +1,19 @@
 import { isoMicroseconds } from '../../log/time/moments';
-import type { Option } from '../command';
-import { localClock } from '../localClock';
-import { alignedTable } from '../../cluster/report/alignedTable';
+import type { CliOption } from '../command';
+import { formatLocalIso } from '../localClock';
+import { formatAlignedTable } from '../../cluster/report/alignedTable';
 import type { RecordRow, RecordTable } from '../../cluster/report/recordTable';
 import { styled } from '../colours';
 import type { Io } from '../io';
-import { fittedPath, wrapped } from '../terminalText';
+import { shortenPath, wrapParagraph } from '../terminalText';
 
-export function momentOption(about: () => string): Option {
+export function momentOption(about: () => string): CliOption {
   return { value: 'TIME', about };
 }
 
 /** Formats Unix µs as UTC or local time. */
 export function formatMoment(usecs: number, isLocal = false): string {
-  const local = isLocal ? localClock(usecs) : undefined;
+  const local = isLocal ? formatLocalIso(usecs) : undefined;
   return local ?? isoMicroseconds(usecs) ?? String(usecs);
 }
 
@@ -23,7 +23,7 @@ export function formatSecond(usecs: number, isLocal = false): string {
 }
 
 /** As in a story, which names the zone once: `2026-03-12 03:12:07`. */
-export function formatPlain(usecs: number, isLocal = false): string {
+export function formatWithoutZone(usecs: number, isLocal = false): string {
   return formatMoment(usecs, isLocal).slice(0, 19).replace('T', ' ');
 }
 
@@ -31,7 +31,7 @@ export function formatPlain(usecs: number, isLocal = false): string {
 const besideFile = 80;
 
 /** The tables that have rows, fitted to the terminal. */
-export function tableTexts(
+export function renderRecordTables(
   tables: readonly RecordTable[],
   io: Pick<Io, 'hasColours' | 'width'>,
   isLocal: boolean,
@@ -41,11 +41,11 @@ export function tableTexts(
     time: (usecs: number) => format(usecs, isLocal),
     room: io.width,
     heading: (title: string) => styled(io, 'bold', title),
-    note: (text: string) => wrapped(io, styled(io, 'dim', text), '  '),
+    note: (text: string) => wrapParagraph(io, styled(io, 'dim', text), '  '),
   };
   const fitted = (row: RecordRow): RecordRow =>
-    typeof row.file === 'string' ? { ...row, file: fittedPath(io, row.file, besideFile) } : row;
+    typeof row.file === 'string' ? { ...row, file: shortenPath(io, row.file, besideFile) } : row;
   return tables
     .filter(({ rows }) => rows.length > 0)
-    .map((table) => alignedTable({ ...table, rows: table.rows.map(fitted) }, style));
+    .map((table) => formatAlignedTable({ ...table, rows: table.rows.map(fitted) }, style));
 }

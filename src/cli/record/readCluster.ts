@@ -1,32 +1,32 @@
 import * as l10n from '@vscode/l10n';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { trailFile } from '../../sources/sample/sampleFiles';
-import { type CommandArgs, exitCodes, type Option, stringValue } from '../command';
+import { type CommandArgs, exitCodes, type CliOption, stringValue } from '../command';
 import type { InputProblems } from '../inputProblems';
 import type { Batch } from '../../answers/input/eventBatch';
-import { type LogFile, namedLogs } from '../../answers/input/logFile';
-import { tell, type Io } from '../io';
+import { type LogFile, resolveLogFiles } from '../../answers/input/logFile';
+import { printNote, type Io } from '../io';
 import { localOption, validateLocal } from '../localClock';
-import { readingProgress, watched } from '../progress';
+import { trackReading, runWithStatus } from '../progress';
 import { cacheOption, connectionOptions, refetchOption } from '../cloudwatch/connectionOptions';
-import { groupLog } from '../cloudwatch/groupLog';
-import { clusterOf } from '../cloudwatch/groupOperands';
-import { groupsAndFiles } from '../operands';
-import { allTime, searchedRange } from '../../sources/timeRange';
+import { openGroupLog } from '../cloudwatch/groupLog';
+import { parseGroupOperand } from '../cloudwatch/groupOperands';
+import { splitOperands } from '../operands';
+import { allTime, toMsRange } from '../../sources/timeRange';
 import { formatOption, sampleOption, validateFiles } from '../inputOptions';
 import type { LogSet } from '../../answers/logSet';
-import { listedAtOption, listedSet } from '../listings';
+import { listedAtOption, buildListedSet } from '../listings';
 import type { NamedLog } from '../../answers/namedLog';
 import { whyNoRecord } from '../../answers/questions/audit';
 import { readLog } from '../../answers/input/readLog';
 import { TextSpill } from '../../sources/files/textSpill';
-import { periodOptions, periodIn } from '../where/periodOptions';
+import { periodOptions, resolvePeriod } from '../where/periodOptions';
 import { atOnce } from '../../log/slices';
 import { findTypedConflict, possiblePeriods } from '../where/period';
 
 export const clusterOperands = 'FILE…|GROUP';
 
-export const clusterOptions: Readonly<Record<string, Option>> = {
+export const clusterOptions: Readonly<Record<string, CliOption>> = {
   stream: {
     value: 'NAME',
     about: () =>
@@ -51,26 +51,26 @@ interface ReadingOptions {
 }
 
 /** Resolves operands to a cluster's logs. */
-export async function clusterLogs(
-  words: CommandArgs,
+export async function openOperands(
+  args: CommandArgs,
   io: Io,
-  complaints: InputProblems,
+  problems: InputProblems,
   { hasClients = false, isStreamed = false, needsHistory = true }: ReadingOptions = {},
 ): Promise<readonly LogFile[]> {
-  const { groups, files } = await groupsAndFiles(words, io, complaints);
-  const { cache, checkpoint } = words.values;
+  const { groups, files } = await splitOperands(args, io, problems);
+  const { cache, checkpoint } = args.values;
   // A cache would vouch for events that are no longer in the log group.
   const own =
-    checkpoint === undefined ? words : { ...words, values: { ...words.values, cache: undefined } };
+    checkpoint === undefined ? args : { ...args, values: { ...args.values, cache: undefined } };
   const couldCache = cache === undefined && checkpoint === undefined;
-  const range = groups.length > 0 ? searchedRange(periodIn(words, io).time) : allTime;
+  const range = groups.length > 0 ? toMsRange(resolvePeriod(args, io).time) : allTime;
   const hasPeriod = range.from > allTime.from || range.to < allTime.to;
   const onFetched = couldCache ? cacheHint(io, hasPeriod ? 1 : manyEvents) : undefined;
   const logOf = (group: string): LogFile => {
     // The lines of a client log are numbered from the start of their stream.
-    const isOfHsms = clusterOf(group).name.startsWith('cluster-');
+    const isOfHsms = parseGroupOperand(group).name.startsWith('cluster-');
     const isPartial = hasPeriod && isOfHsms && cache === undefined && !needsHistory;
-    return groupLog(
+    return openGroupLog(
       group,
       own,
       io,
@@ -79,7 +79,7 @@ export async function clusterLogs(
   };
   return [
     ...groups.map(logOf),
-    ...(await namedLogs(files, io, stringValue(words, 'stream'), complaints, hasClients, {
+    ...(await resolveLogFiles(files, io, stringValue(args, 'stream'), problems, hasClients, {
       hasOthers: groups.length > 0,
       isStreamed,
     })),
@@ -94,7 +94,7 @@ function cacheHint(io: Io, least: number): (events: number) => void {
   let left = least;
   return (events) => {
     if (left > 0 && events >= left)
-      tell(
+      printNote(
         io,
         l10n.t('This output needs the whole log group. Add --cache DIR to fetch less next time.'),
       );
@@ -103,19 +103,19 @@ function cacheHint(io: Io, least: number): (events: number) => void {
 }
 
 /** Validates what all commands that read events share: the times, `--local` and the inputs. */
-export function validateReading(words: CommandArgs, areMoments = false): string | undefined {
-  const [recent, old] = possiblePeriods(words, areMoments);
+export function validateReading(args: CommandArgs, areMoments = false): string | undefined {
+  const [recent, old] = possiblePeriods(args, areMoments);
   // Reject only a period that is invalid for both recent and old logs. Others are checked after reading.
   return (
-    validateLocal(words) ??
+    validateLocal(args) ??
     (old.mistake && recent.mistake) ??
-    (old.conflict && findTypedConflict(words, Date.now())) ??
-    validateFiles(words)
+    (old.conflict && findTypedConflict(args, Date.now())) ??
+    validateFiles(args)
   );
 }
 
 /** The options of every command that prints the record of a cluster. */
-export const recordOptions: Readonly<Record<string, Option>> = {
+export const recordOptions: Readonly<Record<string, CliOption>> = {
   format: formatOption('text', 'json', 'csv'),
   local: localOption,
   ...periodOptions,
@@ -129,18 +129,18 @@ interface LogSetOptions extends Pick<ReadingOptions, 'hasClients'> {
 
 /** Reads the operands into a log set. */
 export async function readLogSet(
-  words: CommandArgs,
+  args: CommandArgs,
   io: Io,
-  complaints: InputProblems,
+  problems: InputProblems,
   { onBatch, hasClients }: LogSetOptions = {},
 ): Promise<LogSet> {
-  const operands = words.values.sample === true ? [...words.words, trailFile] : words.words;
-  const files = await clusterLogs({ ...words, words: operands }, io, complaints, { hasClients });
-  const progress = await readingProgress(io, files);
+  const operands = args.values.sample === true ? [...args.operands, trailFile] : args.operands;
+  const files = await openOperands({ ...args, operands }, io, problems, { hasClients });
+  const progress = await trackReading(io, files);
   const spill = new TextSpill();
   const logs: NamedLog[] = [];
   for (const file of files) {
-    const log = await readLog(file, complaints, {
+    const log = await readLog(file, problems, {
       spill,
       onBatch(batch) {
         progress(batch);
@@ -149,11 +149,13 @@ export async function readLogSet(
     });
     if (log !== undefined) logs.push(log);
   }
-  const set = listedSet(logs, words, complaints);
+  const set = buildListedSet(logs, args, problems);
   try {
-    complaints.repeated(watched(set.repeats(), l10n.t('Looking for duplicates'), io));
+    problems.reportDuplicates(
+      runWithStatus(set.countDuplicates(), l10n.t('Looking for duplicates'), io),
+    );
   } catch (error) {
-    complaints.changed(error);
+    problems.reportChangedFile(error);
   }
   return set;
 }
@@ -171,20 +173,20 @@ export interface ReplayedCluster {
 export async function readCluster(
   ...request: Parameters<typeof readLogSet>
 ): Promise<ReplayedCluster | undefined> {
-  const [, io, complaints] = request;
+  const [, io, problems] = request;
   const set = await readLogSet(...request);
-  if (complaints.events === 0 && complaints.exitCode === exitCodes.failed) {
-    complaints.end(false);
+  if (problems.events === 0 && problems.exitCode === exitCodes.failed) {
+    problems.end(false);
     return undefined;
   }
   const { refusal } = set;
   if (refusal !== undefined) {
-    tell(io, refusal);
+    printNote(io, refusal);
     return undefined;
   }
-  const record = watched(set.record(), l10n.t('Replaying the events'), io);
-  for (const note of atOnce(set.recordNotes())) complaints.show(note);
+  const record = runWithStatus(set.record(), l10n.t('Replaying the events'), io);
+  for (const note of atOnce(set.recordNotes())) problems.show(note);
   const hasEvents = set.logs.some(({ log }) => log.table.length > 0);
-  if (hasEvents && !Number.isFinite(record.first)) tell(io, whyNoRecord(set.logs));
+  if (hasEvents && !Number.isFinite(record.first)) printNote(io, whyNoRecord(set.logs));
   return { set, record };
 }

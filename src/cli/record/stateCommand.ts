@@ -1,22 +1,33 @@
 import * as l10n from '@vscode/l10n';
-import { stateOf } from '../../answers/questions/state';
+import { buildStateAnswer } from '../../answers/questions/state';
 import {
-  inSchema,
+  restrictToSchema,
   withInferences,
   withKeyLabels,
   withLabelledHandles,
 } from '../../cluster/names/namedTables';
 import { atOnce } from '../../log/slices';
-import { csvKeys, type RecordTable, tablesCsv, tablesJson } from '../../cluster/report/recordTable';
-import { changeTables, stateTables } from '../../cluster/report/stateTables';
-import { changesOverview, stateHead } from '../../cluster/report/stateText';
-import { stringValue, type Command, type CommandArgs, exitCodes, stringValues } from '../command';
-import { ClientsAt } from '../client/clientsAt';
+import {
+  csvKeys,
+  type RecordTable,
+  formatTablesCsv,
+  formatTablesJson,
+} from '../../cluster/report/recordTable';
+import { buildChangeTables, buildStateTables } from '../../cluster/report/stateTables';
+import { formatChangeCount, formatStateHeader } from '../../cluster/report/stateText';
+import {
+  stringValue,
+  type CliCommand,
+  type CommandArgs,
+  exitCodes,
+  stringValues,
+} from '../command';
+import { ClientLineCollector } from '../client/clientsAt';
 import { loneListingsText, noteLoneListings } from '../client/loneListings';
 import { InputProblems } from '../inputProblems';
-import { FoundInRecord } from '../../answers/questions/foundInRecord';
-import { tellIfNothingMatches, whereOption, checkedSearch } from '../where/whereOption';
-import { momentOption, formatMoment, formatSecond, tableTexts } from './moments';
+import { RecordMatches } from '../../answers/questions/foundInRecord';
+import { warnIfNothingMatches, whereOption, resolveSearch } from '../where/whereOption';
+import { momentOption, formatMoment, formatSecond, renderRecordTables } from './moments';
 import {
   type ReplayedCluster,
   readCluster,
@@ -24,17 +35,17 @@ import {
   clusterOperands,
   validateReading,
 } from './readCluster';
-import { changesBetween } from '../../cluster/record/stateChanges';
-import { type Io, tell } from '../io';
-import type { Period } from '../where/period';
+import { listStateChanges } from '../../cluster/record/stateChanges';
+import { type Io, printNote } from '../io';
+import type { ParsedPeriod } from '../where/period';
 import type { ClientReport } from '../client/clientReport';
-import { wrappedText } from '../terminalText';
-import { periodIn } from '../where/periodOptions';
+import { wrapEachLine } from '../terminalText';
+import { resolvePeriod } from '../where/periodOptions';
 import { printPeriod } from '../cloudwatch/timeOption';
-import { allOf } from '../../log/search/search';
-import { anyOf } from '../../log/search/searchText';
+import { joinSearches } from '../../log/search/search';
+import { formatAnyOfTerm } from '../../log/search/searchText';
 
-export const state: Command = {
+export const stateCommand: CliCommand = {
   name: 'state',
   operands: clusterOperands,
   options: {
@@ -68,12 +79,12 @@ export const state: Command = {
     l10n.t('a file has no audit events, or the log begins later than the time'),
     l10n.t('a file could not be read completely, or the arguments are invalid'),
   ],
-  validate: (words) => validateOneTime(words) ?? validateReading(words, true),
+  validate: (args) => validateOneTime(args) ?? validateReading(args, true),
   async run(typed, io) {
-    const words = withSubjects(typed);
-    const complaints = new InputProblems(io);
-    const clients = new ClientsAt(words, io);
-    const cluster = await readCluster(words, io, complaints, {
+    const args = withSubjects(typed);
+    const problems = new InputProblems(io);
+    const clients = new ClientLineCollector(args, io);
+    const cluster = await readCluster(args, io, problems, {
       hasClients: true,
       onBatch(file, batch) {
         if (batch.client !== undefined) clients.add(file, batch);
@@ -84,26 +95,26 @@ export const state: Command = {
     const { set, record } = cluster;
     const log = Number.isFinite(record.last) ? record : undefined;
     const times = log ? set.times : clients.times;
-    const asked = periodIn(words, io, times, true);
-    const moments = resolveMoments(words, asked, log, io, complaints);
-    const search = checkedSearch(asked.search, record.names, io);
-    const request = { ...cluster, ...moments, search, io, isLocal: words.values.local === true };
+    const asked = resolvePeriod(args, io, times, true);
+    const moments = resolveMoments(args, asked, log, io, problems);
+    const search = resolveSearch(asked.search, record.names, io);
+    const request = { ...cluster, ...moments, search, io, isLocal: args.values.local === true };
     let output: StateOutput;
     if (asked.compare === undefined) {
-      const client = await clients.end(times, complaints, search);
-      if (log !== undefined) await client.link(record, complaints);
-      output = buildState(request, client, complaints);
+      const client = await clients.end(times, problems, search);
+      if (log !== undefined) await client.link(record, problems);
+      output = buildState(request, client, problems);
     } else {
       const [from, to] = [Math.min(moments.at, asked.compare), Math.max(moments.at, asked.compare)];
-      tellIfNothingMatches(set, search, io);
+      warnIfNothingMatches(set, search, io);
       output = buildChanges(request, from, to);
     }
-    const format = stringValue(words, 'format') ?? 'text';
-    await io.write(formatOutput(output, format, complaints));
-    complaints.reportIrregularities();
-    complaints.end(false);
-    if (format !== 'text') noteLoneListings(complaints, io);
-    return complaints.exitCode;
+    const format = stringValue(args, 'format') ?? 'text';
+    await io.write(formatOutput(output, format, problems));
+    problems.reportIrregularities();
+    problems.end(false);
+    if (format !== 'text') noteLoneListings(problems, io);
+    return problems.exitCode;
   },
 };
 
@@ -116,7 +127,7 @@ interface Moments {
 }
 
 interface StateRequest extends Moments, ReplayedCluster {
-  readonly search: Period['search'];
+  readonly search: ParsedPeriod['search'];
   readonly io: Io;
   readonly isLocal: boolean;
 }
@@ -130,25 +141,25 @@ interface StateOutput {
 
 /** Chooses the times to show, and prints notes on them. */
 function resolveMoments(
-  words: CommandArgs,
-  { given, at: typed, compare }: Period,
+  args: CommandArgs,
+  { given, at: typed, compare }: ParsedPeriod,
   log: ReplayedCluster['record'] | undefined,
   io: Io,
-  complaints: InputProblems,
+  problems: InputProblems,
 ): Moments {
-  const { values } = words;
-  if (given !== undefined) printPeriod(words, io, given);
+  const { values } = args;
+  if (given !== undefined) printPeriod(args, io, given);
   const chosen = typed ?? (values.until === undefined ? undefined : given && given.to - 1);
   const at = chosen ?? log?.last ?? Date.now() * 1000;
   const isText = (values.format ?? 'text') === 'text';
   const hasSince = values.since !== undefined && log !== undefined;
   if (hasSince && !isText)
-    tell(io, l10n.t('this is the whole state. For the changes since a time, use --compare.'));
+    printNote(io, l10n.t('this is the whole state. For the changes since a time, use --compare.'));
   const since = hasSince && isText ? given?.from : undefined;
   if (log !== undefined && Math.min(at, compare ?? since ?? at) < log.first) {
     const sentence = 'the log begins at {0}: nothing is known of the time before.';
-    tell(io, l10n.t(sentence, formatSecond(log.first, values.local === true)));
-    complaints.raise(exitCodes.found);
+    printNote(io, l10n.t(sentence, formatSecond(log.first, values.local === true)));
+    problems.raise(exitCodes.found);
   }
   return { at, isAtGiven: chosen !== undefined, since };
 }
@@ -161,24 +172,24 @@ function buildState(
   const { set, record, at, isAtGiven, since, search, io, isLocal } = request;
   const log = Number.isFinite(record.last) ? record : undefined;
   const time = (usecs: number): string => formatSecond(usecs, isLocal);
-  const { state: found, version, tables } = atOnce(stateOf(set, { at, where: search }));
-  if (log !== undefined && client.isEmpty) tellIfNothingMatches(set, search, io);
+  const { state: found, version, tables } = atOnce(buildStateAnswer(set, { at, where: search }));
+  if (log !== undefined && client.isEmpty) warnIfNothingMatches(set, search, io);
   const ofClients = client.isEmpty ? [] : client.tables;
   const isClientOnly = log === undefined && !client.isEmpty;
-  const head = () => stateHead(found, log, time, isClientOnly ? undefined : tables);
+  const head = () => formatStateHeader(found, log, time, isClientOnly ? undefined : tables);
   const isLate = since !== undefined && since > record.last;
   const unknown = 'the log ends at {0}: nothing is known of the time after.';
-  if (isLate) tell(io, l10n.t(unknown, time(record.last)));
+  if (isLate) printNote(io, l10n.t(unknown, time(record.last)));
   return {
     firstInJson: { v: version, at: formatMoment(at) },
-    firstInCsv: csvKeys([...stateTables(found), ...ofClients]),
-    tables: [...tables.map((table) => inSchema(table, version)), ...ofClients],
+    firstInCsv: csvKeys([...buildStateTables(found), ...ofClients]),
+    tables: [...tables.map((table) => restrictToSchema(table, version)), ...ofClients],
     text() {
       if (loneListings.length > 0) return [loneListingsText(loneListings, client, io, isLocal)];
       return [
         // Without audit events or --at, the heading would only show the current time.
-        ...(isClientOnly && !isAtGiven ? [] : [wrappedText(io, head())]),
-        ...(isClientOnly ? [] : tableTexts(tables.map(withInferences), io, isLocal)),
+        ...(isClientOnly && !isAtGiven ? [] : [wrapEachLine(io, head())]),
+        ...(isClientOnly ? [] : renderRecordTables(tables.map(withInferences), io, isLocal)),
         ...(since === undefined || isLate
           ? []
           : buildChanges(request, since, at, since - 1).text()),
@@ -190,33 +201,36 @@ function buildState(
 
 function buildChanges(request: StateRequest, from: number, to: number, after = from): StateOutput {
   const { set, record, search, io, isLocal } = request;
-  const plain = changeTables(changesBetween(record, after, to));
+  const plain = buildChangeTables(listStateChanges(record, after, to));
   const { listings, labelAt } = record.names;
   const all = listings.length === 0 ? plain : withKeyLabels(plain, labelAt);
-  const tables = search === undefined ? all : new FoundInRecord(set, record, search).in(all);
+  const tables =
+    search === undefined ? all : new RecordMatches(set, record, search).filterTables(all);
   const period = l10n.t('From {0} to {1}', formatSecond(from, isLocal), formatSecond(to, isLocal));
-  const head = wrappedText(io, `${period}: ${changesOverview(tables)}\n`);
+  const head = wrapEachLine(io, `${period}: ${formatChangeCount(tables)}\n`);
   return {
     firstInJson: { v: all === plain ? 1 : 2, from: formatMoment(from), to: formatMoment(to) },
     firstInCsv: csvKeys(plain),
     tables,
-    text: () => [head, ...tableTexts(tables.map(withLabelledHandles), io, isLocal)],
+    text: () => [head, ...renderRecordTables(tables.map(withLabelledHandles), io, isLocal)],
   };
 }
 
-function formatOutput(output: StateOutput, format: string, complaints: InputProblems): string {
-  if (format === 'csv') return tablesCsv(output.tables, output.firstInCsv);
-  if (format === 'json') return tablesJson(output.firstInJson, output.tables);
+function formatOutput(output: StateOutput, format: string, problems: InputProblems): string {
+  if (format === 'csv') return formatTablesCsv(output.tables, output.firstInCsv);
+  if (format === 'json') return formatTablesJson(output.firstInJson, output.tables);
   // Empty tables would describe a cluster of which nothing was read. A note says why.
-  const isEmpty = complaints.events === 0 && complaints.loneListings.length === 0;
+  const isEmpty = problems.events === 0 && problems.loneListings.length === 0;
   return isEmpty ? '' : output.text().join('\n');
 }
 
 /** Adds `--key` and `--user` to the search. */
-function withSubjects(words: CommandArgs): CommandArgs {
-  const terms = (['key', 'user'] as const).map((field) => anyOf(field, stringValues(words, field)));
-  const where = allOf(...terms, stringValue(words, 'where') ?? '');
-  return where === '' ? words : { ...words, values: { ...words.values, where } };
+function withSubjects(args: CommandArgs): CommandArgs {
+  const terms = (['key', 'user'] as const).map((field) =>
+    formatAnyOfTerm(field, stringValues(args, field)),
+  );
+  const where = joinSearches(...terms, stringValue(args, 'where') ?? '');
+  return where === '' ? args : { ...args, values: { ...args.values, where } };
 }
 
 function validateOneTime({

@@ -1,30 +1,30 @@
 import * as l10n from '@vscode/l10n';
-import { Clock } from '../../answers/explorerModel/clock';
-import { type Line, textOf } from '../../answers/explorerModel/shown';
-import type { Story } from '../../answers/explorerModel/story';
-import type { StoryLine } from '../../answers/explorerModel/storyLines';
+import { TimeFormatter } from '../../answers/explorerModel/clock';
+import { type TableLine, toPlainText } from '../../answers/explorerModel/shown';
+import type { EventHistory } from '../../answers/explorerModel/story';
+import type { HistoryLine } from '../../answers/explorerModel/storyLines';
 import { formatInteger } from '../../log/text/quantities';
 import { padToWidth, textWidth } from '../../log/text/textWidth';
 import { shortId } from '../audit/incidentOption';
 import { styled } from '../colours';
 import type { Io } from '../io';
-import { noBreak, wrapped } from '../terminalText';
-import { formatPlain } from './moments';
+import { noBreak, wrapParagraph } from '../terminalText';
+import { formatWithoutZone } from './moments';
 
 /** A longer name shifts its own line only. */
 const widestName = 20;
 /** The columns that a sentence keeps on a narrow terminal. */
 const narrowestText = 30;
 
-export function storyClock(isLocal: boolean): Clock {
+export function storyClock(isLocal: boolean): TimeFormatter {
   const zone = isLocal ? Intl.DateTimeFormat().resolvedOptions().timeZone : undefined;
   // Pretend that it is 1970, so that every date is printed with its year.
-  return new Clock({ now: () => 0, locale: 'en-GB', zone });
+  return new TimeFormatter({ now: () => 0, locale: 'en-GB', zone });
 }
 
 /** The paragraphs of a story. Every line has its date, so that grep can pick any of them. */
-export function storyText(
-  story: Story,
+export function renderStory(
+  story: EventHistory,
   io: Pick<Io, 'hasColours' | 'width'>,
   isLocal: boolean,
 ): readonly string[] {
@@ -34,7 +34,7 @@ export function storyText(
     (most, name) => Math.max(most, Math.min(textWidth(name), widestName)),
     0,
   );
-  const dateOf = (time: number): string => formatPlain(time, isLocal);
+  const dateOf = (time: number): string => formatWithoutZone(time, isLocal);
   const texts = lines.map((one, at) => {
     const { time, line, incident } = one;
     const date = line.kind === 'event' && line.time === '' ? '-' : dateOf(time);
@@ -42,7 +42,7 @@ export function storyText(
     const level = incident && `[${incident.level}${noBreak}${shortId(incident.id, story)}]`;
     const text = sentenceOf(one, dateOf, io) + (level ? `  ${styled(io, 'magenta', level)}` : '');
     const indent = Math.min(23 + width, Math.max(2, (io.width ?? 0) - narrowestText));
-    return `${wrapped(io, text, head, indent)}\n`;
+    return `${wrapParagraph(io, text, head, indent)}\n`;
   });
   const legend = [
     isLocal ? l10n.t('Times are local.') : l10n.t('Times are UTC.'),
@@ -54,12 +54,14 @@ export function storyText(
       ? l10n.t('“cloudhsm-logs audit --incident ID” opens an incident.')
       : [],
   ];
-  const head = about.map((words) => `${wrapped(io, styled(io, 'bold', textOf(words)))}\n`);
-  const foot = lines.length === 0 ? '' : `${wrapped(io, legend.flat().join(' '))}\n`;
+  const head = about.map(
+    (richText) => `${wrapParagraph(io, styled(io, 'bold', toPlainText(richText)))}\n`,
+  );
+  const foot = lines.length === 0 ? '' : `${wrapParagraph(io, legend.flat().join(' '))}\n`;
   return [head.join(''), texts.join(''), foot].filter((text) => text !== '');
 }
 
-function senderOf(line: Line): string {
+function senderOf(line: TableLine): string {
   if (line.kind !== 'event') return '';
   return (
     line.who.map(({ text, look }) => (look === 'inferred' ? `${text}*` : text)).join('') || '-'
@@ -67,11 +69,11 @@ function senderOf(line: Line): string {
 }
 
 function sentenceOf(
-  { line, recurs }: StoryLine,
+  { line, recurs }: HistoryLine,
   dateOf: (usecs: number) => string,
   io: Pick<Io, 'hasColours'>,
 ): string {
-  if (line.kind !== 'event') return styled(io, 'dim', textOf(line.words));
+  if (line.kind !== 'event') return styled(io, 'dim', toPlainText(line.words));
   const { what, repeated, isFailed } = line;
   const often = recurs
     ? l10n.t(
@@ -80,6 +82,6 @@ function sentenceOf(
         dateOf(recurs.until).replace(' ', noBreak),
       )
     : repeated && `${repeated.times} ${repeated.words}`.trimEnd();
-  const text = textOf(what) + (often === undefined ? '' : ` · ${often}`);
+  const text = toPlainText(what) + (often === undefined ? '' : ` · ${often}`);
   return isFailed ? styled(io, 'red', text) : text;
 }

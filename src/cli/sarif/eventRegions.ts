@@ -1,9 +1,9 @@
 import type { Disk } from '../../answers/input/disk';
 import type { EventSource } from '../../log/export/exportedEvent';
-import { groupedBy } from '../../log/maps';
+import { groupBy } from '../../log/maps';
 
 /** Lines and columns count from 1, columns in UTF-16 code units. The end column is exclusive. */
-export interface Region {
+export interface SarifRegion {
   readonly startLine: number;
   readonly startColumn: number;
   readonly endLine: number;
@@ -25,16 +25,16 @@ const lineFeed = 0x0a;
  * cover the same text as the bytes. An event that cannot be read again keeps its bytes, and is placed
  * at the start of its line, or else of its file.
  */
-export async function eventRegions(
+export async function findEventRegions(
   sources: readonly EventSource[],
   disk: Pick<Disk, 'read' | 'identify'>,
-): Promise<(source: EventSource | undefined) => Region> {
+): Promise<(source: EventSource | undefined) => SarifRegion> {
   const positions = new Map<string, ReadonlyMap<number, Position>>();
   const inBytes = sources.filter(({ offset }) => offset !== undefined);
-  for (const [file, own] of groupedBy(inBytes, (source) => source.file)) {
+  for (const [file, own] of groupBy(inBytes, (source) => source.file)) {
     if (file === '-' || disk.identify?.(file)?.isPipe === true) continue;
     // A file that was deleted meanwhile keeps its results, without exact positions.
-    positions.set(file, await positionsIn(disk.read(file), own).catch(() => new Map()));
+    positions.set(file, await findPositions(disk.read(file), own).catch(() => new Map()));
   }
   return (source) => {
     const { file = '', line = 1, offset = NaN, length = 0 } = source ?? {};
@@ -53,7 +53,7 @@ export async function eventRegions(
 }
 
 /** The positions at which events start and end, by offset. */
-async function positionsIn(
+async function findPositions(
   chunks: AsyncIterable<Uint8Array>,
   events: readonly EventSource[],
 ): Promise<ReadonlyMap<number, Position>> {

@@ -8,7 +8,7 @@ import { formatHex } from '../../log/text/exactNumber';
 import { printable } from '../../log/text/printable';
 import { withoutLinks } from '../../log/text/withoutLinks';
 import { version } from '../version';
-import { eventRegions } from './eventRegions';
+import { findEventRegions } from './eventRegions';
 
 export const toolName = 'cloudhsm-logs';
 
@@ -42,12 +42,12 @@ export interface SarifResult {
 }
 
 /** A result as it stands in a file. */
-export interface WholeResult {
+export interface StoredSarifResult {
   readonly ruleId: string;
 }
 
 /** How an audit ends. */
-export interface Outcome {
+export interface AuditOutcome {
   readonly exitCode: number;
   /** Set if the exit code is 2 only because of faults in the data. The results are then complete. */
   readonly onlyDataFaults?: true;
@@ -57,9 +57,9 @@ export interface SarifRun {
   readonly rules: readonly SarifRule[];
   readonly results: readonly SarifResult[];
   /** Results of an earlier run that still stand. */
-  readonly kept?: readonly WholeResult[];
+  readonly kept?: readonly StoredSarifResult[];
   readonly files: readonly FileResult[];
-  readonly outcome?: Outcome;
+  readonly outcome?: AuditOutcome;
   /** About the run as a whole. */
   readonly notices?: readonly { readonly level: SarifLevel; readonly text: string }[];
   readonly properties?: object;
@@ -82,7 +82,7 @@ export function fingerprinter(): (identity: string) => string {
  * Streams a SARIF 2.1.0 log, one result at a time, with all that GitHub requires:
  * https://docs.github.com/en/code-security/code-scanning/integrating-with-code-scanning/sarif-support-for-code-scanning
  */
-export async function* sarifParts(
+export async function* renderSarif(
   { rules, results, kept = [], files, outcome, notices = [], properties }: SarifRun,
   disk: Pick<Disk, 'read' | 'identify'>,
 ): AsyncIterable<string> {
@@ -111,7 +111,7 @@ export async function* sarifParts(
     ],
   };
   const origins = results.flatMap(({ origin, related }) => [origin, ...related]);
-  const regionOf = await eventRegions(
+  const regionOf = await findEventRegions(
     origins.flatMap(({ source }) => source ?? []),
     disk,
   );
@@ -119,10 +119,10 @@ export async function* sarifParts(
   const frame = JSON.stringify(log, undefined, 2);
   const inList = frame.lastIndexOf('[]') + 1;
   yield frame.slice(0, inList);
-  let parting = '\n';
+  let separator = '\n';
   const printed = (result: object): string => {
-    const text = parting + JSON.stringify(result, undefined, 2);
-    parting = ',\n';
+    const text = separator + JSON.stringify(result, undefined, 2);
+    separator = ',\n';
     return text.replaceAll('\n', '\n        ');
   };
   for (const { rule, level, sentence, origin, sequence, related, ...rest } of results) {

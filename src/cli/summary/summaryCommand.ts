@@ -1,26 +1,26 @@
 import * as l10n from '@vscode/l10n';
-import { stringValue, type Command, exitCodes } from '../command';
+import { stringValue, type CliCommand, exitCodes } from '../command';
 import { InputProblems } from '../inputProblems';
 import { exitCodeOption, matchExitCode, formatOption } from '../inputOptions';
 import { writeAll } from '../io';
 import { localOption } from '../localClock';
-import { readingProgress } from '../progress';
+import { trackReading } from '../progress';
 import { SearchedFiles } from '../where/searchedFiles';
 import { whereOption } from '../where/whereOption';
-import { summaryOf } from '../../answers/questions/summary';
-import { summaryJson, summaryText } from './summaryText';
+import { summariseFiles } from '../../answers/questions/summary';
+import { renderSummaryJson, renderSummaryText } from './summaryText';
 import { ClientReport } from '../client/clientReport';
 import { loneListingsText, noteLoneListings } from '../client/loneListings';
-import { namesAhead } from '../listings';
+import { preloadNames } from '../listings';
 import {
-  clusterLogs,
+  openOperands,
   clusterOperands,
   clusterOptions,
   validateReading,
 } from '../record/readCluster';
 import { periodOptions } from '../where/periodOptions';
 
-export const summary: Command = {
+export const summaryCommand: CliCommand = {
   name: 'summary',
   operands: clusterOperands,
   options: {
@@ -42,34 +42,34 @@ export const summary: Command = {
     l10n.t('a file has no audit events'),
     l10n.t('a file could not be read completely, or the arguments are invalid'),
   ],
-  isGate: (words) => words.values['exit-code'] === true,
+  isGate: (args) => args.values['exit-code'] === true,
   validate: validateReading,
-  async run(words, io) {
-    const complaints = new InputProblems(io);
-    const files = await clusterLogs(words, io, complaints, { hasClients: true });
-    const named = await namesAhead(files, words, io, complaints);
-    const where = await SearchedFiles.of(words, named, io);
+  async run(args, io) {
+    const problems = new InputProblems(io);
+    const files = await openOperands(args, io, problems, { hasClients: true });
+    const named = await preloadNames(files, args, io, problems);
+    const where = await SearchedFiles.of(args, named, io);
     const logs = (where ?? named).files;
-    const progress = await readingProgress(io, logs);
+    const progress = await trackReading(io, logs);
     const client = new ClientReport();
-    const counted = await summaryOf(logs, complaints, ({ name }, batch) => {
+    const counted = await summariseFiles(logs, problems, ({ name }, batch) => {
       progress(batch);
       if (batch.client !== undefined) client.add(name, batch);
     });
-    const isJson = stringValue(words, 'format') === 'json';
-    const isLocal = words.values.local === true;
-    const { loneListings } = complaints;
+    const isJson = stringValue(args, 'format') === 'json';
+    const isLocal = args.values.local === true;
+    const { loneListings } = problems;
     const text =
       loneListings.length > 0
         ? [loneListingsText(loneListings, client, io, isLocal)]
-        : summaryText(counted, client, io, isLocal);
-    await writeAll(io, isJson ? summaryJson(counted, client) : text);
+        : renderSummaryText(counted, client, io, isLocal);
+    await writeAll(io, isJson ? renderSummaryJson(counted, client) : text);
     where?.end();
-    complaints.reportIrregularities();
-    complaints.end(true);
-    if (isJson) noteLoneListings(complaints, io);
-    const code = complaints.exitCode;
-    if (words.values['exit-code'] !== true) return code;
-    return matchExitCode(where?.hasFound ?? complaints.events > 0, code < exitCodes.failed);
+    problems.reportIrregularities();
+    problems.end(true);
+    if (isJson) noteLoneListings(problems, io);
+    const code = problems.exitCode;
+    if (args.values['exit-code'] !== true) return code;
+    return matchExitCode(where?.hasFound ?? problems.events > 0, code < exitCodes.failed);
   },
 };

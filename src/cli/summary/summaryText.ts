@@ -5,14 +5,14 @@ import { printable, quoted } from '../../log/text/printable';
 import { jsonString } from '../../log/export/jsonText';
 import { opcodeByName } from '../../log/reference/opcodes';
 import { styled } from '../colours';
-import { shownName } from '../../answers/note';
+import { formatFileName } from '../../answers/note';
 import type { Io } from '../io';
-import { tableJson } from '../../cluster/report/recordTable';
+import { formatTableJson } from '../../cluster/report/recordTable';
 import { formatSecond } from '../record/moments';
-import { fittedPath, wrapped } from '../terminalText';
+import { shortenPath, wrapParagraph } from '../terminalText';
 import {
-  byFrequency,
-  type Count,
+  sortByFrequency,
+  type EventCounter,
   type FileSummary,
   type LogSummary,
 } from '../../answers/questions/summary';
@@ -21,7 +21,7 @@ import type { ClientReport } from '../client/clientReport';
 /** The columns to reserve for the counts before a file name, enough for several gigabytes. */
 const numbersWidth = 28;
 
-export function* summaryText(
+export function* renderSummaryText(
   summary: LogSummary,
   client: ClientReport,
   io: Pick<Io, 'hasColours' | 'width'>,
@@ -56,23 +56,26 @@ export function* summaryText(
     (failures > 0 ? styled(io, 'red', failed) : failed) + most,
     ...timeLines(summary, isLocal),
   ];
-  yield `${lines.map((line) => wrapped(io, line, '', 10)).join('\n')}\n`;
+  yield `${lines.map((line) => wrapParagraph(io, line, '', 10)).join('\n')}\n`;
   yield* table(
     io,
     l10n.t('Files'),
     [l10n.t('events'), l10n.t('bytes')],
     summary.files.map((file) => ({
       numbers: [file.events, file.read.bytes],
-      name: [fittedPath(io, shownName(file.read.file), numbersWidth), ...besides(file)].join(' '),
+      name: [
+        shortenPath(io, formatFileName(file.read.file), numbersWidth),
+        ...fileRemarks(file),
+      ].join(' '),
     })),
   );
   const unknown = l10n.t('(not named)');
   function* section(
     title: string,
-    counts: ReadonlyMap<string | undefined, Count>,
+    counts: ReadonlyMap<string | undefined, EventCounter>,
     name: Name,
   ): Iterable<string> {
-    const rows = byFrequency(counts).map(([key, { events, failures }]) => ({
+    const rows = sortByFrequency(counts).map(([key, { events, failures }]) => ({
       numbers: [events, failures],
       name: key === undefined ? unknown : name(key),
     }));
@@ -89,14 +92,14 @@ export function* summaryText(
 }
 
 /** Counts per stream. If several files have no stream name, each gets its own row. */
-function streamsOf({ streams, files }: LogSummary): ReadonlyMap<string | undefined, Count> {
+function streamsOf({ streams, files }: LogSummary): ReadonlyMap<string | undefined, EventCounter> {
   const unnamed = files.filter((file) => file.unnamed.events > 0);
   if (unnamed.length < 2) return streams;
   const named = [...streams].filter(([stream]) => stream !== undefined);
   return new Map([
     ...named,
     ...unnamed.map(
-      (file) => [l10n.t('(not named) {0}', shownName(file.read.file)), file.unnamed] as const,
+      (file) => [l10n.t('(not named) {0}', formatFileName(file.read.file)), file.unnamed] as const,
     ),
   ]);
 }
@@ -104,7 +107,10 @@ function streamsOf({ streams, files }: LogSummary): ReadonlyMap<string | undefin
 type Name = (key: string) => string;
 
 /** Notes on what a file holds besides events. */
-function besides({ read: { places, skipped, unread }, unclear }: FileSummary): readonly string[] {
+function fileRemarks({
+  read: { places, skipped, unread },
+  unclear,
+}: FileSummary): readonly string[] {
   return [
     ...(places === 1 ? [l10n.t('(text in 1 place is not an event)')] : []),
     ...(places > 1 ? [l10n.t('(text in {0} places is not an event)', number(places))] : []),
@@ -139,7 +145,7 @@ function* table(
     ),
   );
   const line = (row: readonly string[], name: string): string =>
-    wrapped(
+    wrapParagraph(
       io,
       name,
       `${row.map((cell, column) => cell.padStart(widths[column] ?? 0)).join('  ')}  `,
@@ -149,7 +155,7 @@ function* table(
 }
 
 /** Streams the summary as one line of JSON. All counts are event counts, unless named otherwise. */
-export function* summaryJson(summary: LogSummary, client: ClientReport): Iterable<string> {
+export function* renderSummaryJson(summary: LogSummary, client: ClientReport): Iterable<string> {
   const files = summary.files
     .map(
       ({ read: { file, bytes, bytesBetween, places, skipped, unread }, events, unclear }) =>
@@ -159,11 +165,13 @@ export function* summaryJson(summary: LogSummary, client: ClientReport): Iterabl
   const time = (usecs: number): string => jsonString(isoMicroseconds(usecs) ?? null);
   const { events, failures, certificates, withoutTime, withoutResult, first, last } = summary;
   const duplicates = summary.repeats === 0 ? '' : `"duplicates":${summary.repeats},`;
-  const ofClient = client.isEmpty ? '' : `,"client":${tableJson(client.table)}`;
+  const ofClient = client.isEmpty ? '' : `,"client":${formatTableJson(client.table)}`;
   yield `{"v":1,"events":${events},"failures":${failures},"certificateEvents":${certificates},"withoutTime":${withoutTime},"withoutResult":${withoutResult},${duplicates}"first":${time(first)},"last":${time(last)},"files":[${files}]`;
   for (const list of ['streams', 'opcodes', 'users', 'responses'] as const) {
     yield `,"${list}":[`;
-    for (const [index, [name, count]] of byFrequency<string | undefined>(summary[list]).entries()) {
+    for (const [index, [name, count]] of sortByFrequency<string | undefined>(
+      summary[list],
+    ).entries()) {
       yield `${index > 0 ? ',' : ''}{"name":${jsonString(name ?? null)},"events":${count.events},"failures":${count.failures}}`;
     }
     yield ']';

@@ -1,20 +1,25 @@
 import * as l10n from '@vscode/l10n';
-import { checkpointOf, type NewCheckpoint } from '../../answers/questions/checkpoint';
+import { createCheckpoint, type NewCheckpoint } from '../../answers/questions/checkpoint';
 import { readCheckpoint } from '../../answers/questions/references';
-import { eventsByVerdict } from '../../answers/questions/verify';
-import { checkpointText } from '../../cluster/checkpoints/checkpointFile';
+import { countByVerdict } from '../../answers/questions/verify';
+import { formatCheckpoint } from '../../cluster/checkpoints/checkpointFile';
 import { formatInteger } from '../../log/text/quantities';
 import { formatUtcDay, isoTime } from '../../log/time/moments';
 import { untilOption } from '../cloudwatch/timeOption';
-import { type Command, exitCodes, stringValue } from '../command';
+import { type CliCommand, exitCodes, stringValue } from '../command';
 import { InputProblems } from '../inputProblems';
-import { type Io, tell } from '../io';
-import { readingProgress, watching } from '../progress';
+import { type Io, printNote } from '../io';
+import { trackReading, statusRunner } from '../progress';
 import { momentOption } from '../record/moments';
-import { comparedLogs, comparedOptions, failure, validateInputs } from './comparedLogs';
-import { periodIn } from '../where/periodOptions';
+import {
+  openComparedLogs,
+  comparedOptions,
+  reportCommandError,
+  validateComparedInputs,
+} from './comparedLogs';
+import { resolvePeriod } from '../where/periodOptions';
 
-export const checkpoint: Command = {
+export const checkpointCommand: CliCommand = {
   name: 'checkpoint',
   operands: 'FILE…|GROUP',
   options: {
@@ -42,40 +47,40 @@ export const checkpoint: Command = {
     ),
     l10n.t('it was not written: input could not be read completely, or the arguments are invalid'),
   ],
-  validate: (words) => validateInputs(words, 'previous'),
-  async run(words, io) {
-    const complaints = new InputProblems(io);
+  validate: (args) => validateComparedInputs(args, 'previous'),
+  async run(args, io) {
+    const problems = new InputProblems(io);
     try {
-      const file = stringValue(words, 'previous');
+      const file = stringValue(args, 'previous');
       const previous = file === undefined ? undefined : await readCheckpoint(file, io);
-      const period = periodIn(words, io).time;
-      const logs = await comparedLogs(words.words, words, io, complaints, period);
-      const made = await checkpointOf(logs, complaints, {
+      const period = resolvePeriod(args, io).time;
+      const logs = await openComparedLogs(args.operands, args, io, problems, period);
+      const created = await createCheckpoint(logs, problems, {
         now: io.now?.() ?? Date.now(),
         previous,
         period,
-        onBatch: await readingProgress(io, logs),
-        run: watching(io),
-      }).finally(() => complaints.end(false));
-      await io.write(checkpointText(made.checkpoint));
+        onBatch: await trackReading(io, logs),
+        run: statusRunner(io),
+      }).finally(() => problems.end(false));
+      await io.write(formatCheckpoint(created.checkpoint));
       if (period.from > -Infinity && previous === undefined) {
         const sentence = 'Days before {0} are left out. To keep their hashes, use --previous.';
-        tell(io, l10n.t(sentence, formatUtcDay(period.from)));
+        printNote(io, l10n.t(sentence, formatUtcDay(period.from)));
       }
       if (period.to < Infinity)
-        tell(io, l10n.t('Events from {0} on were not added.', isoTime(period.to / 1000)));
-      if (reportFaults(made, io)) complaints.raise(exitCodes.found);
-      return Math.min(complaints.exitCode, exitCodes.found);
+        printNote(io, l10n.t('Events from {0} on were not added.', isoTime(period.to / 1000)));
+      if (reportFaults(created, io)) problems.raise(exitCodes.found);
+      return Math.min(problems.exitCode, exitCodes.found);
     } catch (error) {
-      return failure(error, complaints, io);
+      return reportCommandError(error, problems, io);
     }
   },
 };
 
 /** @returns whether something is wrong */
-function reportFaults(made: NewCheckpoint, io: Io): boolean {
-  const { ranges, conflicts, untimed, isSequel, shortened } = made;
-  const { changed, missing, expired, 'not-compared': open } = eventsByVerdict(ranges);
+function reportFaults(created: NewCheckpoint, io: Io): boolean {
+  const { ranges, conflicts, untimed, isSequel, shortened } = created;
+  const { changed, missing, expired, 'not-compared': open } = countByVerdict(ranges);
   const absent = missing + open + (isSequel ? expired : 0);
   const sentences = [
     shortened,
@@ -94,6 +99,6 @@ function reportFaults(made: NewCheckpoint, io: Io): boolean {
         formatInteger(conflicts),
       ),
   ];
-  tell(io, ...sentences.filter((sentence) => typeof sentence === 'string'));
+  printNote(io, ...sentences.filter((sentence) => typeof sentence === 'string'));
   return changed + missing + conflicts + untimed > 0 || shortened !== undefined;
 }

@@ -1,17 +1,29 @@
 import * as l10n from '@vscode/l10n';
 import { formatOption } from '../inputOptions';
-import { assertApart, assertNotItself, referenceOf } from '../../answers/questions/references';
-import { verificationOf } from '../../answers/questions/verify';
+import {
+  assertReferenceOutside,
+  assertNotItself,
+  openReference,
+} from '../../answers/questions/references';
+import { verifyLogs } from '../../answers/questions/verify';
 import { styled } from '../colours';
-import { type Command, exitCodes, stringValue } from '../command';
+import { type CliCommand, exitCodes, stringValue } from '../command';
 import { InputProblems } from '../inputProblems';
 import { writeAll } from '../io';
-import { readingProgress, watching } from '../progress';
+import { trackReading, statusRunner } from '../progress';
 import { momentOption } from '../record/moments';
-import { wrappedText } from '../terminalText';
-import { comparedLogs, comparedOptions, failure, validateInputs } from './comparedLogs';
-import { verificationJson, verificationText } from '../../answers/questions/verificationReports';
-import { periodIn } from '../where/periodOptions';
+import { wrapEachLine } from '../terminalText';
+import {
+  openComparedLogs,
+  comparedOptions,
+  reportCommandError,
+  validateComparedInputs,
+} from './comparedLogs';
+import {
+  formatVerificationJson,
+  formatVerificationText,
+} from '../../answers/questions/verificationReports';
+import { resolvePeriod } from '../where/periodOptions';
 
 const exitCodeOf = {
   unchanged: exitCodes.done,
@@ -19,7 +31,7 @@ const exitCodeOf = {
   incomplete: exitCodes.failed,
 } as const;
 
-export const verify: Command = {
+export const verifyCommand: CliCommand = {
   name: 'verify',
   operands: 'FILE…|GROUP',
   options: {
@@ -45,45 +57,45 @@ export const verify: Command = {
     l10n.t('events are changed or missing'),
     l10n.t('something could not be read or compared, or the arguments are invalid'),
   ],
-  validate: (words) =>
-    validateInputs(words, 'against') ??
-    (stringValue(words, 'against') === undefined
+  validate: (args) =>
+    validateComparedInputs(args, 'against') ??
+    (stringValue(args, 'against') === undefined
       ? l10n.t('specify a checkpoint or a copy with --against')
       : undefined),
-  async run(words, io) {
-    const complaints = new InputProblems(io);
+  async run(args, io) {
+    const problems = new InputProblems(io);
     const ofCopy = new InputProblems(io);
-    const name = stringValue(words, 'against') ?? '';
-    const period = periodIn(words, io).time;
+    const name = stringValue(args, 'against') ?? '';
+    const period = resolvePeriod(args, io).time;
     try {
-      const against = await referenceOf(name, io, ofCopy, () =>
-        comparedLogs([name], words, io, ofCopy, period),
+      const against = await openReference(name, io, ofCopy, () =>
+        openComparedLogs([name], args, io, ofCopy, period),
       );
       const copies = 'files' in against ? against.files : [];
-      const logs = await comparedLogs(words.words, words, io, complaints, period);
-      assertApart(against, words.words, logs);
+      const logs = await openComparedLogs(args.operands, args, io, problems, period);
+      assertReferenceOutside(against, args.operands, logs);
       assertNotItself(against, logs, io);
-      const verification = await verificationOf(logs, complaints, {
+      const verification = await verifyLogs(logs, problems, {
         against,
         period,
-        onBatch: await readingProgress(io, [...copies, ...logs]),
-        run: watching(io),
+        onBatch: await trackReading(io, [...copies, ...logs]),
+        run: statusRunner(io),
       }).finally(() => {
         ofCopy.end(false);
-        complaints.end(false);
+        problems.end(false);
       });
       const alarm = (line: string): string => styled(io, 'red', line);
       await writeAll(
         io,
-        stringValue(words, 'format') === 'json'
-          ? verificationJson(verification, name, [...ofCopy.all, ...complaints.all])
-          : Array.from(verificationText(verification, name, alarm, io.width), (text) =>
-              wrappedText(io, text, 2),
+        stringValue(args, 'format') === 'json'
+          ? formatVerificationJson(verification, name, [...ofCopy.all, ...problems.all])
+          : Array.from(formatVerificationText(verification, name, alarm, io.width), (text) =>
+              wrapEachLine(io, text, 2),
             ),
       );
       return exitCodeOf[verification.result];
     } catch (error) {
-      return failure(error, complaints, io);
+      return reportCommandError(error, problems, io);
     }
   },
 };

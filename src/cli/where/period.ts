@@ -1,13 +1,13 @@
 /** The parsed times of a command's arguments. */
 import * as l10n from '@vscode/l10n';
 import { parseSearch } from '../../log/search/parseSearch';
-import { noSearch, type Search, within } from '../../log/search/search';
+import { noSearch, type Search, limitToPeriod } from '../../log/search/search';
 import {
   clockOfLogs,
-  isFromClock,
-  readEnd,
-  readTime,
-  type SearchedTime,
+  isRelativeTime,
+  parseSearchEnd,
+  parseSearchTime,
+  type UsecsRange,
 } from '../../log/search/searchTimes';
 import { quoted } from '../../log/text/printable';
 import { ambiguousTimeMessage } from '../../log/time/ambiguousTimes';
@@ -15,11 +15,11 @@ import { parsePeriod } from '../../log/time/calendarPeriods';
 import { type LogTimes, parseMoment } from '../../log/time/timeInput';
 import { type CommandArgs, stringValue } from '../command';
 
-export interface Period {
+export interface ParsedPeriod {
   /** The intersection of the time options and the times in `--where`. */
-  readonly time: SearchedTime;
+  readonly time: UsecsRange;
   /** That of `--since`, `--until` and `--period` alone; undefined without them. */
-  readonly given: SearchedTime | undefined;
+  readonly given: UsecsRange | undefined;
   /** `--where`, whose labels are not yet looked up. */
   readonly search: Search | undefined;
   /** `--at` and `--compare`. Unix µs, inclusive. */
@@ -48,29 +48,29 @@ interface Reference {
  * for today's. Only a moment takes its missing date from the log.
  * @param now Unix ms
  */
-export function periodOf(
-  words: CommandArgs,
+export function parsePeriodArgs(
+  args: CommandArgs,
   now: number,
   { log, areMoments = false, isLive = false, start }: Reference = {},
-): Period {
+): ParsedPeriod {
   const clockOf = (times?: LogTimes) => ({ ...clockOfLogs(times, now * 1000), start });
   const clockFor = (...texts: readonly string[]) =>
-    clockOf(areMoments && !texts.some((text) => isFromClock(text, clockOf())) ? log : undefined);
+    clockOf(areMoments && !texts.some((text) => isRelativeTime(text, clockOf())) ? log : undefined);
   let mistake: string | undefined;
   const read = <Value>(name: string, parse: (text: string) => Value | undefined) => {
-    const text = stringValue(words, name);
+    const text = stringValue(args, name);
     if (text === undefined) return undefined;
     const value = parse(text);
     if (value === undefined) mistake ??= notUnderstood(name, text);
     return value;
   };
 
-  const since = stringValue(words, 'since') ?? '';
-  const from = read('since', (text) => readTime(text, clockFor(text)));
+  const since = stringValue(args, 'since') ?? '';
+  const from = read('since', (text) => parseSearchTime(text, clockFor(text)));
   const to = read('until', (text) =>
     from === undefined
-      ? readTime(text, clockFor(text), start)
-      : readEnd(text, since, from, clockFor(since, text)),
+      ? parseSearchTime(text, clockFor(text), start)
+      : parseSearchEnd(text, since, from, clockFor(since, text)),
   );
   const named = read('period', (text) => parsePeriod(text, now * 1000));
   const moment = (text: string) => parseMoment(text, now, log);
@@ -83,7 +83,7 @@ export function periodOf(
     ? { from: named.from, to: named.to + 1 }
     : { from: from ?? -Infinity, to: to ?? Infinity };
   const given = (named ?? from ?? to) === undefined ? undefined : limits;
-  const { time } = within(search ?? noSearch, given);
+  const { time } = limitToPeriod(search ?? noSearch, given);
   if (limits.from >= limits.to) mistake ??= l10n.t('--since has to be before --until');
   let conflict = reversed?.sentence;
   if (limits.from > (at ?? Infinity)) {
@@ -106,9 +106,9 @@ function withEmptyPeriod(search: Search): Search {
  * Returns the conflict of a period that is reversed as typed: with all times counted from now (Unix ms), and an
  * end such as `06:00` taken as the next after the start.
  */
-export function findTypedConflict(words: CommandArgs, now: number): string | undefined {
-  const { time, conflict } = periodOf(words, now);
-  return conflict && periodOf(words, now, { start: time.from }).conflict;
+export function findTypedConflict(args: CommandArgs, now: number): string | undefined {
+  const { time, conflict } = parsePeriodArgs(args, now);
+  return conflict && parsePeriodArgs(args, now, { start: time.from }).conflict;
 }
 
 /** Whether a log reaches into the day before `now` (Unix ms). */
@@ -117,15 +117,18 @@ export function isRecent({ last }: LogTimes, now: number): boolean {
 }
 
 /** The period for a log that ends now, and for one that ended long ago. */
-export function possiblePeriods(words: CommandArgs, areMoments = false): readonly [Period, Period] {
+export function possiblePeriods(
+  args: CommandArgs,
+  areMoments = false,
+): readonly [ParsedPeriod, ParsedPeriod] {
   const [now, longAgo] = [Date.now(), Date.UTC(2001, 0) * 1000];
   const log = { first: longAgo, last: longAgo };
-  return [periodOf(words, now), periodOf(words, now, { log, areMoments })];
+  return [parsePeriodArgs(args, now), parsePeriodArgs(args, now, { log, areMoments })];
 }
 
 /** Whether the period is known only once the logs are read. */
-export function dependsOnLog(words: CommandArgs, areMoments = false): boolean {
-  const [one, other] = possiblePeriods(words, areMoments).map(({ given, search, at }) =>
+export function dependsOnLog(args: CommandArgs, areMoments = false): boolean {
+  const [one, other] = possiblePeriods(args, areMoments).map(({ given, search, at }) =>
     JSON.stringify([given, search?.time, at]),
   );
   return one !== other;

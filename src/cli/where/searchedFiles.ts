@@ -1,22 +1,22 @@
 import * as l10n from '@vscode/l10n';
-import { matchingRows } from '../../log/search/matchingRows';
-import { NothingFound, withLogEnd } from '../../log/search/nothingFound';
-import { type Search, within, noSearch } from '../../log/search/search';
+import { findMatchingRows } from '../../log/search/matchingRows';
+import { NoMatchExplainer, withLogEnd } from '../../log/search/nothingFound';
+import { type Search, limitToPeriod, noSearch } from '../../log/search/search';
 import type { SearchedLog } from '../../log/search/termPredicates';
 import { mayBeGuessedName } from '../../log/search/valueMatching';
 import type { CommandArgs } from '../command';
 import type { Batch, EventBatch } from '../../answers/input/eventBatch';
 import type { LogFile } from '../../answers/input/logFile';
 import { BatchTimes } from '../../answers/input/batchTimes';
-import { tell, type Io } from '../io';
-import { type ReplayedFile, whoFiles } from '../../answers/input/whoLogs';
+import { printNote, type Io } from '../io';
+import { type ReplayedFile, withSenders } from '../../answers/input/whoLogs';
 import { asksForNames, SearchedNames } from '../../answers/input/searchedNames';
-import { checkedSearch, parseWhere } from './whereOption';
-import { watching } from '../progress';
+import { resolveSearch, parseWhere } from './whereOption';
+import { statusRunner } from '../progress';
 import type { NamedFiles } from '../listings';
-import { toldPeriod } from './periodOptions';
+import { resolveAndPrintPeriod } from './periodOptions';
 import { dependsOnLog, isRecent } from './period';
-import { type HeldFile, heldFile } from '../../answers/input/readAhead';
+import { type ReadAheadFile, withReadAhead } from '../../answers/input/readAhead';
 import type { LogTimes } from '../../log/time/timeInput';
 
 /** The events and client lines that `--where`, `--since` and `--until` select. */
@@ -27,7 +27,7 @@ export class SearchedFiles {
   hasFound = false;
   private clientLines = 0;
   private readonly times = new BatchTimes();
-  private readonly nothing: NothingFound;
+  private readonly nothing: NoMatchExplainer;
 
   private constructor(
     private readonly search: Search,
@@ -36,7 +36,7 @@ export class SearchedFiles {
     private readonly names: SearchedNames,
     private readonly showsWho: boolean,
   ) {
-    this.nothing = new NothingFound(search);
+    this.nothing = new NoMatchExplainer(search);
     this.files = files.map((file) => ({ ...file, batches: () => this.read(file) }));
   }
 
@@ -57,24 +57,27 @@ export class SearchedFiles {
    * @param showsWho whether the output includes who sent each command
    */
   static async of(
-    words: CommandArgs,
+    args: CommandArgs,
     { files: named, names: keyNames }: NamedFiles,
     io: Io,
     showsWho = false,
   ): Promise<SearchedFiles | undefined> {
-    const { where, since, until } = words.values;
+    const { where, since, until } = args.values;
     if ((where ?? since ?? until) === undefined) return undefined;
-    const asked = parseWhere(words, Date.now()) ?? noSearch;
+    const asked = parseWhere(args, Date.now()) ?? noSearch;
     const names = new SearchedNames(asked);
     const asksWho = showsWho || asksForNames(asked) || asksForGuess(asked);
-    const needsTimes = dependsOnLog(words) && named.every(({ readAt }) => readAt === undefined);
-    const attributed = asksWho ? whoFiles(named, showsWho, watching(io)) : named;
-    const files = needsTimes ? attributed.map(heldFile) : attributed;
+    const needsTimes = dependsOnLog(args) && named.every(({ readAt }) => readAt === undefined);
+    const attributed = asksWho ? withSenders(named, showsWho, statusRunner(io)) : named;
+    const files = needsTimes ? attributed.map(withReadAhead) : attributed;
     const now = io.now?.() ?? Date.now();
     const times =
-      asksWho || needsTimes ? await readBefore(files, now, names, needsTimes) : undefined;
-    const period = toldPeriod(words, io, times);
-    const search = within(checkedSearch(period.search, keyNames, io) ?? noSearch, period.time);
+      asksWho || needsTimes ? await runFirstPass(files, now, names, needsTimes) : undefined;
+    const period = resolveAndPrintPeriod(args, io, times);
+    const search = limitToPeriod(
+      resolveSearch(period.search, keyNames, io) ?? noSearch,
+      period.time,
+    );
     return new SearchedFiles(search, files, io, names, showsWho);
   }
 
@@ -87,7 +90,7 @@ export class SearchedFiles {
       return selected;
     }
     const log = { ...searchedLog(batch, this.names.areIn(batch.table)), ...replayed };
-    const rows = matchingRows(this.search, log);
+    const rows = findMatchingRows(this.search, log);
     if (rows.length > 0) this.hasFound = true;
     else if (!this.hasFound) this.nothing.add(log);
     return (this.showsWho ? batch : batch.withWho(undefined)).select(rows);
@@ -100,7 +103,7 @@ export class SearchedFiles {
     // Matches at other times cannot be counted in a part of the log.
     const isPartial = this.files.some((file) => file.isPartial) && nothing.correction === undefined;
     const say = (sentence: string) =>
-      tell(io, withLogEnd(sentence, this.search.time, this.times.last));
+      printNote(io, withLogEnd(sentence, this.search.time, this.times.last));
     if (nothing.events > 0)
       say(isPartial ? l10n.t('No event in that time range matches.') : nothing.message);
     if (this.clientLines === 0) return;
@@ -129,8 +132,8 @@ function searchedLog(batch: EventBatch, asksWho: boolean): SearchedLog {
  * A first pass, because later events can reveal who sent earlier ones, and when the log ends.
  * @returns the times of the audit events, or else of client lines; undefined if a pipe may never end
  */
-async function readBefore(
-  files: readonly HeldFile[],
+async function runFirstPass(
+  files: readonly ReadAheadFile[],
   now: number,
   names: SearchedNames,
   needsTimes: boolean,

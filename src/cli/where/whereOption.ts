@@ -3,8 +3,8 @@ import { parseSearch } from '../../log/search/parseSearch';
 import { isEmptySearch, needsLabels, type Search } from '../../log/search/search';
 import { fieldsByName, searchFields } from '../../log/search/searchFields';
 import { clockOfNow } from '../../log/search/searchTimes';
-import { type CommandArgs, type Option, stringValue, UnusableOption } from '../command';
-import { tell, type Io } from '../io';
+import { type CommandArgs, type CliOption, stringValue, UnusableOption } from '../command';
+import { printNote, type Io } from '../io';
 import { withLabels } from '../../answers/labelSearch';
 import type { LogSet } from '../../answers/logSet';
 import { whyNoEvents } from '../../answers/questions/events';
@@ -15,8 +15,8 @@ import type { ClusterNames } from '../../cluster/names/clusterNames';
  * Parses `--where`, if given, with times relative to now.
  * @param now Unix ms
  */
-export function parseWhere(words: CommandArgs, now: number): Search | undefined {
-  const text = stringValue(words, 'where');
+export function parseWhere(args: CommandArgs, now: number): Search | undefined {
+  const text = stringValue(args, 'where');
   return text === undefined ? undefined : parseSearch(text, clockOfNow(now * 1000));
 }
 
@@ -24,7 +24,7 @@ export function parseWhere(words: CommandArgs, now: number): Search | undefined 
  * Looks up the labels of a search, and prints its faults and notes.
  * @throws UnusableOption
  */
-export function checkedSearch(
+export function resolveSearch(
   parsed: Search | undefined,
   names: ClusterNames | undefined,
   io: Pick<Io, 'complain'>,
@@ -33,13 +33,13 @@ export function checkedSearch(
   const search = withLabels(parsed, names);
   const unknown = search.faults.find(({ isUnknownLabel }) => isUnknownLabel);
   if (unknown !== undefined) throw new UnusableOption(unknown.sentence);
-  tell(io, ...search.faults.map(({ sentence }) => sentence), ...(search.notes ?? []));
+  printNote(io, ...search.faults.map(({ sentence }) => sentence), ...(search.notes ?? []));
   return search;
 }
 
 /** Rejects a search by key label: labels need the whole log, and this command reads part of it. */
-export function validateNoLabels(words: CommandArgs): string | undefined {
-  const search = parseWhere(words, Date.now());
+export function validateNoLabels(args: CommandArgs): string | undefined {
+  const search = parseWhere(args, Date.now());
   return search === undefined || !needsLabels(search)
     ? undefined
     : l10n.t(
@@ -48,16 +48,16 @@ export function validateNoLabels(words: CommandArgs): string | undefined {
 }
 
 /** Explains why a search matches no event, so that an empty result is not taken for an all-clear. */
-export function tellIfNothingMatches(
+export function warnIfNothingMatches(
   set: LogSet,
   search: Search | undefined,
   io: Pick<Io, 'complain'>,
 ): void {
   const why = search && atOnce(whyNoEvents(set, search));
-  if (why !== undefined) tell(io, why);
+  if (why !== undefined) printNote(io, why);
 }
 
-export const whereOption: Option = {
+export const whereOption: CliOption = {
   value: 'SEARCH',
   about: () =>
     l10n.t(

@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import type { AlarmPlan } from './alarmPlan';
-import { awsCli } from './awsCli';
-import { cloudFormation } from './cloudFormation';
-import { terraform } from './terraform';
+import { writeAwsCliScript } from './awsCli';
+import { writeCloudFormation } from './cloudFormation';
+import { writeTerraform } from './terraform';
 
 export interface AlarmFormat {
   readonly title: string;
@@ -19,19 +19,19 @@ export function alarmFormats(): readonly AlarmFormat[] {
       title: 'CloudFormation',
       detail: l10n.t('a template in YAML'),
       languages: ['cloudformation', 'yaml'],
-      write: cloudFormation,
+      write: writeCloudFormation,
     },
     {
       title: 'Terraform',
       detail: l10n.t('resources of the AWS provider'),
       languages: ['terraform', 'hcl'],
-      write: terraform,
+      write: writeTerraform,
     },
     {
       title: 'AWS CLI',
       detail: l10n.t('a shell script'),
       languages: ['shellscript'],
-      write: awsCli,
+      write: writeAwsCliScript,
     },
   ];
 }

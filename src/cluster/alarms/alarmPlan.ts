@@ -12,21 +12,21 @@ export interface MetricFilter {
   readonly id: string;
   /** In filter pattern syntax: `CN_CREATE_USER`. */
   readonly pattern: string;
-  readonly metric: MetricName;
+  readonly metric: NamespacedMetric;
 }
 
-export interface MetricName {
+export interface NamespacedMetric {
   readonly namespace: string;
   readonly name: string;
 }
 
 /** An alarm only gets data if its dimensions exactly match the published ones. */
-export interface WatchedMetric extends MetricName {
+export interface WatchedMetric extends NamespacedMetric {
   readonly dimensions: Readonly<Record<string, string>>;
 }
 
 /** A single metric, or an expression over several. */
-export type Watched =
+export type WatchedValue =
   | { readonly metric: WatchedMetric }
   | {
       /** At most ten. The expression names them m1, m2 and so on. */
@@ -47,7 +47,7 @@ interface AlarmCondition {
 }
 
 export interface MetricAlarm extends AlarmCondition {
-  readonly watched: Watched;
+  readonly watched: WatchedValue;
   readonly statistic: 'Maximum' | 'Minimum' | 'Sum';
 }
 
@@ -68,7 +68,7 @@ export function isLogAlarm(alarm: Alarm): alarm is LogAlarm {
 }
 
 /** Where to create the alarms, if known. Anywhere else they would deploy but never get data. */
-export interface AlarmPlace {
+export interface AlarmTarget {
   readonly region: string | undefined;
   readonly account: string | undefined;
   /** The AWS profile for that account. */
@@ -82,23 +82,23 @@ export interface AlarmPlan {
   readonly logGroup: string;
   /** Prefix for alarm names, which must be unique per account and region. */
   readonly prefix: string;
-  readonly place: AlarmPlace;
+  readonly target: AlarmTarget;
   readonly filters: readonly MetricFilter[];
   readonly alarms: readonly Alarm[];
 }
 
-export const periodSeconds = 300;
+export const alarmPeriodSeconds = 300;
 
 /** CloudWatch's limit on metrics in an alarm's expression. */
-export const maxMetrics = 10;
+export const maxAlarmMetrics = 10;
 
 export function resourceName({ prefix }: AlarmPlan, { id }: Alarm | MetricFilter): string {
   return `${prefix}-${id}`;
 }
 
 /** A document's header: title, account and region, and notes. */
-export function headLines({ title, place, notes }: AlarmPlan): readonly string[] {
-  const { region, account } = place;
+export function formatAlarmHeader({ title, target, notes }: AlarmPlan): readonly string[] {
+  const { region, account } = target;
   const where =
     region === undefined || account === undefined
       ? (region ?? account)
@@ -113,7 +113,7 @@ export function headLines({ title, place, notes }: AlarmPlan): readonly string[]
 }
 
 /** The AWS CLI options for the region and profile. */
-export function placeOptions({ region, profile }: AlarmPlace): readonly string[] {
+export function targetOptions({ region, profile }: AlarmTarget): readonly string[] {
   return [
     ...(region === undefined ? [] : ['--region', region]),
     ...(profile === undefined ? [] : ['--profile', profile]),
@@ -121,27 +121,27 @@ export function placeOptions({ region, profile }: AlarmPlace): readonly string[]
 }
 
 /** In bytes. Sources: PutMetricAlarm (characters), CloudFormation quotas (bytes). */
-const maxDescriptionLength = 1024;
+const maxDescriptionBytes = 1024;
 
 /** Truncates a description to the limit, at a character boundary. */
-export function description(sentence: string): string {
+export function fitDescription(sentence: string): string {
   // CloudFormation resolves `{{resolve:…}}` wherever it stands, and has no escape for it.
   const text = sentence.replace(/\{(?=\{\s*resolve)/gi, '{ ');
-  const { read } = new TextEncoder().encodeInto(text, new Uint8Array(maxDescriptionLength));
+  const { read } = new TextEncoder().encodeInto(text, new Uint8Array(maxDescriptionBytes));
   return text.slice(0, read);
 }
 
 /** ScheduledQueryConfiguration for the AWS CLI and CloudFormation, without the role. */
-export function scheduledQuery({ logGroup }: AlarmPlan, { watched }: LogAlarm) {
+export function buildScheduledQuery({ logGroup }: AlarmPlan, { watched }: LogAlarm) {
   return {
     QueryString: watched.query,
     LogGroupIdentifiers: [logGroup],
     AggregationExpression: 'count(*)',
     ScheduleConfiguration: {
-      ScheduleExpression: `rate(${periodSeconds / 60} minutes)`,
+      ScheduleExpression: `rate(${alarmPeriodSeconds / 60} minutes)`,
       // Events arrive late, so query each period only after the next has ended.
-      StartTimeOffset: 2 * periodSeconds,
-      EndTimeOffset: periodSeconds,
+      StartTimeOffset: 2 * alarmPeriodSeconds,
+      EndTimeOffset: alarmPeriodSeconds,
     },
   };
 }
@@ -154,11 +154,11 @@ export function dimensionList({
 }
 
 /** The queries of an expression as the API, the AWS CLI and CloudFormation take them. */
-export function metricQueries({
+export function buildAlarmQueries({
   metrics,
   expression,
   statistic,
-}: Extract<Watched, { readonly expression: string }> & Pick<MetricAlarm, 'statistic'>) {
+}: Extract<WatchedValue, { readonly expression: string }> & Pick<MetricAlarm, 'statistic'>) {
   return [
     ...metrics.map((metric, index) => ({
       Id: `m${index + 1}`,
@@ -168,7 +168,7 @@ export function metricQueries({
           MetricName: metric.name,
           Dimensions: dimensionList(metric),
         },
-        Period: periodSeconds,
+        Period: alarmPeriodSeconds,
         Stat: statistic,
       },
       ReturnData: false,
@@ -178,6 +178,6 @@ export function metricQueries({
 }
 
 /** A comment in YAML, HCL or shell. */
-export function commentLine(line: string): string {
+export function formatComment(line: string): string {
   return `# ${printable(line, 1024)}\n`;
 }

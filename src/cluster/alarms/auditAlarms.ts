@@ -12,8 +12,8 @@ export interface AuditAlarm {
  * The alarms that AWS recommends on audit events.
  * @param cluster the cluster id
  */
-export function auditAlarms(cluster: string): readonly AuditAlarm[] {
-  const act = (
+export function buildAuditAlarms(cluster: string): readonly AuditAlarm[] {
+  const buildAlarm = (
     id: string,
     patterns: readonly string[],
     statistic: 'Maximum' | 'Sum',
@@ -39,16 +39,16 @@ export function auditAlarms(cluster: string): readonly AuditAlarm[] {
     };
   };
   return [
-    act(
+    buildAlarm(
       'CryptoOfficerCreated',
       ['CN_CREATE_CO'],
       'Maximum',
       1,
       l10n.t('Someone created an admin, who manages users.'),
     ),
-    act('UserCreated', ['CN_CREATE_USER'], 'Maximum', 1, l10n.t('Someone created a user.')),
-    act('UserDeleted', ['CN_DELETE_USER'], 'Maximum', 1, l10n.t('Someone deleted a user.')),
-    act(
+    buildAlarm('UserCreated', ['CN_CREATE_USER'], 'Maximum', 1, l10n.t('Someone created a user.')),
+    buildAlarm('UserDeleted', ['CN_DELETE_USER'], 'Maximum', 1, l10n.t('Someone deleted a user.')),
+    buildAlarm(
       'LoginOfUnknownUser',
       // Response 206 as real logs print it, and 157 as AWS documents it.
       ['"Error: This user doesn\'t exist"', '"user with this name doesn\'t exist"'],
@@ -56,14 +56,14 @@ export function auditAlarms(cluster: string): readonly AuditAlarm[] {
       2,
       l10n.t('Someone tries to log in as users that do not exist.'),
     ),
-    act(
+    buildAlarm(
       'LoginFailed',
       ['RET_USER_LOGIN_FAILURE'],
       'Sum',
       2,
       l10n.t('Someone tries to log in with a wrong password.'),
     ),
-    act(
+    buildAlarm(
       'KeyDestroyed',
       ['CN_DESTROY_OBJECT SUCCESS', 'CN_TOMBSTONE_OBJECT SUCCESS'],
       'Sum',

@@ -1,16 +1,16 @@
 import * as l10n from '@vscode/l10n';
 import { shellQuote } from '../../log/text/printable';
 import {
-  commentLine,
-  description,
+  formatComment,
+  fitDescription,
   dimensionList,
-  headLines,
+  formatAlarmHeader,
   isLogAlarm,
-  metricQueries,
-  periodSeconds,
-  placeOptions,
+  buildAlarmQueries,
+  alarmPeriodSeconds,
+  targetOptions,
   resourceName,
-  scheduledQuery,
+  buildScheduledQuery,
   type Alarm,
   type AlarmPlan,
   type LogAlarm,
@@ -18,14 +18,14 @@ import {
 } from './alarmPlan';
 
 /** A plan as a shell script of AWS CLI commands. */
-export function awsCli(plan: AlarmPlan): string {
-  const where = placeOptions(plan.place);
+export function writeAwsCliScript(plan: AlarmPlan): string {
+  const where = targetOptions(plan.target);
   const comments = [
-    ...headLines(plan),
+    ...formatAlarmHeader(plan),
     l10n.t('To hear of an alarm: ALARM_TOPIC=ARN-OF-AN-SNS-TOPIC bash THIS-FILE'),
-  ].map(commentLine);
+  ].map(formatComment);
   const filters = plan.filters.map((filter) =>
-    command('aws logs put-metric-filter', [
+    formatCommand('aws logs put-metric-filter', [
       ['--log-group-name', plan.logGroup],
       ['--filter-name', resourceName(plan, filter)],
       patternOption(filter.pattern),
@@ -51,7 +51,7 @@ if [ -n "\${ALARM_TOPIC:-}" ]; then actions=(--alarm-actions "$ALARM_TOPIC"); fi
   return [head, ...filters, ...alarms].map((part) => `${part}\n`).join('\n');
 }
 
-const actionWords = ' \\\n  ${actions[@]+"${actions[@]}"}';
+const actionArgs = ' \\\n  ${actions[@]+"${actions[@]}"}';
 
 const roleLine =
   ': "${QUERY_ROLE:?Set QUERY_ROLE to the ARN of the role that CloudWatch runs the query with}"\n';
@@ -64,28 +64,28 @@ function formatAlarm(plan: AlarmPlan, alarm: Alarm): string {
         ['--query-results-to-alarm', points],
       ]
     : [...watchedOptions(alarm), ['--evaluation-periods', points]];
-  const text = command(`aws cloudwatch put-${isLogAlarm(alarm) ? 'log' : 'metric'}-alarm`, [
+  const text = formatCommand(`aws cloudwatch put-${isLogAlarm(alarm) ? 'log' : 'metric'}-alarm`, [
     ['--alarm-name', resourceName(plan, alarm)],
-    ['--alarm-description', description(alarm.why)],
+    ['--alarm-description', fitDescription(alarm.why)],
     ...options,
     ['--threshold', String(alarm.threshold), '--comparison-operator', alarm.comparison],
     ['--treat-missing-data', 'notBreaching'],
-    placeOptions(plan.place),
+    targetOptions(plan.target),
   ]);
   const query = isLogAlarm(alarm) ? formatQueryOption(plan, alarm) : '';
-  return `${commentLine(alarm.why)}${text}${query}${actionWords}`;
+  return `${formatComment(alarm.why)}${text}${query}${actionArgs}`;
 }
 
 function formatQueryOption(plan: AlarmPlan, alarm: LogAlarm): string {
   // The role comes last, so it can be spliced in by position whatever the search contains.
-  const query = JSON.stringify({ ...scheduledQuery(plan, alarm), ScheduledQueryRoleARN: '' });
+  const query = JSON.stringify({ ...buildScheduledQuery(plan, alarm), ScheduledQueryRoleARN: '' });
   const configuration = `${shellQuote(query.slice(0, -2))}"$QUERY_ROLE"${shellQuote(query.slice(-2))}`;
   return ` \\\n  --scheduled-query-configuration ${configuration}`;
 }
 
 function watchedOptions({ watched, statistic }: MetricAlarm): readonly (readonly string[])[] {
   if ('expression' in watched) {
-    return [['--metrics', JSON.stringify(metricQueries({ ...watched, statistic }))]];
+    return [['--metrics', JSON.stringify(buildAlarmQueries({ ...watched, statistic }))]];
   }
   const { namespace, name } = watched.metric;
   const dimensions = dimensionList(watched.metric);
@@ -93,7 +93,7 @@ function watchedOptions({ watched, statistic }: MetricAlarm): readonly (readonly
     ['--namespace', namespace],
     ['--metric-name', name],
     ...(dimensions.length === 0 ? [] : [['--dimensions', JSON.stringify(dimensions)]]),
-    ['--statistic', statistic, '--period', String(periodSeconds)],
+    ['--statistic', statistic, '--period', String(alarmPeriodSeconds)],
   ];
 }
 
@@ -104,9 +104,9 @@ function patternOption(pattern: string): readonly string[] {
 }
 
 /** Formats a command with one option per line. */
-function command(name: string, options: readonly (readonly string[])[]): string {
+function formatCommand(name: string, options: readonly (readonly string[])[]): string {
   const lines = options
-    .filter((words) => words.length > 0)
-    .map((words) => words.map(shellQuote).join(' '));
+    .filter((args) => args.length > 0)
+    .map((args) => args.map(shellQuote).join(' '));
   return [name, ...lines].join(' \\\n  ');
 }

@@ -2,35 +2,40 @@ import * as l10n from '@vscode/l10n';
 import { shellQuote } from '../../log/text/printable';
 import {
   resourceName,
-  description,
+  fitDescription,
   dimensionList,
-  headLines,
-  metricQueries,
-  periodSeconds,
-  placeOptions,
+  formatAlarmHeader,
+  buildAlarmQueries,
+  alarmPeriodSeconds,
+  targetOptions,
   isLogAlarm,
-  scheduledQuery,
+  buildScheduledQuery,
   type Alarm,
   type AlarmPlan,
   type LogAlarm,
   type MetricAlarm,
-  commentLine,
+  formatComment,
 } from './alarmPlan';
 
-type Value = string | number | boolean | readonly Value[] | { readonly [key: string]: Value };
+type YamlValue =
+  | string
+  | number
+  | boolean
+  | readonly YamlValue[]
+  | { readonly [key: string]: YamlValue };
 
 /** The limit for a template passed inline. Source: CloudFormation quotas. */
 const maxTemplateBytes = 51_200;
 
 /** A plan as a CloudFormation template in YAML. */
-export function cloudFormation(plan: AlarmPlan): string {
-  const comments = headLines(plan).map(commentLine).join('');
-  const body = templateBody(plan);
+export function writeCloudFormation(plan: AlarmPlan): string {
+  const comments = formatAlarmHeader(plan).map(formatComment).join('');
+  const body = writeTemplateBody(plan);
   const isLarge =
-    new TextEncoder().encode(comments + body).length + maxDeployLines > maxTemplateBytes;
+    new TextEncoder().encode(comments + body).length + deployNoteBytes > maxTemplateBytes;
   const deploy = [
     'aws cloudformation deploy',
-    ...placeOptions(plan.place).map(shellQuote),
+    ...targetOptions(plan.target).map(shellQuote),
     '--stack-name NAME --template-file THIS-FILE',
     ...(isLarge ? ['--s3-bucket BUCKET'] : []),
     '--parameter-overrides AlarmTopic=ARN',
@@ -43,19 +48,19 @@ export function cloudFormation(plan: AlarmPlan): string {
         ),
       ]
     : [];
-  return `${comments}#\n${[...bucket, deploy].map(commentLine).join('')}${body}`;
+  return `${comments}#\n${[...bucket, deploy].map(formatComment).join('')}${body}`;
 }
 
 /** The template without comments. */
-export function templateBody(plan: AlarmPlan): string {
-  return yaml(template(plan));
+export function writeTemplateBody(plan: AlarmPlan): string {
+  return toYaml(buildTemplate(plan));
 }
 
 /** Bytes reserved for the deployment instructions. */
-const maxDeployLines = 1200;
+const deployNoteBytes = 1200;
 
-function template(plan: AlarmPlan): Readonly<Record<string, Value>> {
-  const filters = plan.filters.map((filter): [string, Value] => [
+function buildTemplate(plan: AlarmPlan): Readonly<Record<string, YamlValue>> {
+  const filters = plan.filters.map((filter): [string, YamlValue] => [
     `${filter.id}Filter`,
     {
       Type: 'AWS::Logs::MetricFilter',
@@ -74,7 +79,7 @@ function template(plan: AlarmPlan): Readonly<Record<string, Value>> {
       },
     },
   ]);
-  const alarms = plan.alarms.map((alarm): [string, Value] => [
+  const alarms = plan.alarms.map((alarm): [string, YamlValue] => [
     `${alarm.id}Alarm`,
     isLogAlarm(alarm)
       ? { Type: 'AWS::CloudWatch::LogAlarm', Properties: logAlarmProperties(plan, alarm) }
@@ -82,7 +87,7 @@ function template(plan: AlarmPlan): Readonly<Record<string, Value>> {
   ]);
   return {
     AWSTemplateFormatVersion: '2010-09-09',
-    Description: description(plan.title),
+    Description: fitDescription(plan.title),
     Parameters: {
       AlarmTopic: {
         Type: 'String',
@@ -101,7 +106,7 @@ function template(plan: AlarmPlan): Readonly<Record<string, Value>> {
   };
 }
 
-function alarmProperties(plan: AlarmPlan, alarm: MetricAlarm): Readonly<Record<string, Value>> {
+function alarmProperties(plan: AlarmPlan, alarm: MetricAlarm): Readonly<Record<string, YamlValue>> {
   return {
     ...commonProperties(plan, alarm),
     ...watchedProperties(alarm),
@@ -109,11 +114,11 @@ function alarmProperties(plan: AlarmPlan, alarm: MetricAlarm): Readonly<Record<s
   };
 }
 
-function logAlarmProperties(plan: AlarmPlan, alarm: LogAlarm): Readonly<Record<string, Value>> {
+function logAlarmProperties(plan: AlarmPlan, alarm: LogAlarm): Readonly<Record<string, YamlValue>> {
   return {
     ...commonProperties(plan, alarm),
     ScheduledQueryConfiguration: {
-      ...scheduledQuery(plan, alarm),
+      ...buildScheduledQuery(plan, alarm),
       ScheduledQueryRoleARN: { Ref: 'QueryRole' },
     },
     QueryResultsToEvaluate: alarm.points,
@@ -121,10 +126,10 @@ function logAlarmProperties(plan: AlarmPlan, alarm: LogAlarm): Readonly<Record<s
   };
 }
 
-function commonProperties(plan: AlarmPlan, alarm: Alarm): Readonly<Record<string, Value>> {
+function commonProperties(plan: AlarmPlan, alarm: Alarm): Readonly<Record<string, YamlValue>> {
   return {
     AlarmName: resourceName(plan, alarm),
-    AlarmDescription: description(alarm.why),
+    AlarmDescription: fitDescription(alarm.why),
     Threshold: alarm.threshold,
     ComparisonOperator: alarm.comparison,
     TreatMissingData: 'notBreaching',
@@ -134,8 +139,11 @@ function commonProperties(plan: AlarmPlan, alarm: Alarm): Readonly<Record<string
   };
 }
 
-function watchedProperties({ watched, statistic }: MetricAlarm): Readonly<Record<string, Value>> {
-  if ('expression' in watched) return { Metrics: metricQueries({ ...watched, statistic }) };
+function watchedProperties({
+  watched,
+  statistic,
+}: MetricAlarm): Readonly<Record<string, YamlValue>> {
+  if ('expression' in watched) return { Metrics: buildAlarmQueries({ ...watched, statistic }) };
   const { namespace, name } = watched.metric;
   const dimensions = dimensionList(watched.metric);
   return {
@@ -143,7 +151,7 @@ function watchedProperties({ watched, statistic }: MetricAlarm): Readonly<Record
     MetricName: name,
     ...(dimensions.length === 0 ? {} : { Dimensions: dimensions }),
     Statistic: statistic,
-    Period: periodSeconds,
+    Period: alarmPeriodSeconds,
   };
 }
 
@@ -151,22 +159,22 @@ function watchedProperties({ watched, statistic }: MetricAlarm): Readonly<Record
  * A value as JSON, which YAML cannot misread once the characters that version 1.1 takes for line
  * breaks or refuses are escaped.
  */
-function scalar(value: string | number | boolean): string {
+function formatScalar(value: string | number | boolean): string {
   return JSON.stringify(value).replace(
     /[\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]/g,
     (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
 }
 
-function yaml(value: Value, indent = ''): string {
-  if (typeof value !== 'object') return `${scalar(value)}\n`;
+function toYaml(value: YamlValue, indent = ''): string {
+  if (typeof value !== 'object') return `${formatScalar(value)}\n`;
   if (isList(value) && value.length === 0) return '[]\n';
-  const entries: [string, Value][] = isList(value)
+  const entries: [string, YamlValue][] = isList(value)
     ? value.map((item) => ['-', item])
     : Object.entries(value).map(([key, item]) => [`${key}:`, item]);
   return entries
     .map(([head, item]) => {
-      const text = yaml(item, `${indent}  `);
+      const text = toYaml(item, `${indent}  `);
       const isScalar = typeof item !== 'object' || (isList(item) && item.length === 0);
       // A mapping starts on the same line as its dash.
       if (head === '-' && !isScalar) return `${indent}- ${text.trimStart()}`;
@@ -175,6 +183,6 @@ function yaml(value: Value, indent = ''): string {
     .join('');
 }
 
-function isList(value: Value): value is readonly Value[] {
+function isList(value: YamlValue): value is readonly YamlValue[] {
   return Array.isArray(value);
 }

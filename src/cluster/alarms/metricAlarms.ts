@@ -4,12 +4,12 @@ import {
   metricNames,
   metrics,
   newerHsmType,
-  type Threshold,
+  type MetricThreshold,
   type Metric,
-  type MetricName,
+  type HsmMetricName,
   type PublishedMetric,
 } from '../../log/reference/metrics';
-import { maxMetrics, type Alarm, type WatchedMetric } from './alarmPlan';
+import { maxAlarmMetrics, type Alarm, type WatchedMetric } from './alarmPlan';
 
 interface MetricsOfCluster {
   readonly id: string;
@@ -18,26 +18,26 @@ interface MetricsOfCluster {
 }
 
 /** Where a metric is watched: over the whole cluster, or on an HSM. */
-type Published = Pick<PublishedMetric, 'hsm' | 'dimensions'>;
+type MetricScope = Pick<PublishedMetric, 'hsm' | 'dimensions'>;
 
 /** Keys and users reach the HSMs one by one, so a difference must last 15 minutes. */
 const pointsToDiffer = 3;
 
-export function metricAlarms(cluster: MetricsOfCluster): readonly Alarm[] {
+export function buildMetricAlarms(cluster: MetricsOfCluster): readonly Alarm[] {
   return [
     ...metricNames.flatMap((name) => [
-      ...singleAlarms(cluster, metrics[name]),
+      ...buildSingleAlarms(cluster, metrics[name]),
       // Both kinds of keys share one limit.
-      ...(name === 'HsmKeysTokenOccupied' ? sumAlarms(cluster) : []),
+      ...(name === 'HsmKeysTokenOccupied' ? buildSumAlarms(cluster) : []),
     ]),
-    ...differenceAlarms(
+    ...buildDifferenceAlarms(
       cluster,
       'HsmKeysTokenOccupied',
       l10n.t(
         'The HSMs hold different numbers of persistent keys: a key is missing on one of them, and work that is sent there fails.',
       ),
     ),
-    ...differenceAlarms(
+    ...buildDifferenceAlarms(
       cluster,
       'HsmUsersAvailable',
       l10n.t(
@@ -48,57 +48,57 @@ export function metricAlarms(cluster: MetricsOfCluster): readonly Alarm[] {
 }
 
 /** The HSMs that publish metrics, sorted. */
-export function hsmsOf(published: readonly PublishedMetric[]): readonly string[] {
+export function listPublishingHsms(published: readonly PublishedMetric[]): readonly string[] {
   return [...new Set(published.flatMap(({ hsm }) => hsm ?? []))].sort();
 }
 
-function singleAlarms(cluster: MetricsOfCluster, metric: Metric): readonly Alarm[] {
+function buildSingleAlarms(cluster: MetricsOfCluster, metric: Metric): readonly Alarm[] {
   const { hsmType } = cluster;
   const { concern } = metric;
   if (concern === undefined || (hsmType === newerHsmType && !metric.onNewerType)) return [];
-  return placesOf(cluster, metric.name).map((place) => ({
-    id: alarmId(metric.name, place),
-    watched: { metric: watchedMetric(metric.name, place) },
+  return chooseScopes(cluster, metric.name).map((scope) => ({
+    id: alarmId(metric.name, scope),
+    watched: { metric: watchedMetric(metric.name, scope) },
     statistic: metric.statistic,
-    ...beyond(concern),
+    ...toCondition(concern),
     points: 1,
-    why: `${whyMetric(metric)} ${advice(concern)}`,
+    why: `${explainMetric(metric)} ${explainThreshold(concern)}`,
   }));
 }
 
-function sumAlarms(cluster: MetricsOfCluster): readonly Alarm[] {
+function buildSumAlarms(cluster: MetricsOfCluster): readonly Alarm[] {
   const { concern } = metrics.HsmKeysTokenOccupied;
   if (concern === undefined) return [];
-  return placesOf(cluster, 'HsmKeysTokenOccupied').map((place) => ({
-    id: alarmId('HsmKeysOccupied', place),
+  return chooseScopes(cluster, 'HsmKeysTokenOccupied').map((scope) => ({
+    id: alarmId('HsmKeysOccupied', scope),
     watched: {
       metrics: [
-        watchedMetric('HsmKeysSessionOccupied', place),
-        watchedMetric('HsmKeysTokenOccupied', place),
+        watchedMetric('HsmKeysSessionOccupied', scope),
+        watchedMetric('HsmKeysTokenOccupied', scope),
       ],
       expression: 'm1 + m2',
     },
     statistic: 'Maximum',
-    ...beyond(concern),
+    ...toCondition(concern),
     points: 1,
-    why: `${l10n.t('Session keys and persistent keys together fill the HSM: they share one limit. This alarm can replace those on each kind.')} ${advice(concern)}`,
+    why: `${l10n.t('Session keys and persistent keys together fill the HSM: they share one limit. This alarm can replace those on each kind.')} ${explainThreshold(concern)}`,
   }));
 }
 
 /** CloudWatch can only compare HSMs that the alarm lists one by one. */
-function differenceAlarms(
+function buildDifferenceAlarms(
   { published }: MetricsOfCluster,
-  name: MetricName,
+  name: HsmMetricName,
   why: string,
 ): readonly Alarm[] {
-  const places = published.filter(({ metric, hsm }) => metric === name && hsm !== undefined);
-  if (places.length < 2 || places.length > maxMetrics) return [];
-  const all = places.map((_, index) => `m${index + 1}`).join(', ');
+  const scopes = published.filter(({ metric, hsm }) => metric === name && hsm !== undefined);
+  if (scopes.length < 2 || scopes.length > maxAlarmMetrics) return [];
+  const all = scopes.map((_, index) => `m${index + 1}`).join(', ');
   return [
     {
       id: `${name}Differ`,
       watched: {
-        metrics: places.map((place) => watchedMetric(name, place)),
+        metrics: scopes.map((scope) => watchedMetric(name, scope)),
         expression: `MAX([${all}]) - MIN([${all}])`,
       },
       statistic: metrics[name].statistic,
@@ -114,44 +114,47 @@ function differenceAlarms(
  * Watches a metric for the whole cluster if it is published that way, or else per HSM. An unlisted
  * metric has had no data for two weeks; assume that it has the dimensions of the others.
  */
-function placesOf({ id, published }: MetricsOfCluster, name: MetricName): readonly Published[] {
+function chooseScopes(
+  { id, published }: MetricsOfCluster,
+  name: HsmMetricName,
+): readonly MetricScope[] {
   const own = published.filter(({ metric }) => metric === name);
-  const known = own.length > 0 ? own : distinctPlaces(published);
+  const known = own.length > 0 ? own : distinctScopes(published);
   const whole = known.find(({ hsm }) => hsm === undefined);
   if (whole !== undefined) return [whole];
   return known.length > 0 ? known : [{ hsm: undefined, dimensions: { ClusterId: id } }];
 }
 
-function distinctPlaces(published: readonly PublishedMetric[]): readonly Published[] {
+function distinctScopes(published: readonly PublishedMetric[]): readonly MetricScope[] {
   return [...new Map(published.map(({ hsm, dimensions }) => [hsm, { hsm, dimensions }])).values()];
 }
 
-function watchedMetric(name: MetricName, { dimensions }: Published): WatchedMetric {
+function watchedMetric(name: HsmMetricName, { dimensions }: MetricScope): WatchedMetric {
   return { namespace: metricNamespace, name, dimensions };
 }
 
 /** `HsmUnhealthy`, `HsmUnhealthyOfA4tzqk7wnme`. */
-function alarmId(name: string, { hsm }: Published): string {
+function alarmId(name: string, { hsm }: MetricScope): string {
   if (hsm === undefined) return name;
   const letters = hsm.replace(/^hsm-/, '').replace(/[^A-Za-z0-9]/g, '');
   return `${name}Of${letters.charAt(0).toUpperCase()}${letters.slice(1)}`;
 }
 
-function beyond({ side, at }: Threshold): Pick<Alarm, 'comparison' | 'threshold'> {
+function toCondition({ side, at }: MetricThreshold): Pick<Alarm, 'comparison' | 'threshold'> {
   return {
     comparison: side === 'above' ? 'GreaterThanOrEqualToThreshold' : 'LessThanOrEqualToThreshold',
     threshold: at,
   };
 }
 
-function advice({ at, from }: Threshold): string {
+function explainThreshold({ at, from }: MetricThreshold): string {
   const value = at.toLocaleString('en-US');
   return from === 'guidance'
     ? l10n.t('AWS advises an alarm at {0}.', value)
     : l10n.t('{0} is chosen from the limit; AWS names no value.', value);
 }
 
-function whyMetric({ name, meaning }: Metric): string {
+function explainMetric({ name, meaning }: Metric): string {
   switch (name) {
     case 'HsmKeysSessionOccupied':
     case 'HsmKeysTokenOccupied':

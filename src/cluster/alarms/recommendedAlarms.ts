@@ -1,13 +1,13 @@
 import * as l10n from '@vscode/l10n';
-import { maxMetrics, type AlarmPlace, type AlarmPlan } from './alarmPlan';
-import { hsmsOf, metricAlarms } from './metricAlarms';
-import { auditAlarms } from './auditAlarms';
+import { maxAlarmMetrics, type AlarmTarget, type AlarmPlan } from './alarmPlan';
+import { listPublishingHsms, buildMetricAlarms } from './metricAlarms';
+import { buildAuditAlarms } from './auditAlarms';
 import { newerHsmType, type PublishedMetric } from '../../log/reference/metrics';
 
 export interface WatchedCluster {
   readonly id: string;
   readonly logGroup: string;
-  readonly place: AlarmPlace;
+  readonly target: AlarmTarget;
   /** Undefined if it could not be read. */
   readonly hsmType: string | undefined;
   /** The metrics that CloudWatch lists for the cluster; empty if they could not be read. */
@@ -19,27 +19,27 @@ export interface WatchedCluster {
  * AWS Prescriptive Guidance, "Monitoring AWS CloudHSM" (metrics, filters and thresholds); AWS
  * Knowledge Center (patterns for destroyed keys).
  */
-export function recommendedAlarms(cluster: WatchedCluster): AlarmPlan {
-  const acts = auditAlarms(cluster.id);
+export function planRecommendedAlarms(cluster: WatchedCluster): AlarmPlan {
+  const audits = buildAuditAlarms(cluster.id);
   return {
     title: l10n.t('Recommended alarms for {0}', cluster.id),
-    notes: notes(cluster),
+    notes: listNotes(cluster),
     logGroup: cluster.logGroup,
     prefix: `cloudhsm-${cluster.id}`,
-    place: cluster.place,
-    filters: acts.flatMap(({ filters }) => filters),
-    alarms: [...metricAlarms(cluster), ...acts.map(({ alarm }) => alarm)],
+    target: cluster.target,
+    filters: audits.flatMap(({ filters }) => filters),
+    alarms: [...buildMetricAlarms(cluster), ...audits.map(({ alarm }) => alarm)],
   };
 }
 
-function notes({ hsmType, published }: WatchedCluster): readonly string[] {
+function listNotes({ hsmType, published }: WatchedCluster): readonly string[] {
   const type =
     hsmType === undefined
       ? l10n.t(
           'The type of the HSMs could not be read. On hsm2m.medium the alarm on the temperature has no data.',
         )
       : l10n.t('The HSMs are {0}.', hsmType);
-  const hsms = hsmsOf(published);
+  const hsms = listPublishingHsms(published);
   return [
     type,
     (hsmType === undefined || hsmType === newerHsmType) &&
@@ -56,7 +56,7 @@ function notes({ hsmType, published }: WatchedCluster): readonly string[] {
         'Some alarms name the current HSMs ({0}). Regenerate them when an HSM is added, removed or replaced.',
         hsms.join(', '),
       ),
-    (hsms.length < 2 || hsms.length > maxMetrics) &&
+    (hsms.length < 2 || hsms.length > maxAlarmMetrics) &&
       l10n.t(
         'Different numbers of keys or users on two HSMs of the cluster mean that they are not in step. No alarm here says that, as one may compare from two to ten HSMs: compare them under Health.',
       ),

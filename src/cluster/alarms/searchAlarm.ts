@@ -1,22 +1,28 @@
 import * as l10n from '@vscode/l10n';
-import { isOfLogins, searchCommands } from '../../log/cloudwatchSearch/searchCommands';
+import { findsOnlyLogins, translateToInsights } from '../../log/cloudwatchSearch/searchCommands';
 import {
   formatSearchQuery,
-  maxPatternLength,
+  maxFilterPatternLength,
   patternTerm,
   type SearchQuery,
 } from '../../log/cloudwatchSearch/searchQuery';
 import { auditMetricNamespace } from '../../log/reference/metrics';
 import { parseSearch } from '../../log/search/parseSearch';
-import { allOf, asksFor, type Search, type Term, withoutTime } from '../../log/search/search';
-import { termOf } from '../../log/search/searchTerms';
+import {
+  joinSearches,
+  usesField,
+  type Search,
+  type Term,
+  withoutTime,
+} from '../../log/search/search';
+import { formatTerm } from '../../log/search/searchTerms';
 import { clockOfNow } from '../../log/search/searchTimes';
 import { printable } from '../../log/text/printable';
-import { periodSeconds, type AlarmPlace, type AlarmPlan } from './alarmPlan';
+import { alarmPeriodSeconds, type AlarmTarget, type AlarmPlan } from './alarmPlan';
 
 export interface WatchedSearch {
   readonly logGroup: string;
-  readonly place: AlarmPlace;
+  readonly target: AlarmTarget;
   /** Undefined for all streams of the log group. */
   readonly stream: string | undefined;
   readonly query: SearchQuery;
@@ -32,15 +38,15 @@ const maxQueryLength = 10_000;
  * in a user name, so it serves only a search for quoted text. Any other needs a query.
  * @returns the reason, as a sentence, if no alarm can count those events
  */
-export function searchAlarm(watched: WatchedSearch): AlarmPlan | string {
+export function planSearchAlarm(watched: WatchedSearch): AlarmPlan | string {
   const { pattern, filter, where } = watched.query;
   const fault = [filter, where].flatMap((one) => one?.faults ?? []).find((one) => one.isLeftOut);
   if (fault !== undefined) return l10n.t('Correct the search first. {0}', fault.sentence);
-  const search = wholeSearch(watched);
+  const search = combineSearch(watched);
   const { terms } = search;
   if (pattern !== undefined) {
     return terms.length === 0 && !pattern.includes('{{')
-      ? withMetricFilter(watched, search, pattern)
+      ? planMetricAlarm(watched, search, pattern)
       : l10n.t(
           'An alarm cannot combine this filter pattern with the rest of the search. Search the cluster in the explorer, then try again.',
         );
@@ -50,23 +56,23 @@ export function searchAlarm(watched: WatchedSearch): AlarmPlan | string {
       'This search finds every event. Search by failure, opcode, user, key, session or text, then try again.',
     );
   }
-  const exact = exactPattern(terms);
+  const exact = toExactPattern(terms);
   return exact === undefined
-    ? withQuery(watched, search)
-    : withMetricFilter(watched, search, exact);
+    ? planLogAlarm(watched, search)
+    : planMetricAlarm(watched, search, exact);
 }
 
 /** All conditions but the time, as one search. The word `failed` becomes `is:failed`. */
-function wholeSearch({ stream, query: { filter, text, where } }: WatchedSearch): Search {
+function combineSearch({ stream, query: { filter, text, where } }: WatchedSearch): Search {
   const typed = where?.terms.map(({ from, to, isNot, wanted }) =>
     wanted.kind === 'word' && wanted.word.toLowerCase() === 'failed'
       ? `${isNot ? '-' : ''}is:failed`
       : where.text.slice(from, to),
   );
-  const whole = allOf(
+  const whole = joinSearches(
     filter === undefined ? '' : withoutTime(filter),
-    text === undefined ? '' : termOf('text', text),
-    stream === undefined ? '' : termOf('hsm', stream),
+    text === undefined ? '' : formatTerm('text', text),
+    stream === undefined ? '' : formatTerm('hsm', stream),
     // Last, because it may end in an open quote.
     typed?.join(' ') ?? '',
   );
@@ -74,7 +80,7 @@ function wholeSearch({ stream, query: { filter, text, where } }: WatchedSearch):
 }
 
 /** Undefined unless a filter pattern matches exactly what the terms find. */
-function exactPattern(terms: readonly Term[]): string | undefined {
+function toExactPattern(terms: readonly Term[]): string | undefined {
   const parts = terms.map(({ isNot, wanted }) => {
     // CloudFormation would resolve `{{resolve:…}}`, and has no escape for it.
     const term = wanted.kind === 'text' && !wanted.text.includes('{{') && patternTerm(wanted.text);
@@ -82,11 +88,11 @@ function exactPattern(terms: readonly Term[]): string | undefined {
   });
   if (parts.includes(undefined) || terms.every(({ isNot }) => isNot)) return undefined;
   const pattern = parts.join(' ');
-  return pattern.length <= maxPatternLength ? pattern : undefined;
+  return pattern.length <= maxFilterPatternLength ? pattern : undefined;
 }
 
-function withMetricFilter(watched: WatchedSearch, search: Search, pattern: string): AlarmPlan {
-  const { plan, alarm, cluster } = outline(watched, search);
+function planMetricAlarm(watched: WatchedSearch, search: Search, pattern: string): AlarmPlan {
+  const { plan, alarm, cluster } = buildOutline(watched, search);
   const metric = { namespace: auditMetricNamespace(cluster), name: alarm.id };
   return {
     ...plan,
@@ -96,8 +102,8 @@ function withMetricFilter(watched: WatchedSearch, search: Search, pattern: strin
   };
 }
 
-function withQuery(watched: WatchedSearch, search: Search): AlarmPlan | string {
-  const translated = searchCommands(search.terms);
+function planLogAlarm(watched: WatchedSearch, search: Search): AlarmPlan | string {
+  const translated = translateToInsights(search.terms);
   if ('untranslated' in translated) {
     const typed = translated.untranslated.map(({ from, to }) => search.text.slice(from, to));
     return l10n.t(
@@ -111,14 +117,14 @@ function withQuery(watched: WatchedSearch, search: Search): AlarmPlan | string {
       'This search is too long for an alarm. Split it, and write an alarm for each part.',
     );
   }
-  const { plan, alarm } = outline(watched, search);
+  const { plan, alarm } = buildOutline(watched, search);
   return {
     ...plan,
     notes: [
-      ...queryLimits(search),
+      ...listQueryLimits(search),
       l10n.t(
         'A filter pattern cannot express this search exactly, so the alarm runs a Logs Insights query every {0} minutes. It needs a role that CloudWatch may assume and that may query the log group.',
-        periodSeconds / 60,
+        alarmPeriodSeconds / 60,
       ),
       l10n.t(
         'AWS charges for each alarm, and for what its queries scan. A search for quoted text alone becomes a metric filter, which scans nothing.',
@@ -130,13 +136,13 @@ function withQuery(watched: WatchedSearch, search: Search): AlarmPlan | string {
 }
 
 /** Yields a note for each way in which the alarm's query finds less than the explorer's search. */
-function* queryLimits(search: Search): Generator<string> {
-  if (asksFor(search, 'user') && !isOfLogins(search.terms)) {
+function* listQueryLimits(search: Search): Generator<string> {
+  if (usesField(search, 'user') && !findsOnlyLogins(search.terms)) {
     yield l10n.t(
       'The alarm counts only events that name the user. The explorer also finds the commands that it infers the user sent.',
     );
   }
-  if (asksFor(search, 'what')) {
+  if (usesField(search, 'what')) {
     yield l10n.t(
       'The query lists the opcodes that are known in the category today. Add any that later firmware brings.',
     );
@@ -144,30 +150,30 @@ function* queryLimits(search: Search): Generator<string> {
 }
 
 /** Builds the parts of a plan that metric alarms and log alarms share. */
-function outline({ logGroup, place, query: { pattern } }: WatchedSearch, where: Search) {
+function buildOutline({ logGroup, target, query: { pattern } }: WatchedSearch, where: Search) {
   const cluster = logGroup.slice(logGroup.lastIndexOf('/') + 1);
-  const words = formatSearchQuery({ filter: where, ...(pattern !== undefined && { pattern }) });
+  const text = formatSearchQuery({ filter: where, ...(pattern !== undefined && { pattern }) });
   return {
     cluster,
     plan: {
-      title: l10n.t('Alarm for the search: {0}', words),
+      title: l10n.t('Alarm for the search: {0}', text),
       logGroup,
       prefix: `cloudhsm-${cluster}`,
-      place,
+      target,
     },
     alarm: {
-      id: searchId(words, JSON.stringify([where.text, pattern])),
+      id: buildAlarmId(text, JSON.stringify([where.text, pattern])),
       comparison: 'GreaterThanOrEqualToThreshold',
       threshold: 1,
       points: 1,
-      why: l10n.t('An event matched: {0}.', words),
+      why: l10n.t('An event matched: {0}.', text),
     },
   } as const;
 }
 
 /** A unique alphanumeric id from the search's words and a hash: `SearchIsFailedUserBob1h8k2xq`. */
-function searchId(words: string, whole: string): string {
-  const name = (words.match(/[A-Za-z0-9]+/g) ?? [])
+function buildAlarmId(text: string, whole: string): string {
+  const name = (text.match(/[A-Za-z0-9]+/g) ?? [])
     .map((word) => `${word.charAt(0).toUpperCase()}${word.slice(1).toLowerCase()}`)
     .join('')
     .slice(0, maxNameLength);

@@ -1,38 +1,38 @@
 import * as l10n from '@vscode/l10n';
 import { shellQuote } from '../../log/text/printable';
-import { templateBody } from './cloudFormation';
+import { writeTemplateBody } from './cloudFormation';
 import {
   resourceName,
-  description,
-  headLines,
-  periodSeconds,
+  fitDescription,
+  formatAlarmHeader,
+  alarmPeriodSeconds,
   isLogAlarm,
   metricAlarmsOf,
   type MetricAlarm,
   type AlarmPlan,
   type WatchedMetric,
-  commentLine,
+  formatComment,
 } from './alarmPlan';
 
 /** A plan as Terraform resources of the AWS provider. */
-export function terraform(plan: AlarmPlan): string {
-  const { region, profile } = plan.place;
+export function writeTerraform(plan: AlarmPlan): string {
+  const { region, profile } = plan.target;
   const settings = [
     ...(region === undefined ? [] : [`AWS_REGION=${shellQuote(region)}`]),
     ...(profile === undefined ? [] : [`AWS_PROFILE=${shellQuote(profile)}`]),
   ];
   // Settings in the provider block take precedence.
   const apply = settings.length === 0 ? [] : [[...settings, 'terraform apply'].join(' ')];
-  const comments = [...headLines(plan), ...apply].map(commentLine).join('');
+  const comments = [...formatAlarmHeader(plan), ...apply].map(formatComment).join('');
   const filters = plan.filters.map(
-    (filter) => `resource "aws_cloudwatch_log_metric_filter" "${snake(filter.id)}" {
-  name           = ${text(resourceName(plan, filter))}
-  log_group_name = ${text(plan.logGroup)}
-  pattern        = ${text(filter.pattern)}
+    (filter) => `resource "aws_cloudwatch_log_metric_filter" "${toSnakeCase(filter.id)}" {
+  name           = ${quote(resourceName(plan, filter))}
+  log_group_name = ${quote(plan.logGroup)}
+  pattern        = ${quote(filter.pattern)}
 
   metric_transformation {
-    namespace     = ${text(filter.metric.namespace)}
-    name          = ${text(filter.metric.name)}
+    namespace     = ${quote(filter.metric.namespace)}
+    name          = ${quote(filter.metric.name)}
     value         = "1"
     default_value = "0"
   }
@@ -42,12 +42,12 @@ export function terraform(plan: AlarmPlan): string {
   const alarms = metricAlarmsOf(plan).map(
     (
       alarm,
-    ) => `${commentLine(alarm.why)}resource "aws_cloudwatch_metric_alarm" "${snake(alarm.id)}" {
-  alarm_name          = ${text(resourceName(plan, alarm))}
-  alarm_description   = ${text(description(alarm.why))}
+    ) => `${formatComment(alarm.why)}resource "aws_cloudwatch_metric_alarm" "${toSnakeCase(alarm.id)}" {
+  alarm_name          = ${quote(resourceName(plan, alarm))}
+  alarm_description   = ${quote(fitDescription(alarm.why))}
   evaluation_periods  = ${alarm.points}
   threshold           = ${alarm.threshold}
-  comparison_operator = ${text(alarm.comparison)}
+  comparison_operator = ${quote(alarm.comparison)}
   treat_missing_data  = "notBreaching"
   alarm_actions       = var.alarm_actions
 ${watchedLines(alarm)}}
@@ -56,26 +56,26 @@ ${watchedLines(alarm)}}
   const variable = `variable "alarm_actions" {
   type        = list(string)
   default     = []
-  description = ${text(l10n.t('ARNs of the SNS topics that hear of an alarm.'))}
+  description = ${quote(l10n.t('ARNs of the SNS topics that hear of an alarm.'))}
 }
 `;
-  return [comments, variable, ...filters, ...alarms, ...logAlarms(plan)].join('\n');
+  return [comments, variable, ...filters, ...alarms, ...formatLogAlarms(plan)].join('\n');
 }
 
 /** The AWS provider has no resource for log alarms, so wrap them in a CloudFormation stack. */
-function logAlarms(plan: AlarmPlan): readonly string[] {
+function formatLogAlarms(plan: AlarmPlan): readonly string[] {
   const alarms = plan.alarms.filter(isLogAlarm);
   if (alarms.length === 0) return [];
-  const body = templateBody({ ...plan, filters: [], alarms });
-  const lines = withoutTemplates(body.trimEnd()).replace(/^/gm, '    ');
+  const body = writeTemplateBody({ ...plan, filters: [], alarms });
+  const lines = escapeTemplates(body.trimEnd()).replace(/^/gm, '    ');
   return [
     `variable "query_role" {
   type        = string
-  description = ${text(l10n.t('The ARN of the role that CloudWatch runs the query with.'))}
+  description = ${quote(l10n.t('The ARN of the role that CloudWatch runs the query with.'))}
 }
 `,
     `resource "aws_cloudformation_stack" "log_alarms" {
-  name = ${text(`${plan.prefix}-log-alarms`)}
+  name = ${quote(`${plan.prefix}-log-alarms`)}
 
   parameters = {
     AlarmTopic = try(var.alarm_actions[0], "")
@@ -95,10 +95,10 @@ function watchedLines({ watched, statistic }: MetricAlarm): string {
   if (!('expression' in watched)) {
     const { metric } = watched;
     return `
-  namespace   = ${text(metric.namespace)}
-  metric_name = ${text(metric.name)}
-  statistic   = ${text(statistic)}
-  period      = ${periodSeconds}
+  namespace   = ${quote(metric.namespace)}
+  metric_name = ${quote(metric.name)}
+  statistic   = ${quote(statistic)}
+  period      = ${alarmPeriodSeconds}
 ${dimensionLines(metric, '  ')}`;
   }
   const queries = watched.metrics.map(
@@ -108,10 +108,10 @@ ${dimensionLines(metric, '  ')}`;
     return_data = false
 
     metric {
-      namespace   = ${text(metric.namespace)}
-      metric_name = ${text(metric.name)}
-      stat        = ${text(statistic)}
-      period      = ${periodSeconds}
+      namespace   = ${quote(metric.namespace)}
+      metric_name = ${quote(metric.name)}
+      stat        = ${quote(statistic)}
+      period      = ${alarmPeriodSeconds}
 ${dimensionLines(metric, '      ')}    }
   }
 `,
@@ -119,7 +119,7 @@ ${dimensionLines(metric, '      ')}    }
   return `${queries.join('')}
   metric_query {
     id          = "watched"
-    expression  = ${text(watched.expression)}
+    expression  = ${quote(watched.expression)}
     return_data = true
   }
 `;
@@ -129,32 +129,32 @@ ${dimensionLines(metric, '      ')}    }
 function dimensionLines({ dimensions }: WatchedMetric, indent: string): string {
   const entries = Object.entries(dimensions);
   if (entries.length === 0) return '';
-  const keys = entries.map(([name]) => (/^[A-Za-z]\w*$/.test(name) ? name : text(name)));
+  const keys = entries.map(([name]) => (/^[A-Za-z]\w*$/.test(name) ? name : quote(name)));
   const width = Math.max(...keys.map(({ length }) => length));
   const lines = entries.map(
-    ([, value], index) => `${indent}  ${(keys[index] ?? '').padEnd(width)} = ${text(value)}\n`,
+    ([, value], index) => `${indent}  ${(keys[index] ?? '').padEnd(width)} = ${quote(value)}\n`,
   );
   return `\n${indent}dimensions = {\n${lines.join('')}${indent}}\n`;
 }
 
 /** JSON escapes that HCL lacks. */
-const lettered: ReadonlyMap<string, string> = new Map([
+const escapeReplacements: ReadonlyMap<string, string> = new Map([
   ['\\b', '\\u0008'],
   ['\\f', '\\u000c'],
 ]);
 
 /** An HCL string literal, with template sequences escaped. */
-function text(value: string): string {
-  return withoutTemplates(
-    JSON.stringify(value).replace(/\\./g, (escape) => lettered.get(escape) ?? escape),
+function quote(value: string): string {
+  return escapeTemplates(
+    JSON.stringify(value).replace(/\\./g, (escape) => escapeReplacements.get(escape) ?? escape),
   );
 }
 
-function withoutTemplates(written: string): string {
+function escapeTemplates(written: string): string {
   return written.replace(/([$%])\{/g, '$1$1{');
 }
 
 /** `UserCreated` as `user_created`. */
-function snake(id: string): string {
+function toSnakeCase(id: string): string {
   return id.replace(/(?<=[a-z0-9])[A-Z]/g, '_$&').toLowerCase();
 }

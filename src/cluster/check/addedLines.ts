@@ -5,21 +5,21 @@ import { opcodeByName } from '../../log/reference/opcodes';
 import { Has } from '../../log/scan/shape';
 import type { AuditLog } from '../../log/table/auditLog';
 import { isOtherText } from '../../log/text/filler';
-import { Part, type EventKind, type EventKinds } from './eventKinds';
+import { EventPart, type CheckedKind, type CheckedKinds } from './eventKinds';
 import type { LineGroups } from './lineGroups';
-import { optionalLines, type AddedLine } from './optionalLines';
+import { findRareOptionalLines, type AddedLine } from './optionalLines';
 
 /** Fields that only some log types print. */
 const partOfField: Readonly<Partial<Record<FieldId, number>>> = {
-  userName: Part.user,
-  userType: Part.userType,
-  targetUserName: Part.targetUser,
-  privateKey: Part.privateKey,
-  publicKey: Part.publicKey,
-  key: Part.key,
+  userName: EventPart.user,
+  userType: EventPart.userType,
+  targetUserName: EventPart.targetUser,
+  privateKey: EventPart.privateKey,
+  publicKey: EventPart.publicKey,
+  key: EventPart.key,
 };
-const keyParts = Part.privateKey | Part.publicKey | Part.key;
-const userParts = Part.user | Part.userType | Part.targetUser;
+const keyParts = EventPart.privateKey | EventPart.publicKey | EventPart.key;
+const userParts = EventPart.user | EventPart.userType | EventPart.targetUser;
 
 /** Fields that a log type is not known to print in either generation of the format. */
 const foreignParts: Readonly<Partial<Record<string, number>>> = {
@@ -39,7 +39,7 @@ const foreignToCommand: Readonly<Partial<Record<OpcodeCategory, number>>> = {
 };
 
 /** If at least this many events of a log type, and most of them, have such a field, assume different firmware. */
-const fewest = 3;
+const minFirmwareEvents = 3;
 
 /** About a millisecond of decoding. */
 const eventsPerStep = 256;
@@ -49,13 +49,13 @@ const eventsPerStep = 256;
  * Only events of suspicious kinds are decoded.
  * @param cuts rows of truncated events, whose partial lines do not count as added
  */
-export function* addedLines(
+export function* findAddedLines(
   log: AuditLog,
-  kinds: EventKinds,
+  kinds: CheckedKinds,
   groups: LineGroups,
   cuts: ReadonlySet<number>,
 ): Generator<undefined, readonly AddedLine[], undefined> {
-  const foreign = foreignIn(kinds);
+  const foreign = findForeignParts(kinds);
   const odd = new Set(foreign.keys());
   for (const [number, { facts }] of kinds.all) {
     if ((facts.has & (Has.otherText | Has.otherLabel)) !== 0) odd.add(number);
@@ -68,7 +68,9 @@ export function* addedLines(
       events.set(label, (events.get(label) ?? 0) + 1);
   }
   const isRare = (label: string): boolean => (events.get(label) ?? 0) * 4 <= log.length;
-  const added = [...(yield* optionalLines(log, kinds, groups))].filter(({ row }) => !cuts.has(row));
+  const added = [...(yield* findRareOptionalLines(log, kinds, groups))].filter(
+    ({ row }) => !cuts.has(row),
+  );
   const known = new Set(added.map(({ row }) => row));
   for (const [at, row] of rows.entries()) {
     if (at % eventsPerStep === 0) yield;
@@ -91,9 +93,9 @@ function otherLabels({ fields }: LogEvent): ReadonlySet<string> {
 }
 
 /** By kind number, the parts that are unexpected for the log type and unusual in this log. */
-function foreignIn({ all }: EventKinds): ReadonlyMap<number, number> {
+function findForeignParts({ all }: CheckedKinds): ReadonlyMap<number, number> {
   const audit = [...all].filter(([, { facts }]) => !facts.isCertificate);
-  const foreignOf = ({ facts: { logType = '', opcode = '' }, parts }: EventKind): number => {
+  const foreignOf = ({ facts: { logType = '', opcode = '' }, parts }: CheckedKind): number => {
     const command = opcodeByName(opcode)?.category;
     const ofCommand = command === undefined ? 0 : (foreignToCommand[command] ?? 0);
     return parts & ((foreignParts[logType] ?? 0) | ofCommand);
@@ -104,9 +106,9 @@ function foreignIn({ all }: EventKinds): ReadonlyMap<number, number> {
     counted.all += kind.count;
     if (foreignOf(kind) !== 0) counted.odd += kind.count;
   }
-  const isUsual = ({ facts }: EventKind): boolean => {
+  const isUsual = ({ facts }: CheckedKind): boolean => {
     const { all = 0, odd = 0 } = types.get(facts.logType) ?? {};
-    return odd >= fewest && odd * 2 > all;
+    return odd >= minFirmwareEvents && odd * 2 > all;
   };
   return new Map(
     audit.flatMap(([number, kind]) =>

@@ -3,39 +3,39 @@ import type { AuditLog } from '../../log/table/auditLog';
 import type { EventTable } from '../../log/table/eventTable';
 import { printable, quoted } from '../../log/text/printable';
 import { opcodeByCode, opcodeByName, opcodeDisagrees } from '../../log/reference/opcodes';
-import { addedLines } from './addedLines';
-import { cutEvents, missingLabels } from './cutEvents';
-import { Has, otherRole } from '../../log/scan/shape';
-import { Part, type EventKinds } from './eventKinds';
-import type { Findings } from './findings';
+import { findAddedLines } from './addedLines';
+import { findCutEvents, findMissingLabels } from './cutEvents';
+import { Has, roleMismatchBit } from '../../log/scan/shape';
+import { EventPart, type CheckedKinds } from './eventKinds';
+import type { CheckFindings } from './findings';
 import { LineGroups } from './lineGroups';
 import type { AddedLine } from './optionalLines';
-import { shortEvents } from './shortEvents';
+import { findShortEvents } from './shortEvents';
 import type { StreamRows } from './streamRows';
 import { formatHex } from '../../log/text/exactNumber';
 
 /** Checks that each event is complete, self-consistent and in line with the reference tables. */
 export function* checkContents(
   log: AuditLog,
-  kinds: EventKinds,
+  kinds: CheckedKinds,
   streams: readonly StreamRows[],
-  findings: Findings,
+  findings: CheckFindings,
 ): Generator<undefined, void, undefined> {
   const joined = checkTimes(kinds, findings);
   checkOpcodes(kinds, findings);
   checkResponses(kinds, findings);
   checkRoles(kinds, findings);
   yield;
-  const groups = yield* LineGroups.of(log.table, kinds);
-  const short = yield* shortEvents(log, kinds, groups);
+  const groups = yield* LineGroups.build(log.table, kinds);
+  const short = yield* findShortEvents(log, kinds, groups);
   const cuts = checkCuts(log, kinds, [...joined, ...short], findings);
   yield;
-  checkAdditions(yield* addedLines(log, kinds, groups, cuts), findings);
+  checkAdditions(yield* findAddedLines(log, kinds, groups, cuts), findings);
   checkEnds(log, kinds, streams, findings);
 }
 
 /** @returns the rows whose `Time` line lost its newline and swallowed the next line */
-function checkTimes(kinds: EventKinds, findings: Findings): readonly number[] {
+function checkTimes(kinds: CheckedKinds, findings: CheckFindings): readonly number[] {
   const faults = {
     different: new Set<number>(),
     half: new Set<number>(),
@@ -44,7 +44,7 @@ function checkTimes(kinds: EventKinds, findings: Findings): readonly number[] {
   let timedRows = 0;
   for (const [number, { facts, parts, count }] of kinds.all) {
     // If the event ends after its time, usecs may be truncated.
-    if ((parts & Part.time) === 0 || parts === Part.time) continue;
+    if ((parts & EventPart.time) === 0 || parts === EventPart.time) continue;
     timedRows += count;
     const { timeFault } = facts;
     if (timeFault === 'different' || timeFault === 'joined') faults[timeFault].add(number);
@@ -72,7 +72,7 @@ function checkTimes(kinds: EventKinds, findings: Findings): readonly number[] {
 }
 
 /** An opcode is looked up once, however many events print it. */
-function checkOpcodes(kinds: EventKinds, findings: Findings): void {
+function checkOpcodes(kinds: CheckedKinds, findings: CheckFindings): void {
   const wrong = new Map<string, { readonly opcode: Opcode; row: number; count: number }>();
   for (const { facts, count, firstRow } of kinds.all.values()) {
     const { isCertificate, opcode: name, opcodeCode: code } = facts;
@@ -87,7 +87,7 @@ function checkOpcodes(kinds: EventKinds, findings: Findings): void {
     }
   }
   for (const { opcode, row, count } of wrong.values()) {
-    findings.add('opcode-mismatch', row, mismatch(opcode, count), { field: 'opcode' });
+    findings.add('opcode-mismatch', row, describeMismatch(opcode, count), { field: 'opcode' });
   }
 }
 
@@ -96,9 +96,9 @@ interface Opcode {
   readonly code: bigint;
 }
 
-function mismatch({ name, code }: Opcode, count: number): string {
+function describeMismatch({ name, code }: Opcode, count: number): string {
   const expected = opcodeByName(name)?.code;
-  const words = [printable(name, 60), formatHex(code), count] as const;
+  const values = [printable(name, 60), formatHex(code), count] as const;
   if (name === '') {
     return l10n.t(
       'An opcode has no name; its number {0} is published as that of {1} (events affected: {2}). The name was lost or removed.',
@@ -110,17 +110,17 @@ function mismatch({ name, code }: Opcode, count: number): string {
   return expected === undefined
     ? l10n.t(
         'The number {1} of {0} is published as that of {3} (events affected: {2}). Firmware may have changed, or the name or number was edited.',
-        ...words,
+        ...values,
         opcodeByCode(code)?.name ?? '',
       )
     : l10n.t(
         '{0} is printed with {1}, but is published with {3} (events affected: {2}). Firmware may have changed, or the name or number was edited.',
-        ...words,
+        ...values,
         formatHex(expected),
       );
 }
 
-function checkResponses(kinds: EventKinds, findings: Findings): void {
+function checkResponses(kinds: CheckedKinds, findings: CheckFindings): void {
   findings.addEach(
     'response-mismatch',
     kinds.rowsWhere(({ responseFault }) => responseFault === 'other-number'),
@@ -137,10 +137,10 @@ function checkResponses(kinds: EventKinds, findings: Findings): void {
   );
 }
 
-function checkRoles(kinds: EventKinds, findings: Findings): void {
+function checkRoles(kinds: CheckedKinds, findings: CheckFindings): void {
   findings.addEach(
     'role-mismatch',
-    kinds.rowsWhere(({ bare }) => (bare & otherRole) !== 0),
+    kinds.rowsWhere(({ bare }) => (bare & roleMismatchBit) !== 0),
     'The name and number of this user type are published for different roles. One of them was changed, or the firmware is newer.',
     'The name and number of the user type are published for different roles in {0} events. That is too many for individual edits: firmware may have changed.',
     { field: 'userType' },
@@ -153,9 +153,9 @@ function checkRoles(kinds: EventKinds, findings: Findings): void {
  */
 function checkCuts(
   log: AuditLog,
-  kinds: EventKinds,
+  kinds: CheckedKinds,
   others: readonly number[],
-  findings: Findings,
+  findings: CheckFindings,
 ): ReadonlySet<number> {
   findings.addEach(
     'cut-event',
@@ -163,7 +163,7 @@ function checkCuts(
     'A label occurs twice in one event. Either the first lines of the next event were lost, merging the two, or a line was added.',
     'A label occurs twice in each of {0} events. This many were more likely written that way by a tool than changed by hand.',
   );
-  const missing = missingLabels(kinds);
+  const missing = findMissingLabels(kinds);
   if (missing.length > 0) {
     findings.add(
       'cut-event',
@@ -174,9 +174,9 @@ function checkCuts(
       ),
     );
   }
-  const cuts = [...new Set([...cutEvents(log, kinds), ...others])].sort((a, b) => a - b);
+  const cuts = [...new Set([...findCutEvents(log, kinds), ...others])].sort((a, b) => a - b);
   const atStart = (row: number): boolean =>
-    row === 0 && ((kinds.all.get(kinds.number(row))?.parts ?? 0) & Part.time) === 0;
+    row === 0 && ((kinds.all.get(kinds.number(row))?.parts ?? 0) & EventPart.time) === 0;
   findings.addEach(
     'cut-event',
     cuts,
@@ -197,7 +197,7 @@ function checkCuts(
   return new Set(cuts);
 }
 
-function checkAdditions(added: readonly AddedLine[], findings: Findings): void {
+function checkAdditions(added: readonly AddedLine[], findings: CheckFindings): void {
   findings.addEach(
     'added-line',
     added.map(({ row }) => row),
@@ -214,9 +214,9 @@ const endMarker = 'END_MARKER_OPCODE';
 
 function checkEnds(
   { table }: AuditLog,
-  kinds: EventKinds,
+  kinds: CheckedKinds,
   streams: readonly StreamRows[],
-  findings: Findings,
+  findings: CheckFindings,
 ): void {
   const ends = kinds.rowsWhere(({ opcode }) => opcode === endMarker);
   if (ends.length === 0) return;
@@ -239,9 +239,9 @@ function checkEnds(
 }
 
 /** The row of a stream's latest event, by reboot counter and number. */
-function lastRow({ starts }: StreamRows): number | undefined {
-  const start = starts.at(-1);
-  return start?.row(start.last);
+function lastRow({ boots }: StreamRows): number | undefined {
+  const boot = boots.at(-1);
+  return boot?.row(boot.last);
 }
 
 function isLater(table: EventTable, one: number, other: number): boolean {

@@ -1,8 +1,8 @@
 import { firstAtLeast } from '../../log/ordering/binarySearch';
 import type { AuditLog } from '../../log/table/auditLog';
-import { isWidespread, type Findings } from './findings';
+import { isWidespread, type CheckFindings } from './findings';
 import * as sentences from './orderSentences';
-import { type BootRows, rowsPerStep, type StreamRows } from './streamRows';
+import { type BootRows, checkedRowsPerStep, type StreamRows } from './streamRows';
 
 /** Missing sequence numbers before the event at `row`. */
 interface Gap {
@@ -19,17 +19,17 @@ interface BootGaps {
 }
 
 /** Collects the gaps of all boots. Those that look filtered become a single finding. */
-export class Gaps {
-  private readonly starts: BootGaps[] = [];
+export class GapCollector {
+  private readonly boots: BootGaps[] = [];
 
   add(gaps: BootGaps): void {
-    this.starts.push(gaps);
+    this.boots.push(gaps);
   }
 
-  report(log: AuditLog, findings: Findings): void {
+  report(log: AuditLog, findings: CheckFindings): void {
     const known = findings.options.filtered === true;
     const filtered: Gap[] = [];
-    for (const { gaps, looksFiltered } of this.starts) {
+    for (const { gaps, looksFiltered } of this.boots) {
       if (known || looksFiltered) {
         for (const gap of gaps) filtered.push(gap);
         continue;
@@ -61,7 +61,7 @@ export class Gaps {
   }
 }
 
-function reportLateStart(gap: Gap, sequence: bigint, findings: Findings): void {
+function reportLateStart(gap: Gap, sequence: bigint, findings: CheckFindings): void {
   const { row, missing, isFirstBoot } = gap;
   const known = findings.options.partial === true;
   const isNote = known || (isFirstBoot && findings.options.lenient === true);
@@ -80,30 +80,30 @@ function reportLateStart(gap: Gap, sequence: bigint, findings: Findings): void {
  */
 export function* checkGaps(
   { table }: AuditLog,
-  start: BootRows,
+  boot: BootRows,
   order: Uint32Array,
-  { unnumbered, starts }: StreamRows,
+  { unnumbered, boots }: StreamRows,
   newestFirst: boolean,
-  found: Gaps,
+  found: GapCollector,
 ): Generator<undefined, void, undefined> {
   const gaps: Gap[] = [];
-  const isFirstBoot = start === starts[0];
+  const isFirstBoot = boot === boots[0];
   // In an ordered log, gaps occur only at jumps.
-  for (const at of start.isAscending ? start.jumps : order.keys()) {
-    if (at % rowsPerStep === 0) yield;
+  for (const at of boot.isAscending ? boot.jumps : order.keys()) {
+    if (at % checkedRowsPerStep === 0) yield;
     const index = order[at] ?? 0;
     const previous = order[at - 1] ?? -1;
-    const isNext = previous >= 0 && start.number(index) - start.number(previous) === 1;
-    if (isNext && start.number(index) < Number.MAX_SAFE_INTEGER) continue;
-    const row = start.row(index);
-    const before = previous < 0 ? undefined : start.row(previous);
+    const isNext = previous >= 0 && boot.number(index) - boot.number(previous) === 1;
+    if (isNext && boot.number(index) < Number.MAX_SAFE_INTEGER) continue;
+    const row = boot.row(index);
+    const before = previous < 0 ? undefined : boot.row(previous);
     const edge = newestFirst ? table.length : -1;
     const between = countBetween(unnumbered, before ?? edge, row);
-    const lowest = before === undefined ? -1n : start.sequence(previous);
-    const missing = start.sequence(index) - lowest - 1n - BigInt(between);
+    const lowest = before === undefined ? -1n : boot.sequence(previous);
+    const missing = boot.sequence(index) - lowest - 1n - BigInt(between);
     if (missing > 0n) gaps.push({ row, previous: before, missing, isFirstBoot });
   }
-  found.add({ gaps, looksFiltered: isWidespread(gaps.length, start.length) });
+  found.add({ gaps, looksFiltered: isWidespread(gaps.length, boot.length) });
 }
 
 /** Counts the sorted `rows` strictly between two rows, given in either order. */

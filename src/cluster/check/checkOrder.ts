@@ -1,26 +1,26 @@
 import type { AuditLog } from '../../log/table/auditLog';
 import type { EventTable } from '../../log/table/eventTable';
-import { areOfOneStart } from '../subjects/hsmStarts';
-import { checkGaps, Gaps } from './checkGaps';
-import { contradict } from './contradiction';
-import type { Findings } from './findings';
+import { areOfOneBoot } from '../subjects/hsmStarts';
+import { checkGaps, GapCollector } from './checkGaps';
+import { eventsContradict } from './contradiction';
+import type { CheckFindings } from './findings';
 import * as sentences from './orderSentences';
-import { TimeReversals, type BootRows, type StreamRows, rowsPerStep } from './streamRows';
+import { TimeReversals, type BootRows, type StreamRows, checkedRowsPerStep } from './streamRows';
 
 /** Checks sequence numbers, reboot counters and times against each other. */
 export function* checkOrder(
   log: AuditLog,
   streams: readonly StreamRows[],
-  findings: Findings,
+  findings: CheckFindings,
 ): Generator<undefined, void, undefined> {
-  const gaps = new Gaps();
+  const gaps = new GapCollector();
   for (const stream of streams) yield* checkStream(log, stream, gaps, findings);
   gaps.report(log, findings);
 }
 
 /** The sequence numbers of one boot. */
 interface Numbering {
-  readonly start: BootRows;
+  readonly boot: BootRows;
   /** Indexes sorted by sequence number, without duplicates. */
   readonly order: Uint32Array;
   /** Maps the index of a duplicate event to that of its first copy. */
@@ -32,62 +32,62 @@ interface Numbering {
 function* checkStream(
   log: AuditLog,
   stream: StreamRows,
-  gaps: Gaps,
-  findings: Findings,
+  gaps: GapCollector,
+  findings: CheckFindings,
 ): Generator<undefined, void, undefined> {
   const numberings: Numbering[] = [];
-  for (const start of stream.starts) numberings.push(yield* numbering(log, start));
+  for (const boot of stream.boots) numberings.push(yield* readNumbering(log, boot));
   for (const one of numberings) reportRepeated(one, findings);
   const isOneHsm = stream.stream !== undefined || findings.options.oneStream === 'known';
   if (!isOneHsm && looksMixed(numberings)) {
     reportMixed(numberings, findings);
     return;
   }
-  const newestFirst = isNewestFirst(stream.starts);
+  const newestFirst = isNewestFirst(stream.boots);
   if (newestFirst) {
-    const row = stream.starts.reduce((first, start) => Math.min(first, start.row(0)), Infinity);
+    const row = stream.boots.reduce((first, boot) => Math.min(first, boot.row(0)), Infinity);
     findings.add('newest-first', row, sentences.newestFirst());
   }
   for (const one of numberings) {
     reportConflicts(log, one, isOneHsm, findings);
     reportDecreases(one, newestFirst, findings);
     yield* reportTimes(log, one, isOneHsm, findings);
-    yield* checkGaps(log, one.start, one.order, stream, newestFirst, gaps);
+    yield* checkGaps(log, one.boot, one.order, stream, newestFirst, gaps);
   }
   reportReboots(log, numberings, isOneHsm, findings);
 }
 
-function* numbering(log: AuditLog, start: BootRows): Generator<undefined, Numbering, undefined> {
-  const bySequence = start.bySequence();
+function* readNumbering(log: AuditLog, boot: BootRows): Generator<undefined, Numbering, undefined> {
+  const bySequence = boot.sortBySequence();
   const repeated = new Map<number, number>();
   const conflicting = new Map<number, number>();
-  if (start.isAscending) return { start, order: bySequence, repeated, conflicting };
+  if (boot.isAscending) return { boot, order: bySequence, repeated, conflicting };
   const order = new Uint32Array(bySequence.length);
   let length = 0;
   let first = -1;
   for (const [at, index] of bySequence.entries()) {
-    if (at % rowsPerStep === 0) yield;
-    if (first < 0 || start.compare(first, index) !== 0) {
+    if (at % checkedRowsPerStep === 0) yield;
+    if (first < 0 || boot.compare(first, index) !== 0) {
       order[length++] = index;
       first = index;
-    } else if (contradict(log, start.row(first), log, start.row(index))) {
+    } else if (eventsContradict(log, boot.row(first), log, boot.row(index))) {
       conflicting.set(index, first);
     } else {
       repeated.set(index, first);
     }
   }
-  return { start, order: order.subarray(0, length), repeated, conflicting };
+  return { boot, order: order.subarray(0, length), repeated, conflicting };
 }
 
 /** A run of duplicates is one finding: typically a page saved twice. */
-function reportRepeated({ start, repeated }: Numbering, findings: Findings): void {
+function reportRepeated({ boot, repeated }: Numbering, findings: CheckFindings): void {
   const indexes = [...repeated.keys()].sort((a, b) => a - b);
   for (let from = 0; from < indexes.length;) {
     let to = from + 1;
     while (to < indexes.length && indexes[to] === (indexes[from] ?? 0) + to - from) to++;
     const index = indexes[from] ?? 0;
-    const related = start.row(repeated.get(index) ?? 0);
-    findings.add('duplicate-event', start.row(index), sentences.repeated(to - from), {
+    const related = boot.row(repeated.get(index) ?? 0);
+    findings.add('duplicate-event', boot.row(index), sentences.repeated(to - from), {
       field: 'sequence',
       related,
     });
@@ -98,14 +98,14 @@ function reportRepeated({ start, repeated }: Numbering, findings: Findings): voi
 /** An HSM never reuses a number, so many conflicts in an unnamed stream suggest logs from several HSMs. */
 function looksMixed(numberings: readonly Numbering[]): boolean {
   return numberings.some(
-    ({ start, conflicting }) => conflicting.size >= 3 && conflicting.size * 20 > start.length,
+    ({ boot, conflicting }) => conflicting.size >= 3 && conflicting.size * 20 > boot.length,
   );
 }
 
-function reportMixed(numberings: readonly Numbering[], findings: Findings): void {
+function reportMixed(numberings: readonly Numbering[], findings: CheckFindings): void {
   const count = numberings.reduce((sum, { conflicting }) => sum + conflicting.size, 0);
-  const [first] = numberings.flatMap(({ start, conflicting }) =>
-    Array.from(conflicting, ([index, other]) => [start.row(index), start.row(other)] as const),
+  const [first] = numberings.flatMap(({ boot, conflicting }) =>
+    Array.from(conflicting, ([index, other]) => [boot.row(index), boot.row(other)] as const),
   );
   if (first === undefined) return;
   findings.add('mixed-streams', first[0], sentences.mixed(count), {
@@ -116,14 +116,14 @@ function reportMixed(numberings: readonly Numbering[], findings: Findings): void
 
 function reportConflicts(
   { table }: AuditLog,
-  { start, conflicting }: Numbering,
+  { boot, conflicting }: Numbering,
   isOneHsm: boolean,
-  findings: Findings,
+  findings: CheckFindings,
 ): void {
   for (const [index, other] of conflicting) {
-    const [row, related] = [start.row(index), start.row(other)];
-    const isSure = areOfOneStart(table, row, related, isOneHsm);
-    const sentence = sentences.conflict(start.sequence(index), table.opcode(related), isSure);
+    const [row, related] = [boot.row(index), boot.row(other)];
+    const isSure = areOfOneBoot(table, row, related, isOneHsm);
+    const sentence = sentences.conflict(boot.sequence(index), table.opcode(related), isSure);
     findings.add('sequence-conflict', row, sentence, {
       field: 'sequence',
       related,
@@ -133,37 +133,36 @@ function reportConflicts(
 }
 
 /** Requires a clear majority: a shuffled log has about as many falls as rises. */
-function isNewestFirst(starts: readonly BootRows[]): boolean {
-  const rises = starts.reduce((sum, start) => sum + start.rises, 0);
-  const falls = starts.reduce((sum, start) => sum + start.falls, 0);
+function isNewestFirst(boots: readonly BootRows[]): boolean {
+  const rises = boots.reduce((sum, boot) => sum + boot.rises, 0);
+  const falls = boots.reduce((sum, boot) => sum + boot.falls, 0);
   return falls > rises * 2;
 }
 
 function reportDecreases(
-  { start, repeated }: Numbering,
+  { boot, repeated }: Numbering,
   newestFirst: boolean,
-  findings: Findings,
+  findings: CheckFindings,
 ): void {
-  if ((newestFirst ? start.rises : start.falls) === 0) return;
+  if ((newestFirst ? boot.rises : boot.falls) === 0) return;
   const indexes: number[] = [];
   const before: number[] = [];
   let previous = -1;
-  for (let index = 0; index < start.length; index++) {
+  for (let index = 0; index < boot.length; index++) {
     if (repeated.has(index)) continue;
-    const step = previous < 0 ? 0 : start.compare(index, previous);
+    const step = previous < 0 ? 0 : boot.compare(index, previous);
     if (newestFirst ? step > 0 : step < 0) {
       indexes.push(index);
       before.push(previous);
     }
     previous = index;
   }
-  const related = before.map((index) => start.row(index));
+  const related = before.map((index) => boot.row(index));
   const severity = findings.options.lenient === true ? 'information' : 'warning';
   findings.addEach(
     'sequence-decrease',
-    indexes.map((index) => start.row(index)),
-    (_, at) =>
-      sentences.decrease(start.sequence(indexes[at] ?? 0), start.sequence(before[at] ?? 0)),
+    indexes.map((index) => boot.row(index)),
+    (_, at) => sentences.decrease(boot.sequence(indexes[at] ?? 0), boot.sequence(before[at] ?? 0)),
     sentences.unordered,
     { field: 'sequence', related, severity },
   );
@@ -171,13 +170,13 @@ function reportDecreases(
 
 function* reportTimes(
   { table }: AuditLog,
-  { start, order }: Numbering,
+  { boot, order }: Numbering,
   isOneHsm: boolean,
-  findings: Findings,
+  findings: CheckFindings,
 ): Generator<undefined, void, undefined> {
-  const { rows, before } = start.isAscending
-    ? start.reversals
-    : yield* timesBackBySequence(table, start, order);
+  const { rows, before } = boot.isAscending
+    ? boot.reversals
+    : yield* findTimeReversals(table, boot, order);
   const back = (at: number): number => table.time(before[at] ?? 0) - table.time(rows[at] ?? 0);
   findings.addEach(
     'time-backwards',
@@ -188,36 +187,36 @@ function* reportTimes(
   );
 }
 
-function* timesBackBySequence(
+function* findTimeReversals(
   table: EventTable,
-  start: BootRows,
+  boot: BootRows,
   order: Uint32Array,
 ): Generator<undefined, TimeReversals, undefined> {
-  const backs = new TimeReversals();
+  const reversals = new TimeReversals();
   for (const [at, index] of order.entries()) {
-    if (at % rowsPerStep === 0) yield;
-    const row = start.row(index);
-    backs.add(row, table.time(row));
+    if (at % checkedRowsPerStep === 0) yield;
+    const row = boot.row(index);
+    reversals.add(row, table.time(row));
   }
-  return backs;
+  return reversals;
 }
 
 function reportReboots(
   { table }: AuditLog,
   numberings: readonly Numbering[],
   isOneHsm: boolean,
-  findings: Findings,
+  findings: CheckFindings,
 ): void {
-  const counted = numberings.filter(({ start }) => start.reboot !== undefined);
+  const counted = numberings.filter(({ boot }) => boot.reboot !== undefined);
   for (let at = 1; at < counted.length; at++) {
     const [before, after] = [counted[at - 1], counted[at]];
-    const from = before?.start.reboot;
-    const to = after?.start.reboot;
+    const from = before?.boot.reboot;
+    const to = after?.boot.reboot;
     if (before === undefined || after === undefined || from === undefined || to === undefined) {
       continue;
     }
-    const last = before.start.row(before.order.at(-1) ?? 0);
-    const first = after.start.row(after.order[0] ?? 0);
+    const last = before.boot.row(before.order.at(-1) ?? 0);
+    const first = after.boot.row(after.order[0] ?? 0);
     const falls = table.time(first) < table.time(last);
     findings.add(
       falls ? 'reboot-decrease' : 'reboot-change',

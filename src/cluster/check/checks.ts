@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { interpretingPage, opcodePage } from '../../log/reference/userGuide';
-import { table } from '../../log/reference/table';
+import { freezeRows } from '../../log/reference/table';
 
 /** `information` is no reason to doubt a log. */
 export type Severity = 'error' | 'warning' | 'information';
@@ -27,7 +27,7 @@ function check<Code extends string>(
   return { code, severity, title, link };
 }
 
-export const checks = table([
+export const checks = freezeRows([
   check('sequence-gap', 'warning', 'Events are missing'),
   check('late-start', 'warning', 'The beginning is missing'),
   check('filtered-log', 'warning', 'The log looks filtered'),

@@ -6,12 +6,17 @@ import type { AuditLog } from '../../log/table/auditLog';
  * Whether two events differ in a field that both have. Ignores formatting, field order, omitted
  * lines, time precision and characters lost in re-encoding.
  */
-export function contradict(log: AuditLog, one: number, otherLog: AuditLog, other: number): boolean {
+export function eventsContradict(
+  log: AuditLog,
+  one: number,
+  otherLog: AuditLog,
+  other: number,
+): boolean {
   // Most copies are identical.
   if (log.eventText(one) === otherLog.eventText(other)) return false;
   const events = [log.event(one), otherLog.event(other)] as const;
   const apart = Math.abs(log.table.time(one) - otherLog.table.time(other));
-  if (apart > 0 && apart >= Math.max(...events.map(unitOf))) return true;
+  if (apart > 0 && apart >= Math.max(...events.map(precisionUsecsOf))) return true;
   const values = valuesByField(events[0]);
   for (const [field, value] of valuesByField(events[1])) {
     const its = values.get(field);
@@ -21,7 +26,7 @@ export function contradict(log: AuditLog, one: number, otherLog: AuditLog, other
 }
 
 /** The precision of an event's time, in µs. */
-function unitOf(event: LogEvent): number {
+function precisionUsecsOf(event: LogEvent): number {
   if (event.kind === 'certificate') return 1000;
   const time = fieldOf(event, 'time');
   const isExact = time === undefined || time.text === '' || time.usecs !== time.textUsecs;

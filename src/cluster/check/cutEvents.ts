@@ -2,16 +2,16 @@ import { getOrAdd } from '../../log/maps';
 import type { AuditEvent, AuditField } from '../../log/event/auditEvent';
 import { OutcomeCode } from '../../log/event/outcome';
 import type { AuditLog } from '../../log/table/auditLog';
-import { labels } from '../../log/text/labels';
+import { fieldLabels } from '../../log/text/labels';
 import { CutNames } from './cutNames';
 import {
-  commandOf,
+  commandKeyOf,
   commonParts,
   optionalParts,
-  Part,
+  EventPart,
   partCount,
-  type EventKind,
-  type EventKinds,
+  type CheckedKind,
+  type CheckedKinds,
 } from './eventKinds';
 
 /** Events needed to learn what is usual. With fewer, the documented parts are expected. */
@@ -21,7 +21,7 @@ const enoughEvents = 8;
  * Finds the rows that lack parts the other events have. Firmware versions print different lines, so
  * the log itself sets the baseline. The last event is decoded too, as the text may end mid-line.
  */
-export function cutEvents(log: AuditLog, kinds: EventKinds): readonly number[] {
+export function findCutEvents(log: AuditLog, kinds: CheckedKinds): readonly number[] {
   const audit = [...kinds.all.values()].filter(({ facts }) => !facts.isCertificate);
   const common = usualParts(audit);
   const detailed = usualDetails(audit);
@@ -31,12 +31,12 @@ export function cutEvents(log: AuditLog, kinds: EventKinds): readonly number[] {
   const certificates = new Set<number>();
   for (const [number, { facts, parts }] of kinds.all) {
     const expected =
-      common | (detailed.get(commandOf(facts)) ?? documentedDetails[facts.logType ?? ''] ?? 0);
+      common | (detailed.get(commandKeyOf(facts)) ?? documentedDetails[facts.logType ?? ''] ?? 0);
     if (facts.isCertificate) certificates.add(number);
     else if ((parts & expected) !== expected) cut.add(number);
     else if (facts.responseFault === 'cut' && areResponsesWhole) cut.add(number);
-    else if (cutNames.isIn(facts)) cut.add(number);
-    else if (lacksKey(facts, parts) && detailed.get(commandOf(facts)) === undefined)
+    else if (cutNames.hasCutName(facts)) cut.add(number);
+    else if (lacksKey(facts, parts) && detailed.get(commandKeyOf(facts)) === undefined)
       cut.add(number);
   }
   const rows = kinds
@@ -51,7 +51,7 @@ export function cutEvents(log: AuditLog, kinds: EventKinds): readonly number[] {
  * Mandatory labels that no event has, presumably dropped by a tool. In a very short log, each event
  * is reported as cut instead.
  */
-export function missingLabels(kinds: EventKinds): readonly string[] {
+export function findMissingLabels(kinds: CheckedKinds): readonly string[] {
   let events = 0;
   let seen = 0;
   for (const { facts, parts, count } of kinds.all.values()) {
@@ -64,33 +64,33 @@ export function missingLabels(kinds: EventKinds): readonly string[] {
 }
 
 const commonLabels = [
-  [Part.time, 'Time'],
-  [Part.sequence, 'Sequence No'],
-  [Part.reboot, 'Reboot counter'],
-  [Part.commandType, 'Command Type(hex)'],
-  [Part.opcode, 'Opcode'],
-  [Part.session, 'Session Handle'],
-  [Part.response, 'Response'],
-  [Part.logType, 'Log type'],
+  [EventPart.time, 'Time'],
+  [EventPart.sequence, 'Sequence No'],
+  [EventPart.reboot, 'Reboot counter'],
+  [EventPart.commandType, 'Command Type(hex)'],
+  [EventPart.opcode, 'Opcode'],
+  [EventPart.session, 'Session Handle'],
+  [EventPart.response, 'Response'],
+  [EventPart.logType, 'Log type'],
 ] as const;
 
 /** Expected parts by log type, if the log gives no baseline. Key events vary too much to list. */
 const documentedDetails: Readonly<Partial<Record<string, number>>> = {
-  MGMT_USER_DETAILS_LOG: Part.user | Part.userType,
+  MGMT_USER_DETAILS_LOG: EventPart.user | EventPart.userType,
 };
 
 /** Whether a successful key command names no key. Firmware versions differ only in the label they use. */
-function lacksKey({ logType, ended }: EventKind['facts'], parts: number): boolean {
+function lacksKey({ logType, ended }: CheckedKind['facts'], parts: number): boolean {
   const isOnKeys = logType === 'MGMT_KEY_DETAILS_LOG' && ended === OutcomeCode.success;
-  return isOnKeys && (parts & (Part.privateKey | Part.publicKey | Part.key)) === 0;
+  return isOnKeys && (parts & (EventPart.privateKey | EventPart.publicKey | EventPart.key)) === 0;
 }
 
 /** Whether most responses have text after their code. */
-function responsesAreWhole(kinds: readonly EventKind[]): boolean {
+function responsesAreWhole(kinds: readonly CheckedKind[]): boolean {
   let all = 0;
   let cut = 0;
   for (const { facts, parts, count } of kinds) {
-    if ((parts & Part.response) !== 0) all += count;
+    if ((parts & EventPart.response) !== 0) all += count;
     if (facts.responseFault === 'cut') cut += count;
   }
   return cut * 2 < all;
@@ -102,7 +102,7 @@ class PartCounts {
   /** Keyed by bit mask; there are few distinct ones. */
   private readonly counts = new Map<number, number>();
 
-  add({ parts, count }: EventKind): void {
+  add({ parts, count }: CheckedKind): void {
     this.events += count;
     this.counts.set(parts, (this.counts.get(parts) ?? 0) + count);
   }
@@ -120,7 +120,7 @@ class PartCounts {
 }
 
 /** The common parts that at least half of the audit events have. */
-function usualParts(kinds: readonly EventKind[]): number {
+function usualParts(kinds: readonly CheckedKind[]): number {
   const counts = new PartCounts();
   for (const kind of kinds) counts.add(kind);
   return counts.events < enoughEvents ? commonParts : commonParts & counts.usual(0.5);
@@ -128,11 +128,11 @@ function usualParts(kinds: readonly EventKind[]): number {
 
 /** By command, the parts that 90% of its events have; undefined if there are too few events. */
 function usualDetails(
-  kinds: readonly EventKind[],
+  kinds: readonly CheckedKind[],
 ): ReadonlyMap<string | undefined, number | undefined> {
   const seen = new Map<string, PartCounts>();
   for (const kind of kinds) {
-    const command = commandOf(kind.facts);
+    const command = commandKeyOf(kind.facts);
     if (command === undefined) continue;
     const counts = getOrAdd(seen, command, () => new PartCounts());
     counts.add(kind);
@@ -151,12 +151,12 @@ function endsEarly(log: AuditLog, row: number, cutNames: CutNames): boolean {
   if (event.kind === 'certificate') return false;
   if (log.content.slice(log.table.end(row)).trim() !== '') return false;
   const rest = event.unparsed.at(-1)?.text.trim();
-  if (rest !== undefined) return labels.some(({ text }) => text.startsWith(rest));
-  return isHalf(event.fields.at(-1), event, cutNames);
+  if (rest !== undefined) return fieldLabels.some(({ text }) => text.startsWith(rest));
+  return isTruncated(event.fields.at(-1), event, cutNames);
 }
 
 /** Whether a field's value is truncated. */
-function isHalf(
+function isTruncated(
   field: AuditField | undefined,
   { fields }: AuditEvent,
   cutNames: CutNames,

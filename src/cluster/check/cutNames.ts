@@ -4,10 +4,10 @@ import { commandTypes } from '../../log/reference/commandTypes';
 import { logTypes } from '../../log/reference/logTypes';
 import { opcodes } from '../../log/reference/opcodes';
 import { userTypes } from '../../log/reference/userTypes';
-import { Bare, type ShapeFacts } from '../../log/scan/shape';
-import type { EventKind } from './eventKinds';
+import { LacksCode, type ShapeFacts } from '../../log/scan/shape';
+import type { CheckedKind } from './eventKinds';
 
-type NameField = keyof typeof Bare;
+type NameField = keyof typeof LacksCode;
 
 const publicNames: Readonly<Record<NameField, readonly { readonly name: string }[]>> = {
   commandType: commandTypes,
@@ -50,8 +50,8 @@ class WholeNames {
 export class CutNames {
   private readonly names: readonly NamesOfField[];
 
-  constructor(kinds: readonly EventKind[]) {
-    this.names = fields.map((field) => namesOf(field, kinds));
+  constructor(kinds: readonly CheckedKind[]) {
+    this.names = fields.map((field) => collectNames(field, kinds));
   }
 
   /** Whether most names in this field have no number. */
@@ -63,17 +63,18 @@ export class CutNames {
    * Whether a shape has a cut name: bare in a field that usually has numbers, and resembling a
    * known name. An unfamiliar name may simply have no number.
    */
-  isIn(facts: ShapeFacts): boolean {
+  hasCutName(facts: ShapeFacts): boolean {
     if (facts.bare === 0) return false;
     return this.names.some(({ field, areUsuallyBare, whole }) => {
       const name = facts[field];
-      if (name === undefined || areUsuallyBare || (facts.bare & Bare[field]) === 0) return false;
+      if (name === undefined || areUsuallyBare || (facts.bare & LacksCode[field]) === 0)
+        return false;
       return name.includes('(') || whole().resemble(name);
     });
   }
 }
 
-function namesOf(field: NameField, kinds: readonly EventKind[]): NamesOfField {
+function collectNames(field: NameField, kinds: readonly CheckedKind[]): NamesOfField {
   let all = 0;
   let bare = 0;
   const numbered: string[] = [];
@@ -81,7 +82,7 @@ function namesOf(field: NameField, kinds: readonly EventKind[]): NamesOfField {
     const name = facts[field];
     if (name === undefined) continue;
     all += count;
-    if ((facts.bare & Bare[field]) !== 0) bare += count;
+    if ((facts.bare & LacksCode[field]) !== 0) bare += count;
     else if (name !== '') numbered.push(name);
   }
   // Lazy: few logs need it, and a file can hold thousands of streams.

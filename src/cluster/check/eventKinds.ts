@@ -6,7 +6,7 @@ import type { TablePiece } from '../../log/scan/tablePiece';
 import type { Vocabulary } from '../../log/scan/vocabulary';
 
 /** Bit flags for the parts of an audit event. */
-export const Part = {
+export const EventPart = {
   time: 1,
   sequence: 2,
   reboot: 4,
@@ -27,12 +27,12 @@ export const Part = {
 export const commonParts = 255;
 
 /** Only some firmware prints these, and it is not documented when. `findShortEvents` checks them. */
-export const optionalParts = Part.key | Part.targetUser;
+export const optionalParts = EventPart.key | EventPart.targetUser;
 
 export const partCount = 14;
 
 /** Events that differ only in numbers and names, and so can be checked together. */
-export interface EventKind {
+export interface CheckedKind {
   readonly facts: ShapeFacts;
   /** Bits of `EventPart`; 0 for certificate events. */
   readonly parts: number;
@@ -41,14 +41,14 @@ export interface EventKind {
 }
 
 /** The kinds of event in a log. There are few, however large the log is. */
-export class EventKinds {
+export class CheckedKinds {
   /**
    * @param numbers each row's kind number
    * @param all the kinds by number
    */
   constructor(
     private readonly numbers: Uint32Array,
-    readonly all: ReadonlyMap<number, EventKind>,
+    readonly all: ReadonlyMap<number, CheckedKind>,
   ) {}
 
   number(row: number): number {
@@ -73,12 +73,14 @@ export class EventKinds {
 }
 
 /** A key for what determines an event's last lines: opcode, log type and failure. */
-export function commandOf({ opcode, logType, ended }: ShapeFacts): string | undefined {
+export function commandKeyOf({ opcode, logType, ended }: ShapeFacts): string | undefined {
   if (opcode === undefined || logType === undefined) return undefined;
   return `${ended === OutcomeCode.failure} ${logType}\n${opcode}`;
 }
 
-export function* eventKinds(table: EventTable): Generator<undefined, EventKinds, undefined> {
+export function* groupEventsByKind(
+  table: EventTable,
+): Generator<undefined, CheckedKinds, undefined> {
   // Each shape gets four numbers: with or without a time, and with or without a reboot counter.
   const numbers = new Uint32Array(table.length);
   const known = new Map<string, { readonly facts: ShapeFacts; readonly first: number }>();
@@ -100,16 +102,16 @@ export function* eventKinds(table: EventTable): Generator<undefined, EventKinds,
     row: number,
   ): void => {
     const ofShape = getOrAdd(numberings, vocabulary, () => []);
-    let start = -1;
-    let counted = 0;
+    let boot = -1;
+    let counterBit = 0;
     for (let at = 0; at < rows; at++) {
-      if (reboots[at] !== start) {
-        start = reboots[at] ?? 0;
-        counted = vocabulary.start(start)?.counter === undefined ? 0 : 2;
+      if (reboots[at] !== boot) {
+        boot = reboots[at] ?? 0;
+        counterBit = vocabulary.boot(boot)?.counter === undefined ? 0 : 2;
       }
       const shape = shapes[at] ?? 0;
       const first = (ofShape[shape] ??= firstNumber(vocabulary.shape(shape)));
-      const number = first + counted + (Number.isNaN(times[at]) ? 0 : 1);
+      const number = first + counterBit + (Number.isNaN(times[at]) ? 0 : 1);
       numbers[row + at] = number;
       const count = counts[number] ?? 0;
       if (count === 0) firstRows[number] = row + at;
@@ -122,7 +124,7 @@ export function* eventKinds(table: EventTable): Generator<undefined, EventKinds,
     add(piece, rows, row);
     row += rows;
   }
-  const all = new Map<number, EventKind>();
+  const all = new Map<number, CheckedKind>();
   for (const { facts, first } of known.values()) {
     for (let number = first; number < first + 4; number++) {
       const count = counts[number] ?? 0;
@@ -131,7 +133,7 @@ export function* eventKinds(table: EventTable): Generator<undefined, EventKinds,
       all.set(number, { facts, parts, count, firstRow: firstRows[number] ?? 0 });
     }
   }
-  return new EventKinds(numbers, all);
+  return new CheckedKinds(numbers, all);
 }
 
 /** @param variant bit flags: 1 if the events have a time, 2 if they have a reboot counter */
@@ -139,19 +141,19 @@ function partsOf(facts: ShapeFacts, variant: number): number {
   const { has, commandType, opcode, ended, logType, userType, isCertificate } = facts;
   if (isCertificate) return 0;
   let parts = 0;
-  if ((variant & 1) !== 0) parts |= Part.time;
-  if ((variant & 2) !== 0) parts |= Part.reboot;
-  if ((has & Has.sequence) !== 0) parts |= Part.sequence;
-  if (commandType !== undefined) parts |= Part.commandType;
-  if (/\w/.test(opcode ?? '')) parts |= Part.opcode;
-  if ((has & Has.session) !== 0) parts |= Part.session;
-  if (ended !== OutcomeCode.unknown) parts |= Part.response;
-  if (logType !== undefined) parts |= Part.logType;
-  if ((has & Has.user) !== 0) parts |= Part.user;
-  if (userType !== undefined) parts |= Part.userType;
-  if ((has & Has.privateKey) !== 0) parts |= Part.privateKey;
-  if ((has & Has.publicKey) !== 0) parts |= Part.publicKey;
-  if ((has & Has.key) !== 0) parts |= Part.key;
-  if ((has & Has.target) !== 0) parts |= Part.targetUser;
+  if ((variant & 1) !== 0) parts |= EventPart.time;
+  if ((variant & 2) !== 0) parts |= EventPart.reboot;
+  if ((has & Has.sequence) !== 0) parts |= EventPart.sequence;
+  if (commandType !== undefined) parts |= EventPart.commandType;
+  if (/\w/.test(opcode ?? '')) parts |= EventPart.opcode;
+  if ((has & Has.session) !== 0) parts |= EventPart.session;
+  if (ended !== OutcomeCode.unknown) parts |= EventPart.response;
+  if (logType !== undefined) parts |= EventPart.logType;
+  if ((has & Has.user) !== 0) parts |= EventPart.user;
+  if (userType !== undefined) parts |= EventPart.userType;
+  if ((has & Has.privateKey) !== 0) parts |= EventPart.privateKey;
+  if ((has & Has.publicKey) !== 0) parts |= EventPart.publicKey;
+  if ((has & Has.key) !== 0) parts |= EventPart.key;
+  if ((has & Has.target) !== 0) parts |= EventPart.targetUser;
   return parts;
 }

@@ -38,16 +38,16 @@ interface FindingDetails {
 }
 
 /** Findings of one kind are merged if there are more than four and they affect over one event in ten. */
-const fewest = 4;
-const oneIn = 10;
+const maxIsolated = 4;
+const widespreadOneIn = 10;
 
 /** Whether an anomaly is common enough to be a property of the whole log. */
 export function isWidespread(count: number, events: number): boolean {
-  return count > fewest && count * oneIn > events;
+  return count > maxIsolated && count * widespreadOneIn > events;
 }
 
 /** Collects the findings of all checks. */
-export class Findings {
+export class CheckFindings {
   private readonly found: CheckFinding[] = [];
 
   constructor(

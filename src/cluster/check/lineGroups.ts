@@ -1,10 +1,10 @@
 import type { TablePiece } from '../../log/scan/tablePiece';
 import type { EventTable } from '../../log/table/eventTable';
-import type { EventKinds } from './eventKinds';
+import type { CheckedKinds } from './eventKinds';
 
 /** Events with the same boot, kind and line count, which therefore have the same labels. */
 export interface LineGroup {
-  readonly start: string;
+  readonly boot: string;
   readonly kind: number;
   /** Lines up to the next event; -1 for the log's last event. */
   readonly lines: number;
@@ -21,10 +21,13 @@ export class LineGroups {
 
   private constructor(
     private readonly table: EventTable,
-    private readonly kinds: EventKinds,
+    private readonly kinds: CheckedKinds,
   ) {}
 
-  static *of(table: EventTable, kinds: EventKinds): Generator<undefined, LineGroups, undefined> {
+  static *build(
+    table: EventTable,
+    kinds: CheckedKinds,
+  ): Generator<undefined, LineGroups, undefined> {
     const groups = new LineGroups(table, kinds);
     yield* groups.visit((group) => group.count++);
     return groups;
@@ -47,24 +50,24 @@ export class LineGroups {
     visit: (group: LineGroup, row: number) => void,
   ): void {
     const { table, kinds, known } = this;
-    const behind = first + rows;
-    const ofLast = behind < table.length ? table.line(behind) - table.line(behind - 1) : -1;
+    const end = first + rows;
+    const ofLast = end < table.length ? table.line(end) - table.line(end - 1) : -1;
     let number = -1;
-    let start = '';
-    let ofStart: LineGroup[][] = [];
+    let boot = '';
+    let ofBoot: LineGroup[][] = [];
     for (let at = 0; at < rows; at++) {
       if (piece.reboots[at] !== number) {
         number = piece.reboots[at] ?? 0;
-        start = piece.vocabulary.startKey(number);
-        ofStart = known.get(start) ?? [];
-        known.set(start, ofStart);
+        boot = piece.vocabulary.bootKey(number);
+        ofBoot = known.get(boot) ?? [];
+        known.set(boot, ofBoot);
       }
       const kind = kinds.number(first + at);
       const lines = at + 1 < rows ? (piece.lines[at + 1] ?? 0) - (piece.lines[at] ?? 0) : ofLast;
-      const ofKind = (ofStart[kind] ??= []);
+      const ofKind = (ofBoot[kind] ??= []);
       let group = ofKind[lines + 1];
       if (group === undefined) {
-        group = ofKind[lines + 1] = { start, kind, lines, firstRow: first + at, count: 0 };
+        group = ofKind[lines + 1] = { boot, kind, lines, firstRow: first + at, count: 0 };
         this.all.push(group);
       }
       visit(group, first + at);

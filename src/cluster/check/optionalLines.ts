@@ -2,25 +2,25 @@ import { getOrAdd } from '../../log/maps';
 import type { FieldId } from '../../log/event/auditEvent';
 import type { AuditLog } from '../../log/table/auditLog';
 import { visitLines } from '../../log/text/fieldLine';
-import { commandOf, type EventKinds } from './eventKinds';
+import { commandKeyOf, type CheckedKinds } from './eventKinds';
 import type { LineGroup as Group, LineGroups } from './lineGroups';
 
 /** Lines that newer firmware prints in every event. */
-const ofAll: ReadonlySet<FieldId> = new Set(['versionNo', 'userId']);
+const commonFields: ReadonlySet<FieldId> = new Set(['versionNo', 'userId']);
 /** Lines that newer firmware prints in some user events; which ones is not documented. */
-const ofUsers: ReadonlySet<FieldId> = new Set([
+const userFields: ReadonlySet<FieldId> = new Set([
   'mechanism',
   'mfaEnabled',
   'targetUserName',
   'targetUserType',
   'targetUserId',
 ]);
-const onUsers = 'MGMT_USER_DETAILS_LOG';
+const userLogType = 'MGMT_USER_DETAILS_LOG';
 
 /** A line counts as added if at most one in this many similar events has it. */
-const fewest = 4;
+const rareOneIn = 4;
 /** Replaces `fewest` for newer firmware. */
-const minInNewer = 50;
+const newerRareOneIn = 50;
 
 /** More groups than any real log has; the rest are ignored. */
 const maxGroups = 4096;
@@ -60,12 +60,12 @@ interface Sample {
  * Finds firmware-specific lines that the other events of the same boot lack: firmware cannot change
  * without a reboot. The index does not store most of these lines.
  */
-export function* optionalLines(
+export function* findRareOptionalLines(
   log: AuditLog,
-  kinds: EventKinds,
+  kinds: CheckedKinds,
   lineGroups: LineGroups,
 ): Generator<undefined, readonly AddedLine[], undefined> {
-  if (log.length < fewest) return [];
+  if (log.length < rareOneIn) return [];
   const known = new Map<string, Peers>();
   const samples = new Map<Group, Sample>();
   for (const group of lineGroups.all.slice(0, maxGroups)) {
@@ -79,9 +79,9 @@ export function* optionalLines(
       return peers;
     };
     // Newer firmware has several log types for users, and each of them covers several commands.
-    const isOnUsers = facts.logType === onUsers || ids.includes('versionNo');
-    const similar = `${group.start}\n${(isOnUsers ? commandOf(facts) : facts.logType) ?? ''}`;
-    samples.set(group, { ids, isOnUsers, boot: join(group.start), similar: join(similar) });
+    const isOnUsers = facts.logType === userLogType || ids.includes('versionNo');
+    const similar = `${group.boot}\n${(isOnUsers ? commandKeyOf(facts) : facts.logType) ?? ''}`;
+    samples.set(group, { ids, isOnUsers, boot: join(group.boot), similar: join(similar) });
   }
   const found = new Map<Group, FieldId>();
   for (const [group, sample] of samples) {
@@ -103,15 +103,15 @@ function optionalIds(text: string): readonly FieldId[] {
   const ids: FieldId[] = [];
   visitLines(text, 0, text.length, (field) => {
     const id = field?.label?.id ?? 'unknown';
-    if ((ofAll.has(id) || ofUsers.has(id)) && !ids.includes(id)) ids.push(id);
+    if ((commonFields.has(id) || userFields.has(id)) && !ids.includes(id)) ids.push(id);
   });
   return ids;
 }
 
 function isAdded({ isOnUsers, boot, similar }: Sample, id: FieldId): boolean {
-  const peers = ofAll.has(id) ? boot : similar;
+  const peers = commonFields.has(id) ? boot : similar;
   // Newer firmware may print it in some events only.
   const mayBeRare = (id === 'userId' || isOnUsers) && boot.having('versionNo') * 2 > boot.all;
-  const least = mayBeRare && id !== 'versionNo' ? minInNewer : fewest;
+  const least = mayBeRare && id !== 'versionNo' ? newerRareOneIn : rareOneIn;
   return peers.all >= least && peers.having(id) * least <= peers.all;
 }

@@ -1,14 +1,14 @@
 import { getOrAdd } from '../../log/maps';
 import type { LogEvent } from '../../log/event/auditEvent';
 import type { AuditLog } from '../../log/table/auditLog';
-import { commandOf, optionalParts, type EventKinds } from './eventKinds';
+import { commandKeyOf, optionalParts, type CheckedKinds } from './eventKinds';
 import type { LineGroup, LineGroups } from './lineGroups';
 
 /** Events of a command needed to tell mandatory lines from occasional ones. */
 const enoughEvents = 50;
 
 /** A line still counts as mandatory if at most this share of events lacks it. */
-const maxShort = 0.02;
+const maxShortShare = 0.02;
 
 /** A command's events with the same number of lines up to the next event. */
 interface Distance {
@@ -35,7 +35,7 @@ class Distances {
     if (events < enoughEvents) return undefined;
     const usual = this.all.reduce((one, other) => (other.events > one.events ? other : one));
     const short = sum(this.all.filter(({ lines }) => lines < usual.lines));
-    return short === 0 || short > events * maxShort ? undefined : usual;
+    return short === 0 || short > events * maxShortShare ? undefined : usual;
   }
 }
 
@@ -44,27 +44,27 @@ class Distances {
  * others of their command and lack one of their labels. Each boot is checked separately, as its
  * firmware may differ.
  */
-export function* shortEvents(
+export function* findShortEvents(
   log: AuditLog,
-  kinds: EventKinds,
+  kinds: CheckedKinds,
   groups: LineGroups,
 ): Generator<undefined, readonly number[], undefined> {
   const commands = commandNumbers(kinds);
-  const starts = new Map<string, Distances[]>();
+  const boots = new Map<string, Distances[]>();
   for (const group of groups.all) {
-    const { start, kind, lines } = group;
+    const { boot, kind, lines } = group;
     const command = commands[kind];
     if (command === undefined || lines < 0) continue;
-    const ofStart = getOrAdd(starts, start, () => []);
-    (ofStart[command] ??= new Distances()).add(group);
+    const ofBoot = getOrAdd(boots, boot, () => []);
+    (ofBoot[command] ??= new Distances()).add(group);
   }
   const found: number[] = [];
   const usual = new Map(
-    Array.from(starts, ([start, all]) => [start, all.map((distances) => distances.usual)]),
+    Array.from(boots, ([boot, all]) => [boot, all.map((distances) => distances.usual)]),
   );
   if (![...usual.values()].some((all) => all.some((one) => one !== undefined))) return found;
-  yield* groups.visit(({ start, kind, lines }, row) => {
-    const other = usual.get(start)?.[commands[kind] ?? -1];
+  yield* groups.visit(({ boot, kind, lines }, row) => {
+    const other = usual.get(boot)?.[commands[kind] ?? -1];
     if (other === undefined || lines < 0 || lines >= other.lines) return;
     const labels = new Set(labelsOf(log.event(row)));
     if (!labelsOf(log.event(other.firstRow)).every((label) => labels.has(label))) found.push(row);
@@ -73,11 +73,11 @@ export function* shortEvents(
 }
 
 /** Maps each audit kind to an id shared by kinds with the same command and parts. */
-function commandNumbers(kinds: EventKinds): readonly (number | undefined)[] {
+function commandNumbers(kinds: CheckedKinds): readonly (number | undefined)[] {
   const known = new Map<string, number>();
   const numbers: (number | undefined)[] = [];
   for (const [kind, { facts, parts }] of kinds.all) {
-    const command = commandOf(facts);
+    const command = commandKeyOf(facts);
     if (facts.isCertificate || command === undefined) continue;
     const key = `${parts & ~optionalParts} ${command}`;
     numbers[kind] = getOrAdd(known, key, () => known.size);

@@ -4,10 +4,10 @@ import { Has } from '../../log/scan/shape';
 import type { TablePiece } from '../../log/scan/tablePiece';
 import type { EventTable } from '../../log/table/eventTable';
 import type { ExactNumber } from '../../log/text/exactNumber';
-import { type EventKinds, Part } from './eventKinds';
+import { type CheckedKinds, EventPart } from './eventKinds';
 
 /** Rows checked between yields: a fraction of a millisecond. */
-export const rowsPerStep = 2048;
+export const checkedRowsPerStep = 2048;
 
 /** Collects the rows at which time goes backwards, each with the row before it. */
 export class TimeReversals {
@@ -74,10 +74,10 @@ export class BootRows {
 
   /** The sequence number at `index` in text order; exact below 2^53. */
   number(index: number): number {
-    return this.counted(this.numbers, index);
+    return this.valueAt(this.numbers, index);
   }
 
-  private counted(ofRuns: readonly number[], index: number): number {
+  private valueAt(ofRuns: readonly number[], index: number): number {
     const run = lastAtOrBefore(this.firsts, index);
     return (ofRuns[run] ?? 0) + (index - (this.firsts[run] ?? 0));
   }
@@ -93,7 +93,7 @@ export class BootRows {
   }
 
   row(index: number): number {
-    return this.counted(this.rows, index);
+    return this.valueAt(this.rows, index);
   }
 
   sequence(index: number): bigint {
@@ -115,7 +115,7 @@ export class BootRows {
   }
 
   /** Indexes, stably sorted by sequence number. */
-  bySequence(): Uint32Array {
+  sortBySequence(): Uint32Array {
     const order = new Uint32Array(this.length);
     for (let index = 0; index < order.length; index++) order[index] = index;
     if (this.falls === 0) return order;
@@ -131,24 +131,24 @@ export class BootRows {
 export interface StreamRows {
   readonly stream: string | undefined;
   /** Sorted by reboot counter; a boot without one comes first. */
-  readonly starts: readonly BootRows[];
+  readonly boots: readonly BootRows[];
   /** Rows without a reliable sequence number, ascending. */
   readonly unnumbered: readonly number[];
 }
 
 class StreamBuilder {
-  readonly starts = new Map<bigint | undefined, BootRows>();
+  readonly boots = new Map<bigint | undefined, BootRows>();
   readonly unnumbered: number[] = [];
 
-  start(reboot: bigint | undefined, table: EventTable): BootRows {
-    return getOrAdd(this.starts, reboot, () => new BootRows(reboot, table));
+  boot(reboot: bigint | undefined, table: EventTable): BootRows {
+    return getOrAdd(this.boots, reboot, () => new BootRows(reboot, table));
   }
 
-  of(stream: string | undefined): StreamRows {
-    const starts = [...this.starts.values()].sort((a, b) =>
+  build(stream: string | undefined): StreamRows {
+    const boots = [...this.boots.values()].sort((a, b) =>
       Number((a.reboot ?? -1n) - (b.reboot ?? -1n)),
     );
-    return { stream, starts, unnumbered: this.unnumbered };
+    return { stream, boots, unnumbered: this.unnumbered };
   }
 }
 
@@ -157,9 +157,9 @@ class StreamBuilder {
  * out.
  * @param isOneStream whether to ignore the streams named in prefixes
  */
-export function* streamRows(
+export function* groupRowsByStream(
   table: EventTable,
-  kinds: EventKinds,
+  kinds: CheckedKinds,
   isOneStream: boolean,
 ): Generator<undefined, readonly StreamRows[], undefined> {
   const streams = new Map<string | undefined, StreamBuilder>();
@@ -173,22 +173,22 @@ export function* streamRows(
   ): void => {
     let number = -1;
     let stream: StreamBuilder | undefined;
-    let start: BootRows | undefined;
+    let boot: BootRows | undefined;
     for (let at = 0; at < rows; at++, row++) {
       const counter = counters[kinds.number(row)] ?? Counter.none;
       if (counter === Counter.none) continue;
       if (stream === undefined || reboots[at] !== number) {
         number = reboots[at] ?? 0;
-        stream = streamNamed(isOneStream ? undefined : vocabulary.start(number)?.stream);
-        start = undefined;
+        stream = streamNamed(isOneStream ? undefined : vocabulary.boot(number)?.stream);
+        boot = undefined;
       }
       if (counter === Counter.unreliable) {
         stream.unnumbered.push(row);
         continue;
       }
-      start ??= stream.start(vocabulary.start(number)?.counter, table);
+      boot ??= stream.boot(vocabulary.boot(number)?.counter, table);
       const sequence = counter === Counter.wide ? table.exactSequence(row) : sequences[at];
-      start.add(row, sequence ?? 0, times[at] ?? NaN);
+      boot.add(row, sequence ?? 0, times[at] ?? NaN);
     }
   };
   let row = 0;
@@ -197,28 +197,28 @@ export function* streamRows(
     add(piece, rows, row);
     row += rows;
   }
-  return Array.from(streams, ([name, gathered]) => gathered.of(name));
+  return Array.from(streams, ([name, gathered]) => gathered.build(name));
 }
 
 /** The type of a kind's sequence numbers; certificate events have none. */
 const Counter = { none: 0, unreliable: 1, small: 2, wide: 3 } as const;
 
 /** The parts printed after the counters. */
-const afterCounters = Part.opcode | Part.commandType | Part.response;
+const afterCounters = EventPart.opcode | EventPart.commandType | EventPart.response;
 
 /**
  * The `Counter` of each kind. If most events have lines after their counters, one without was
  * truncated and its counter may be missing digits.
  */
-function countersOfKinds(kinds: EventKinds, events: number): readonly number[] {
+function countersOfKinds(kinds: CheckedKinds, events: number): readonly number[] {
   const isWhole = (parts: number): boolean =>
-    (parts & Part.reboot) !== 0 && (parts & afterCounters) !== 0;
+    (parts & EventPart.reboot) !== 0 && (parts & afterCounters) !== 0;
   let whole = 0;
   for (const { parts, count } of kinds.all.values()) if (isWhole(parts)) whole += count;
   const areUsuallyWhole = whole * 2 > events;
   const counters: number[] = [];
   for (const [number, { facts, parts }] of kinds.all) {
-    const isReliable = (parts & Part.sequence) !== 0 && (!areUsuallyWhole || isWhole(parts));
+    const isReliable = (parts & EventPart.sequence) !== 0 && (!areUsuallyWhole || isWhole(parts));
     if (facts.isCertificate) counters[number] = Counter.none;
     else if (!isReliable) counters[number] = Counter.unreliable;
     else counters[number] = (facts.has & Has.wideSequence) === 0 ? Counter.small : Counter.wide;

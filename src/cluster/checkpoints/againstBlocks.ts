@@ -1,11 +1,11 @@
 import { isMasked } from '../../log/text/masking';
-import type { Block, SequenceRun } from './checkpoint';
-import type { DayEvents, Rows } from './dayEvents';
-import { type ComparedDay, type DayContext, type DayRange, rangeOf } from './ranges';
+import type { HashedBlock, SequenceRun } from './checkpoint';
+import type { DayEvents, DayRows } from './dayEvents';
+import { type ComparedDay, type DayContext, type DayRange, toDayRange } from './ranges';
 
 /** Compares a day's events with the blocks that a checkpoint has of that day. */
-export function againstBlocks(
-  blocks: readonly Block[],
+export function compareWithBlocks(
+  blocks: readonly HashedBlock[],
   found: DayEvents,
   context: DayContext,
 ): ComparedDay {
@@ -21,27 +21,27 @@ export function againstBlocks(
         : keys.flatMap((run) => found.between(...run));
     if (blocks.length === 1 && within.length === found.rows.length) {
       rest = [];
-      return againstBlock(block, found, within, context);
+      return compareWithBlock(block, found, within, context);
     }
     const rows = within.filter((row) => !isCovered.has(row));
     for (const row of rows) isCovered.add(row);
-    return againstBlock(block, found, rows, context);
+    return compareWithBlock(block, found, rows, context);
   });
   return { ranges, rest: rest.filter((row) => !isCovered.has(row)) };
 }
 
-function againstBlock(
-  block: Block,
+function compareWithBlock(
+  block: HashedBlock,
   found: DayEvents,
-  rows: Rows,
+  rows: DayRows,
   { hasher, expiry, absent }: DayContext,
 ): readonly DayRange[] {
-  const gone = block.runs.length > 0 ? goneRuns(block, found, rows) : [];
+  const gone = block.runs.length > 0 ? findMissingRuns(block, found, rows) : [];
   if (gone.length === 0 && rows.length >= block.events) {
-    if (found.hash(rows, hasher) === block.sha256) return [rangeOf(block, 'same')];
+    if (found.hash(rows, hasher) === block.sha256) return [toDayRange(block, 'same')];
     return rows.some((row) => isMasked(found.text(row)))
-      ? [rangeOf(block, 'not-compared', 'masked')]
-      : [rangeOf(block, 'changed')];
+      ? [toDayRange(block, 'not-compared', 'masked')]
+      : [toDayRange(block, 'changed')];
   }
   const present = found.extent(rows);
   const [, last] = block.runs.at(-1) ?? [];
@@ -52,22 +52,22 @@ function againstBlock(
       (gone.length === 0
         ? present.to === block.to
         : gone.every(({ run, after }) => after < expiry && run[1] !== last)));
-  if (mayHaveExpired) return [rangeOf(block, 'expired')];
+  if (mayHaveExpired) return [toDayRange(block, 'expired')];
   const lost =
     gone.length === 0
       ? [{ ...block, events: block.events - rows.length }]
       : gone.map(({ run }) => ({ day: block.day, runs: [run], events: run[1] - run[0] + 1 }));
   return [
-    ...(rows.length > 0 ? [rangeOf(present, 'not-compared', 'partial-block')] : []),
-    ...lost.map((extent) => rangeOf(extent, absent.verdict, absent.reason)),
+    ...(rows.length > 0 ? [toDayRange(present, 'not-compared', 'partial-block')] : []),
+    ...lost.map((extent) => toDayRange(extent, absent.verdict, absent.reason)),
   ];
 }
 
 /** The sequence numbers of a block that `rows` lack, each with the last known time before them. */
-function goneRuns(
-  block: Block,
+function findMissingRuns(
+  block: HashedBlock,
   found: DayEvents,
-  rows: Rows,
+  rows: DayRows,
 ): readonly { readonly run: SequenceRun; readonly after: number }[] {
   const gone = [];
   let at = 0;

@@ -1,18 +1,18 @@
-import { eventWithoutSecrets } from '../../log/event/decodeEvent';
+import { maskEventSecrets } from '../../log/event/decodeEvent';
 import { isMasked } from '../../log/text/masking';
-import type { DayEvents, Rows } from './dayEvents';
+import type { DayEvents, DayRows } from './dayEvents';
 import {
   type ComparedDay,
-  consecutive,
+  splitAtGaps,
   type DayContext,
   type DayRange,
   maxDifferences,
-  rangeOf,
+  toDayRange,
   rangeWithEvents,
 } from './ranges';
 
 /** Compares a day's events with those that a copy has of that day, event by event. */
-export function againstCopy(
+export function compareWithCopy(
   copy: DayEvents,
   found: DayEvents,
   isNumbered: boolean,
@@ -21,40 +21,40 @@ export function againstCopy(
   const [own, other] = [splitByKeys(copy, found), splitByKeys(found, copy)];
   const isSame = copy.hash(own.shared, hasher) === found.hash(other.shared, hasher);
   const { same, changed, masked, gone, added, replacements } = isSame
-    ? { ...newSorting(), same: own.shared }
-    : sorted(copy, own.shared, found, isNumbered);
-  const lost = inOrder(copy, own.alone, gone);
-  const runs = (rows: Rows, range: (run: Rows) => DayRange): readonly DayRange[] =>
-    consecutive(copy, rows).map(range);
+    ? { ...newRowsByResult(), same: own.shared }
+    : compareTexts(copy, own.shared, found, isNumbered);
+  const lost = mergeRows(copy, own.alone, gone);
+  const runs = (rows: DayRows, range: (run: DayRows) => DayRange): readonly DayRange[] =>
+    splitAtGaps(copy, rows).map(range);
   const ranges = [
-    ...runs(same, (run) => rangeOf(copy.extent(run), 'same')),
-    ...runs(masked, (run) => rangeOf(copy.extent(run), 'not-compared', 'masked')),
+    ...runs(same, (run) => toDayRange(copy.extent(run), 'same')),
+    ...runs(masked, (run) => toDayRange(copy.extent(run), 'not-compared', 'masked')),
     ...runs(changed, (run) => ({
-      ...rangeOf(copy.extent(run), 'changed'),
+      ...toDayRange(copy.extent(run), 'changed'),
       differences: run.slice(0, maxDifferences).map((row) => ({
         sequence: isNumbered ? copy.key(row) : undefined,
         time: copy.time(row),
-        reference: eventWithoutSecrets(copy.text(row)),
-        found: eventWithoutSecrets(found.text(replacements.get(row) ?? 0)),
+        reference: maskEventSecrets(copy.text(row)),
+        found: maskEventSecrets(found.text(replacements.get(row) ?? 0)),
       })),
     })),
     ...runs(
       lost.filter((row) => copy.time(row) < expiry),
-      (run) => rangeOf(copy.extent(run), 'expired'),
+      (run) => toDayRange(copy.extent(run), 'expired'),
     ),
     ...runs(
       lost.filter((row) => copy.time(row) >= expiry),
       (run) =>
         absent.verdict === 'missing'
           ? rangeWithEvents(copy, run, 'missing', 'reference')
-          : rangeOf(copy.extent(run), absent.verdict, absent.reason),
+          : toDayRange(copy.extent(run), absent.verdict, absent.reason),
     ),
   ];
-  return { ranges, rest: inOrder(found, other.alone, added) };
+  return { ranges, rest: mergeRows(found, other.alone, added) };
 }
 
 /** Splits the events of one side by whether the other side has their key. */
-function splitByKeys(events: DayEvents, other: DayEvents): { shared: Rows; alone: Rows } {
+function splitByKeys(events: DayEvents, other: DayEvents): { shared: DayRows; alone: DayRows } {
   const shared: number[] = [];
   const alone: number[] = [];
   const { rows } = other;
@@ -67,24 +67,29 @@ function splitByKeys(events: DayEvents, other: DayEvents): { shared: Rows; alone
   return { shared, alone };
 }
 
-function inOrder(events: DayEvents, some: Rows, more: Rows): Rows {
+function mergeRows(events: DayEvents, some: DayRows, more: DayRows): DayRows {
   if (more.length === 0) return some;
   return [...some, ...more].sort((one, other) => events.key(one) - events.key(other));
 }
 
 /** Rows by result. `added` has rows of the verified log, and the others have rows of the copy. */
-type Sorting = Record<'same' | 'changed' | 'masked' | 'gone' | 'added', number[]> & {
+type RowsByResult = Record<'same' | 'changed' | 'masked' | 'gone' | 'added', number[]> & {
   /** For each changed row, the one that was found in its place. */
   readonly replacements: Map<number, number>;
 };
 
-function newSorting(): Sorting {
+function newRowsByResult(): RowsByResult {
   return { same: [], changed: [], masked: [], gone: [], added: [], replacements: new Map() };
 }
 
 /** Compares the texts of the events whose keys both sides have. */
-function sorted(copy: DayEvents, shared: Rows, found: DayEvents, isNumbered: boolean): Sorting {
-  const sorting = newSorting();
+function compareTexts(
+  copy: DayEvents,
+  shared: DayRows,
+  found: DayEvents,
+  isNumbered: boolean,
+): RowsByResult {
+  const results = newRowsByResult();
   for (const key of new Set(shared.map((row) => copy.key(row)))) {
     const expected = new Map(copy.between(key, key).map((row) => [copy.text(row), row]));
     const actual = new Map(found.between(key, key).map((row) => [found.text(row), row]));
@@ -92,14 +97,14 @@ function sorted(copy: DayEvents, shared: Rows, found: DayEvents, isNumbered: boo
     for (const [text, row] of expected) {
       // Events may share a time, but a second event with the same number contradicts the first.
       const other = isNumbered ? others[0] : actual.has(text) ? undefined : others.pop();
-      if (other === undefined) (actual.has(text) ? sorting.same : sorting.gone).push(row);
-      else if (isMasked(text) !== isMasked(other[0])) sorting.masked.push(row);
+      if (other === undefined) (actual.has(text) ? results.same : results.gone).push(row);
+      else if (isMasked(text) !== isMasked(other[0])) results.masked.push(row);
       else {
-        sorting.changed.push(row);
-        sorting.replacements.set(row, other[1]);
+        results.changed.push(row);
+        results.replacements.set(row, other[1]);
       }
     }
-    if (!isNumbered) for (const [, row] of others) sorting.added.push(row);
+    if (!isNumbered) for (const [, row] of others) results.added.push(row);
   }
-  return sorting;
+  return results;
 }

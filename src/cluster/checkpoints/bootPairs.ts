@@ -1,15 +1,15 @@
 import { hsmIdIn } from '../../log/event/hsmId';
 import { getOrAdd } from '../../log/maps';
-import { type Boot, bootKey, type BootName, byBoot, usecsPerDay } from './checkpoint';
-import type { FiledBoot } from './filedEvents';
+import { type CheckpointBoot, bootNameKey, type BootName, byBoot, usecsPerDay } from './checkpoint';
+import type { BootDays } from './filedEvents';
 
 /** A boot in a checkpoint, or in a copy of the logs. */
-export type ReferenceBoot = Boot | FiledBoot;
+export type ReferenceBoot = CheckpointBoot | BootDays;
 
 export interface BootPair {
   readonly name: BootName;
   readonly reference: ReferenceBoot | undefined;
-  readonly found: FiledBoot[];
+  readonly found: BootDays[];
   /** Whether more of its events may be in a boot that could not be paired for lack of a name. */
   isUnsure: boolean;
 }
@@ -19,26 +19,31 @@ export interface BootPair {
  * is paired with the only one that has its reboot counter, if that is free, or else with the only
  * one of those that has an event at the same microsecond.
  */
-export function bootPairs(
+export function pairBoots(
   references: readonly ReferenceBoot[],
-  found: readonly FiledBoot[],
+  found: readonly BootDays[],
 ): readonly BootPair[] {
   const pairs = new Map<string, BootPair>();
   const pair = (boot: BootName, reference?: ReferenceBoot): BootPair => {
     const { kind, hsm, rebootCounter } = boot;
     const name = { kind, hsm, rebootCounter };
-    return getOrAdd(pairs, bootKey(name), () => ({ name, reference, found: [], isUnsure: false }));
+    return getOrAdd(pairs, bootNameKey(name), () => ({
+      name,
+      reference,
+      found: [],
+      isUnsure: false,
+    }));
   };
   for (const reference of references) pair(reference, reference);
-  const paired = new Set<FiledBoot>();
-  const join = (reference: BootName, boot: FiledBoot): void => {
+  const paired = new Set<BootDays>();
+  const join = (reference: BootName, boot: BootDays): void => {
     pair(reference).found.push(boot);
     paired.add(boot);
   };
-  for (const boot of found) if (pairs.has(bootKey(boot))) join(boot, boot);
+  for (const boot of found) if (pairs.has(bootNameKey(boot))) join(boot, boot);
   // In a centralised copy of a log group, the name of a stream has a suffix.
   const idKey = (boot: BootName): string =>
-    bootKey({ ...boot, hsm: hsmIdIn(boot.hsm ?? '') ?? boot.hsm });
+    bootNameKey({ ...boot, hsm: hsmIdIn(boot.hsm ?? '') ?? boot.hsm });
   const byId = new Map(references.map((reference) => [idKey(reference), reference]));
   for (const boot of found) {
     const reference = byId.get(idKey(boot));
@@ -47,14 +52,14 @@ export function bootPairs(
 
   for (const reference of references.filter(({ hsm }) => hsm === undefined)) {
     if (pair(reference).found.length > 0) continue;
-    const candidates = found.filter((boot) => mayBeOne(reference, boot));
-    const merged = mergedInto(
+    const candidates = found.filter((boot) => mayBeSameBoot(reference, boot));
+    const merged = findMergedBoots(
       reference,
       candidates.filter((one) => !paired.has(one)),
     );
     for (const one of merged) join(reference, one);
     if (merged.length > 0) continue;
-    const boot = onlyOne(
+    const boot = pickUnambiguous(
       candidates,
       (one) => !paired.has(one),
       (one) => shareTime(reference, one),
@@ -63,8 +68,8 @@ export function bootPairs(
     else pair(reference).isUnsure = candidates.length > 0;
   }
   for (const boot of found.filter((one) => one.hsm === undefined && !paired.has(one))) {
-    const candidates = references.filter((reference) => mayBeOne(reference, boot));
-    const reference = onlyOne(
+    const candidates = references.filter((reference) => mayBeSameBoot(reference, boot));
+    const reference = pickUnambiguous(
       candidates,
       (one) => pair(one).found.length === 0,
       (one) => shareTime(one, boot),
@@ -77,7 +82,10 @@ export function bootPairs(
 }
 
 /** Unnamed HSMs with the same reboot counter were hashed as one boot. Finds them, now that they have names. */
-function mergedInto(reference: ReferenceBoot, boots: readonly FiledBoot[]): readonly FiledBoot[] {
+function findMergedBoots(
+  reference: ReferenceBoot,
+  boots: readonly BootDays[],
+): readonly BootDays[] {
   if (!('blocks' in reference)) return [];
   const { blocks } = reference;
   const reusesNumbers = blocks.some(
@@ -88,11 +96,11 @@ function mergedInto(reference: ReferenceBoot, boots: readonly FiledBoot[]): read
   return merged.length > 1 ? merged : [];
 }
 
-function mayBeOne(one: BootName, other: BootName): boolean {
+function mayBeSameBoot(one: BootName, other: BootName): boolean {
   return one.kind === other.kind && one.rebootCounter === other.rebootCounter;
 }
 
-function onlyOne<Item>(
+function pickUnambiguous<Item>(
   items: readonly Item[],
   isFree: (item: Item) => boolean,
   prefer: (item: Item) => boolean,
@@ -101,7 +109,7 @@ function onlyOne<Item>(
   return best.length === 1 ? best[0] : undefined;
 }
 
-function shareTime(reference: ReferenceBoot, { days }: FiledBoot): boolean {
+function shareTime(reference: ReferenceBoot, { days }: BootDays): boolean {
   const times =
     'blocks' in reference
       ? reference.blocks.flatMap(({ from, to }) => [from, to])

@@ -3,10 +3,13 @@
  * must never change: test/fixtures/checkpoints/ holds its test vectors.
  */
 import { readPrefix } from '../../log/containers/text/linePrefix';
-import { labels } from '../../log/text/labels';
+import { fieldLabels } from '../../log/text/labels';
 
 /** An incremental SHA-256, such as that of `node:crypto`. */
-export type NewHash = () => { update(bytes: Uint8Array): unknown; digest(encoding: 'hex'): string };
+export type HashFactory = () => {
+  update(bytes: Uint8Array): unknown;
+  digest(encoding: 'hex'): string;
+};
 
 const tab = 0x09;
 const lineFeed = 0x0a;
@@ -17,7 +20,7 @@ function isBlank(code: number | undefined): boolean {
   return code === space || code === tab || code === carriageReturn;
 }
 
-function trimmed(line: string): string {
+function trimLine(line: string): string {
   let start = 0;
   let end = line.length;
   while (start < end && isBlank(line.charCodeAt(start))) start++;
@@ -26,14 +29,14 @@ function trimmed(line: string): string {
 }
 
 function withoutPrefix(line: string): string {
-  return trimmed(line.slice(readPrefix(`${line} `, 0)?.end ?? 0));
+  return trimLine(line.slice(readPrefix(`${line} `, 0)?.end ?? 0));
 }
 
 const stringOrBlanks = /("(?:[^"\\]|\\.?)*"?)|[ \t\r]+/g;
 
 /** An event's own lines, trimmed, each ending in LF. A certificate event is one line of compact JSON. */
 export function canonicalText(eventText: string, isCertificate: boolean): string {
-  let lines = eventText.split('\n').map(trimmed);
+  let lines = eventText.split('\n').map(trimLine);
   const [first = ''] = lines;
   if (withoutPrefix(first) !== first) lines = lines.map(withoutPrefix);
   // A message that begins with a line break leaves its prefix below the event before it.
@@ -65,26 +68,26 @@ export function byBytes(one: string, other: string): number {
 }
 
 /** The most bytes that `BlockHasher.input` takes. */
-export const inputLength = 1 << 17;
+export const hasherInputBytes = 1 << 17;
 /** Spare bytes for an event's length, two line feeds, and copying four bytes at a time. */
 const margin = 16;
 
 /** The first four bytes of each label. No tool's prefix begins with these, or with a capital. */
 const labelStarts: ReadonlySet<number> = new Set(
-  labels.map(({ text }) => new DataView(encoder.encode(text).buffer).getInt32(0)),
+  fieldLabels.map(({ text }) => new DataView(encoder.encode(text).buffer).getInt32(0)),
 );
 
 /** Hashes one block after another. Each event is its length in decimal, LF, and its canonical text. */
 export class BlockHasher {
   /** Where the caller puts the events for `addPlain`. */
-  readonly input = new Uint8Array(inputLength + margin);
-  private readonly output = new Uint8Array(inputLength + 2 * margin);
+  readonly input = new Uint8Array(hasherInputBytes + margin);
+  private readonly output = new Uint8Array(hasherInputBytes + 2 * margin);
   private readonly inputWords = new DataView(this.input.buffer);
   private readonly outputWords = new DataView(this.output.buffer);
   private used = 0;
-  private hash: ReturnType<NewHash>;
+  private hash: ReturnType<HashFactory>;
 
-  constructor(private readonly newHash: NewHash) {
+  constructor(private readonly newHash: HashFactory) {
     this.hash = newHash();
   }
 
@@ -101,7 +104,7 @@ export class BlockHasher {
    * @returns false, having added nothing, unless it is ASCII and each line begins with a capital or a label
    */
   addPlain(start: number, end: number): boolean {
-    if (this.used + end - start > inputLength) this.flush();
+    if (this.used + end - start > hasherInputBytes) this.flush();
     const { input, output, inputWords, outputWords } = this;
     const text = this.used + digitsOf(end - start + 1) + 1;
     let to = text;

@@ -23,7 +23,7 @@ export interface BootName {
 export type SequenceRun = readonly [first: number, last: number];
 
 /** Some events of one boot and day. */
-export interface Extent {
+export interface DayExtent {
   /** UTC days since 1970. */
   readonly day: number;
   /** Their sequence numbers, ascending; empty unless the boot is `numbered`. */
@@ -34,13 +34,13 @@ export interface Extent {
   readonly events: number;
 }
 
-export interface Block extends Extent {
+export interface HashedBlock extends DayExtent {
   readonly sha256: string;
 }
 
-export interface Boot extends BootName {
+export interface CheckpointBoot extends BootName {
   /** By day. An event belongs to the first block that covers it. */
-  readonly blocks: readonly Block[];
+  readonly blocks: readonly HashedBlock[];
 }
 
 /** The log group's retention. A checkpoint stores it, because CloudWatch reports only the present period. */
@@ -59,11 +59,11 @@ export interface Checkpoint {
   readonly previous: string | undefined;
   /** Undefined unless the retention of a log group was read. */
   readonly expiry?: Expiry | undefined;
-  readonly boots: readonly Boot[];
+  readonly boots: readonly CheckpointBoot[];
 }
 
 /** The times of the earliest and the latest event, Unix µs. Events that are dated in the future are ignored. */
-export function timesOf({ boots, made }: Checkpoint): Pick<Extent, 'from' | 'to'> {
+export function checkpointTimes({ boots, made }: Checkpoint): Pick<DayExtent, 'from' | 'to'> {
   const all = boots.flatMap((boot) => boot.blocks);
   const past = all.filter(({ from }) => from < made * 1000 + usecsPerDay);
   const blocks = past.length > 0 ? past : all;
@@ -73,7 +73,7 @@ export function timesOf({ boots, made }: Checkpoint): Pick<Extent, 'from' | 'to'
   };
 }
 
-export function bootKey({ kind, hsm, rebootCounter = '' }: BootName): string {
+export function bootNameKey({ kind, hsm, rebootCounter = '' }: BootName): string {
   return `${kind} ${rebootCounter} ${hsm ?? ''}`;
 }
 
@@ -87,7 +87,7 @@ export function byBoot(one: BootName, other: BootName): number {
 }
 
 /** Joins runs that overlap or touch. */
-export function joinedRuns(runs: readonly SequenceRun[]): readonly SequenceRun[] {
+export function joinSequenceRuns(runs: readonly SequenceRun[]): readonly SequenceRun[] {
   const joined: [number, number][] = [];
   for (const [first, last] of runs.toSorted(([one], [other]) => one - other)) {
     const before = joined.at(-1);
@@ -103,6 +103,6 @@ export function isInRuns(runs: readonly SequenceRun[], number: number): boolean 
 }
 
 /** `2026-03-02` */
-export function formatDay(day: number): string {
+export function formatDayNumber(day: number): string {
   return new Date((day * usecsPerDay) / 1000).toISOString().slice(0, 10);
 }

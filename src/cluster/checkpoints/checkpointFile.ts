@@ -1,17 +1,17 @@
 /** The file format: schemas/checkpoint-1.schema.json. */
 import * as l10n from '@vscode/l10n';
-import { parsed } from '../../log/containers/json/parsedJson';
+import { tryParseJson } from '../../log/containers/json/parsedJson';
 import { indentedJson } from '../../log/export/jsonText';
 import { formatHex } from '../../log/text/exactNumber';
 import { quoted } from '../../log/text/printable';
 import { isoMicroseconds } from '../../log/time/moments';
 import {
-  type Block,
-  type Boot,
-  bootKey,
+  type HashedBlock,
+  type CheckpointBoot,
+  bootNameKey,
   bootKinds,
   type Checkpoint,
-  formatDay,
+  formatDayNumber,
   type SequenceRun,
   usecsPerDay,
   type Expiry,
@@ -27,7 +27,7 @@ export function beginsCheckpoint(head: string): boolean {
   return /"format"\s*:\s*"cloudhsm-checkpoint\/|^\s*\{\s*"boots"\s*:/.test(head);
 }
 
-export function checkpointText({ cluster, made, previous, expiry, boots }: Checkpoint): string {
+export function formatCheckpoint({ cluster, made, previous, expiry, boots }: Checkpoint): string {
   const json = {
     format,
     cluster: cluster ?? null,
@@ -49,13 +49,13 @@ export function checkpointText({ cluster, made, previous, expiry, boots }: Check
   return `${indentedJson(json)}\n`;
 }
 
-function blockJson({ day, runs, from, to, events, sha256 }: Block): object {
+function blockJson({ day, runs, from, to, events, sha256 }: HashedBlock): object {
   const gaps = runs.slice(1).map(([next], at) => ({
     first: formatHex((runs[at]?.[1] ?? 0) + 1),
     last: formatHex(next - 1),
   }));
   return {
-    day: formatDay(day),
+    day: formatDayNumber(day),
     ...(runs.length > 0 && { first: formatHex(runs[0]?.[0]), last: formatHex(runs.at(-1)?.[1]) }),
     ...(gaps.length > 0 && { gaps }),
     from: isoMicroseconds(from),
@@ -67,7 +67,7 @@ function blockJson({ day, runs, from, to, events, sha256 }: Block): object {
 
 /** @throws InvalidCheckpoint */
 export function parseCheckpoint(text: string): Checkpoint {
-  const json = parsed(text);
+  const json = tryParseJson(text);
   if (json === undefined) {
     throw new InvalidCheckpoint(
       beginsCheckpoint(text)
@@ -75,7 +75,7 @@ export function parseCheckpoint(text: string): Checkpoint {
         : notCheckpoint(),
     );
   }
-  const root = new Members(json, '');
+  const root = new CheckedObject(json, '');
   const given = root.value('format');
   if (typeof given !== 'string' || !given.startsWith('cloudhsm-checkpoint/'))
     throw new InvalidCheckpoint(notCheckpoint());
@@ -85,18 +85,18 @@ export function parseCheckpoint(text: string): Checkpoint {
     );
   }
   const made = root.date('made');
-  const boots = root.list('boots').map(bootOf);
-  if (new Set(boots.map(bootKey)).size < boots.length) throw root.invalid('boots');
+  const boots = root.list('boots').map(parseBoot);
+  if (new Set(boots.map(bootNameKey)).size < boots.length) throw root.invalid('boots');
   return {
     cluster: root.textOrNull('cluster', /./),
     made,
     previous: root.textOrNull('previous', hash),
-    ...(root.value('retention') !== undefined && { expiry: expiryIn(root.object('retention')) }),
+    ...(root.value('retention') !== undefined && { expiry: parseExpiry(root.object('retention')) }),
     boots,
   };
 }
 
-function expiryIn(retention: Members): Expiry {
+function parseExpiry(retention: CheckedObject): Expiry {
   const days = retention.value('days');
   if (days !== null && !(typeof days === 'number' && Number.isInteger(days) && days > 0))
     throw retention.invalid('days');
@@ -111,10 +111,10 @@ function notCheckpoint(): string {
 const hash = /^[0-9a-f]{64}$/;
 const hex = /^0x(?:0|[1-9a-f][0-9a-f]*)$/;
 
-function bootOf(boot: Members): Boot {
+function parseBoot(boot: CheckedObject): CheckpointBoot {
   const kind = bootKinds.find((one) => one === boot.value('kind'));
   if (kind === undefined) throw boot.invalid('kind');
-  const blocks = boot.list('blocks').map((block) => blockOf(block, kind === 'numbered'));
+  const blocks = boot.list('blocks').map((block) => parseBlock(block, kind === 'numbered'));
   return {
     kind,
     hsm: boot.textOrNull('hsm', /[^]/),
@@ -123,13 +123,13 @@ function bootOf(boot: Members): Boot {
   };
 }
 
-function blockOf(block: Members, isNumbered: boolean): Block {
+function parseBlock(block: CheckedObject, isNumbered: boolean): HashedBlock {
   const from = block.time('from');
   const to = block.time('to');
   const day = Math.floor(from / usecsPerDay);
-  if (block.value('day') !== formatDay(day)) throw block.invalid('day');
+  if (block.value('day') !== formatDayNumber(day)) throw block.invalid('day');
   if (to < from || to >= (day + 1) * usecsPerDay) throw block.invalid('to');
-  const runs = isNumbered ? runsOf(block) : [];
+  const runs = isNumbered ? parseRuns(block) : [];
   const numbers = runs.reduce((sum, [first, last]) => sum + last - first + 1, 0);
   const events = block.value('events');
   if (typeof events !== 'number' || !Number.isSafeInteger(events) || events < Math.max(1, numbers))
@@ -137,7 +137,7 @@ function blockOf(block: Members, isNumbered: boolean): Block {
   return { day, runs, from, to, events, sha256: block.text('sha256', hash) };
 }
 
-function runsOf(block: Members): readonly SequenceRun[] {
+function parseRuns(block: CheckedObject): readonly SequenceRun[] {
   const runs: SequenceRun[] = [];
   let first = block.sequence('first');
   for (const gap of block.value('gaps') === undefined ? [] : block.list('gaps')) {
@@ -153,7 +153,7 @@ function runsOf(block: Members): readonly SequenceRun[] {
 }
 
 /** A JSON object whose members are checked as they are read. */
-class Members {
+class CheckedObject {
   constructor(
     private readonly json: unknown,
     private readonly path: string,
@@ -186,8 +186,8 @@ class Members {
     return time;
   }
 
-  object(name: string): Members {
-    return new Members(this.value(name), `${this.path}${name}.`);
+  object(name: string): CheckedObject {
+    return new CheckedObject(this.value(name), `${this.path}${name}.`);
   }
 
   /** Unix µs. */
@@ -198,10 +198,10 @@ class Members {
     return usecs;
   }
 
-  list(name: string): readonly Members[] {
+  list(name: string): readonly CheckedObject[] {
     const value = this.value(name);
     if (!Array.isArray(value)) throw this.invalid(name);
-    return value.map((item, at) => new Members(item, `${this.path}${name}[${at}].`));
+    return value.map((item, at) => new CheckedObject(item, `${this.path}${name}[${at}].`));
   }
 
   invalid(name: string): InvalidCheckpoint {

@@ -5,10 +5,16 @@ import { formatFromTo } from '../../log/text/lists';
 import { formatInteger } from '../../log/text/quantities';
 import { formatUtcDay } from '../../log/time/moments';
 import { formatLength, formatName } from '../findings/phrases';
-import { groupOfOne, type Observation, type Observed } from '../findings/detect/observations';
-import type { NewHash } from './canonicalForm';
-import { bootKey, formatDay } from './checkpoint';
-import { type Range, type RangeRun, rangeRuns, reasonWords, type Verdict } from './ranges';
+import { groupOfOne, type Observation, type SourceCheck } from '../findings/detect/observations';
+import type { HashFactory } from './canonicalForm';
+import { bootNameKey, formatDayNumber } from './checkpoint';
+import {
+  type ComparedRange,
+  type RangeRun,
+  joinComparedRanges,
+  formatUncompared,
+  type RangeVerdict,
+} from './ranges';
 
 const rule = 'log-changed';
 
@@ -22,8 +28,8 @@ export interface CheckpointTest {
   /** How old it was when it was compared, in ms. */
   readonly age: number;
   readonly result: 'unchanged' | 'changed' | 'incomplete';
-  readonly events: Readonly<Record<Verdict, number>>;
-  readonly ranges: readonly Range[];
+  readonly events: Readonly<Record<RangeVerdict, number>>;
+  readonly ranges: readonly ComparedRange[];
   /** A sentence, if the log group’s retention has become too short since. */
   readonly shortened?: string | undefined;
   /** Why nothing at all was compared, in printable sentences. */
@@ -31,13 +37,16 @@ export interface CheckpointTest {
 }
 
 /** Reports all differences as one incident, whose id stays the same while the same ranges differ. */
-export function observedByCheckpoint(test: CheckpointTest, hash: ReturnType<NewHash>): Observed {
+export function observeCheckpointTest(
+  test: CheckpointTest,
+  hash: ReturnType<HashFactory>,
+): SourceCheck {
   const checkpoint = checkpointName(test);
-  const differing = test.result === 'changed' ? test.ranges.filter(differs) : [];
+  const differing = test.result === 'changed' ? test.ranges.filter(isChangedOrMissing) : [];
   for (const { boot, day, verdict, sequences, events } of differing)
     hash.update(
       new TextEncoder().encode(
-        `${bootKey(boot)} ${day} ${verdict} ${sequences?.join()} ${events}\n`,
+        `${bootNameKey(boot)} ${day} ${verdict} ${sequences?.join()} ${events}\n`,
       ),
     );
   const subject = hash.digest('hex').slice(0, 16);
@@ -50,8 +59,14 @@ export function observedByCheckpoint(test: CheckpointTest, hash: ReturnType<NewH
     rules: [rule],
     groups: () =>
       [
-        ...rangeRuns(differing).map((run) => {
-          return { rule, subject, headline, sentence: differenceIn(run), hsm: run.first.boot.hsm };
+        ...joinComparedRanges(differing).map((run) => {
+          return {
+            rule,
+            subject,
+            headline,
+            sentence: describeDifference(run),
+            hsm: run.first.boot.hsm,
+          };
         }),
         ...shortenedRetention(test),
       ].map(groupOfOne),
@@ -68,7 +83,7 @@ function shortenedRetention({ shortened: sentence, sha256 }: CheckpointTest): Ob
 }
 
 /** The audit events that are older than the checkpoint, but not in it. */
-export function lackedEvents(ranges: readonly Range[]):
+export function findUncoveredEvents(ranges: readonly ComparedRange[]):
   | {
       readonly events: number;
       readonly hsms: readonly string[];
@@ -76,30 +91,30 @@ export function lackedEvents(ranges: readonly Range[]):
       readonly days: readonly [number, number];
     }
   | undefined {
-  const lacked = ranges
+  const uncovered = ranges
     .filter(({ earlier, boot }) => earlier !== undefined && boot.kind !== 'certificates')
     .sort((one, other) => one.day - other.day);
-  const [first, last] = [lacked[0], lacked.at(-1)];
+  const [first, last] = [uncovered[0], uncovered.at(-1)];
   if (first === undefined || last === undefined) return undefined;
   return {
-    events: lacked.reduce((sum, { earlier = 0 }) => sum + earlier, 0),
-    hsms: [...new Set(lacked.flatMap(({ boot }) => boot.hsm ?? []))],
+    events: uncovered.reduce((sum, { earlier = 0 }) => sum + earlier, 0),
+    hsms: [...new Set(uncovered.flatMap(({ boot }) => boot.hsm ?? []))],
     days: [first.day, last.day],
   };
 }
 
 /** Says which earlier events a checkpoint lacks, if any. */
-export function lackedSentence(ranges: readonly Range[]): string | undefined {
-  const lacked = lackedEvents(ranges);
-  if (lacked === undefined) return undefined;
-  const [first, last] = lacked.days;
+export function describeUncoveredEvents(ranges: readonly ComparedRange[]): string | undefined {
+  const uncovered = findUncoveredEvents(ranges);
+  if (uncovered === undefined) return undefined;
+  const [first, last] = uncovered.days;
   return l10n.t(
     'Earlier events that the checkpoint lacks are not verified: {0} ({1}).',
-    formatInteger(lacked.events),
+    formatInteger(uncovered.events),
     [
-      ...lacked.hsms.slice(0, 3).map(formatName),
-      ...(lacked.hsms.length > 3 ? ['…'] : []),
-      formatFromTo(formatDay(first), formatDay(last)),
+      ...uncovered.hsms.slice(0, 3).map(formatName),
+      ...(uncovered.hsms.length > 3 ? ['…'] : []),
+      formatFromTo(formatDayNumber(first), formatDayNumber(last)),
     ].join(', '),
   );
 }
@@ -114,7 +129,10 @@ export function isTooNew({ age }: Pick<CheckpointTest, 'age'>): boolean {
 }
 
 /** `the checkpoint of 2 April (91 days old)` */
-export function agedName(test: CheckpointTest, day = formatUtcDay(test.made * 1000)): string {
+export function formatCheckpointAge(
+  test: CheckpointTest,
+  day = formatUtcDay(test.made * 1000),
+): string {
   const age = isTooNew(test) ? l10n.t('less than an hour') : formatLength(test.age * 1000);
   return l10n.t('the checkpoint of {0} ({1} old)', day, age);
 }
@@ -127,7 +145,7 @@ export function checkpointNotes(test: CheckpointTest): readonly string[] {
       l10n.t(
         'Verified: {0} events are unchanged since {1}. This is proof only if somebody else keeps that checkpoint.',
         formatInteger(test.events.same),
-        agedName(test),
+        formatCheckpointAge(test),
       ),
     ],
     changed: [l10n.t('Changed: the log differs from {0}.', checkpoint)],
@@ -137,10 +155,10 @@ export function checkpointNotes(test: CheckpointTest): readonly string[] {
     notes.push(l10n.t('The checkpoint is too new to prove anything.'));
   if (test.events.expired > 0)
     notes.push(l10n.t('Expired events are not verified: {0}.', formatInteger(test.events.expired)));
-  return notes.concat(lackedSentence(test.ranges) ?? []);
+  return notes.concat(describeUncoveredEvents(test.ranges) ?? []);
 }
 
-export function differs({ verdict }: Range): boolean {
+export function isChangedOrMissing({ verdict }: ComparedRange): boolean {
   return verdict === 'changed' || verdict === 'missing';
 }
 
@@ -159,19 +177,19 @@ export function uncomparedReason({
         range.reason !== undefined && (result !== 'changed' || range.reason !== 'partial-block'),
     ) ?? {};
   if (reason !== undefined)
-    return l10n.t('Some events were not compared, because {0}.', reasonWords(reason));
+    return l10n.t('Some events were not compared, because {0}.', formatUncompared(reason));
   if (result === 'changed') return undefined;
   return events.same === 0 && events.expired > 0
     ? l10n.t('All events of the checkpoint have expired.')
     : l10n.t('Some input could not be read, or has lost the text that the HSMs wrote.');
 }
 
-function differenceIn({ first, last, events }: RangeRun): string {
+function describeDifference({ first, last, events }: RangeRun): string {
   const { kind, hsm } = first.boot;
   const unnamed =
     kind === 'certificates' ? l10n.t('the certificate log') : l10n.t('an unnamed HSM');
   const log = hsm === undefined ? unnamed : formatName(hsm);
-  const days = formatFromTo(formatDay(first.day), formatDay(last.day));
+  const days = formatFromTo(formatDayNumber(first.day), formatDayNumber(last.day));
   const numbers = formatFromTo(formatHex(first.sequences?.[0]), formatHex(last.sequences?.[1]));
   const where = numbers === '' ? days : l10n.t('{0}, sequence {1}', days, numbers);
   if (events === 1)

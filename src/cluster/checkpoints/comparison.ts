@@ -1,32 +1,32 @@
-import { groupedBy } from '../../log/maps';
+import { groupBy } from '../../log/maps';
 import type { Steps } from '../../log/slices';
-import { againstBlocks } from './againstBlocks';
-import { againstCopy } from './againstCopy';
-import { type BootPair, bootPairs, type ReferenceBoot } from './bootPairs';
-import { BlockHasher, type NewHash } from './canonicalForm';
+import { compareWithBlocks } from './againstBlocks';
+import { compareWithCopy } from './againstCopy';
+import { type BootPair, pairBoots, type ReferenceBoot } from './bootPairs';
+import { BlockHasher, type HashFactory } from './canonicalForm';
 import {
-  type Block,
-  type Boot,
+  type HashedBlock,
+  type CheckpointBoot,
   type BootName,
   isInRuns,
-  joinedRuns,
+  joinSequenceRuns,
   type SequenceRun,
   usecsPerDay,
 } from './checkpoint';
-import { DayEvents, type Rows } from './dayEvents';
-import type { FiledBoot } from './filedEvents';
+import { DayEvents, type DayRows } from './dayEvents';
+import type { BootDays } from './filedEvents';
 import {
   type ComparedDay,
-  consecutive,
+  splitAtGaps,
   type DayContext,
   type DayRange,
-  type Range,
-  rangeOf,
+  type ComparedRange,
+  toDayRange,
   rangeWithEvents,
 } from './ranges';
 
 export interface ComparisonOptions {
-  readonly newHash: NewHash;
+  readonly newHash: HashFactory;
   /** Days that end before this time are not compared. Unix µs. */
   readonly since?: number | undefined;
   /** Days that begin at or after this time are not compared. Unix µs. */
@@ -40,15 +40,15 @@ export interface ComparisonOptions {
 }
 
 /** Gives a verdict on every event of either side. Ranges are by boot, day and sequence number. */
-export function* compare(
+export function* compareBoots(
   references: readonly ReferenceBoot[],
-  found: readonly FiledBoot[],
+  found: readonly BootDays[],
   options: ComparisonOptions,
-): Steps<readonly Range[]> {
+): Steps<readonly ComparedRange[]> {
   const hasher = new BlockHasher(options.newHash);
-  const all: Range[] = [];
-  for (const pair of bootPairs(references, found)) {
-    for (const { ranges } of comparedDays(pair, hasher, options)) {
+  const all: ComparedRange[] = [];
+  for (const pair of pairBoots(references, found)) {
+    for (const { ranges } of compareDays(pair, hasher, options)) {
       for (const range of ranges) all.push({ ...range, boot: pair.name });
       yield;
     }
@@ -56,10 +56,10 @@ export function* compare(
   return all;
 }
 
-export interface Recorded {
-  readonly boots: readonly Boot[];
+export interface HashedBoots {
+  readonly boots: readonly CheckpointBoot[];
   /** The comparison with the previous boots. */
-  readonly ranges: readonly Range[];
+  readonly ranges: readonly ComparedRange[];
   /** How many events of the new blocks have the sequence number of a different one. */
   readonly conflicts: number;
 }
@@ -70,19 +70,19 @@ export interface Recorded {
  * one block again, and only if it is proved unchanged.
  * Events from `until` on are not added, but still compared.
  */
-export function* record(
-  previous: readonly Boot[],
-  found: readonly FiledBoot[],
+export function* hashNewEvents(
+  previous: readonly CheckpointBoot[],
+  found: readonly BootDays[],
   { until = Infinity, ...options }: Omit<ComparisonOptions, 'coveredUntil' | 'hasUnread'>,
-): Steps<Recorded> {
+): Steps<HashedBoots> {
   const hasher = new BlockHasher(options.newHash);
-  const boots: Boot[] = [];
-  const all: Range[] = [];
+  const boots: CheckpointBoot[] = [];
+  const all: ComparedRange[] = [];
   let conflicts = 0;
-  for (const pair of bootPairs(previous, found)) {
+  for (const pair of pairBoots(previous, found)) {
     const lastDay = blocksOf(pair.reference).at(-1)?.day;
-    const blocks: Block[] = [];
-    for (const { events, ranges, rest: added, known } of comparedDays(pair, hasher, options)) {
+    const blocks: HashedBlock[] = [];
+    for (const { events, ranges, rest: added, known } of compareDays(pair, hasher, options)) {
       const rest = added.filter((row) => events.time(row) < until);
       const hasContinued =
         events.day === lastDay &&
@@ -102,19 +102,19 @@ export function* record(
   return { boots, ranges: all, conflicts };
 }
 
-function blocksOf(reference: ReferenceBoot | undefined): readonly Block[] {
+function blocksOf(reference: ReferenceBoot | undefined): readonly HashedBlock[] {
   return reference !== undefined && 'blocks' in reference ? reference.blocks : [];
 }
 
 /** In each result, `rest` has the added events, and `known` the checkpoint's blocks of the day. */
-function* comparedDays(
+function* compareDays(
   { name, reference, found, isUnsure }: BootPair,
   hasher: BlockHasher,
   { expiry = -Infinity, hasUnread = false, coveredUntil, ...period }: ComparisonOptions,
-): Iterable<ComparedDay & { readonly events: DayEvents; readonly known: readonly Block[] }> {
+): Iterable<ComparedDay & { readonly events: DayEvents; readonly known: readonly HashedBlock[] }> {
   const context: DayContext = { hasher, expiry, absent: judgeAbsence(hasUnread, isUnsure) };
   const copies = reference !== undefined && 'days' in reference ? [reference] : [];
-  const blocks = groupedBy(blocksOf(reference), ({ day }) => day);
+  const blocks = groupBy(blocksOf(reference), ({ day }) => day);
   const days = new Set([...blocks.keys(), ...[...copies, ...found].flatMap(daysOf)]);
   const old = blocksOf(reference).filter(({ from }) => from < expiry && name.rebootCounter);
   const end = blocksOf(reference).reduce((most, { to }) => Math.max(most, to), 0);
@@ -125,7 +125,7 @@ function* comparedDays(
     const why = whySkipped(day, period);
     if (why !== undefined) {
       const extents = copy.rows.length > 0 ? [copy.extent(copy.rows)] : known;
-      const ranges = extents.map((extent) => rangeOf(extent, 'not-compared', why));
+      const ranges = extents.map((extent) => toDayRange(extent, 'not-compared', why));
       yield { events: new DayEvents(name.kind, day, []), known, ranges, rest: [] };
       continue;
     }
@@ -133,12 +133,12 @@ function* comparedDays(
     const isAhead = known.every((block) => isDatedAhead(block, old));
     const compared =
       copy.rows.length > 0
-        ? againstCopy(copy, events, name.kind === 'numbered', context)
-        : againstBlocks(known, events, isAhead ? { ...context, expiry: Infinity } : context);
+        ? compareWithCopy(copy, events, name.kind === 'numbered', context)
+        : compareWithBlocks(known, events, isAhead ? { ...context, expiry: Infinity } : context);
     // Without a reboot counter, sequence numbers repeat after every restart.
     if (compared.rest.length > 0 && name.kind === 'numbered' && name.rebootCounter !== undefined)
-      numbers ??= numbersOf(reference);
-    const { ranges, rest } = beyondReference(
+      numbers ??= listSequenceRuns(reference);
+    const { ranges, rest } = judgeExtraEvents(
       events,
       compared.rest,
       numbers ?? [],
@@ -165,17 +165,17 @@ function whySkipped(day: number, { since = -Infinity, until = Infinity }: Compar
 }
 
 /** Whether a block is dated after expired ones with higher sequence numbers. It expires with them. */
-function isDatedAhead(block: Block, expired: readonly Block[]): boolean {
-  const lastOf = ({ runs }: Block): number => runs.at(-1)?.[1] ?? NaN;
+function isDatedAhead(block: HashedBlock, expired: readonly HashedBlock[]): boolean {
+  const lastOf = ({ runs }: HashedBlock): number => runs.at(-1)?.[1] ?? NaN;
   return expired.some((one) => one.day < block.day - 1 && lastOf(one) > lastOf(block));
 }
 
-function daysOf({ days }: FiledBoot): readonly number[] {
+function daysOf({ days }: BootDays): readonly number[] {
   return [...days.keys()];
 }
 
 /** The sequence numbers of a reference boot; none if they repeat, because then they identify no event. */
-function numbersOf(reference: ReferenceBoot | undefined): readonly SequenceRun[] {
+function listSequenceRuns(reference: ReferenceBoot | undefined): readonly SequenceRun[] {
   if (reference === undefined) return [];
   const extentOf = (events: DayEvents) => events.extent(events.rows);
   const extents =
@@ -183,7 +183,9 @@ function numbersOf(reference: ReferenceBoot | undefined): readonly SequenceRun[]
       ? reference.blocks
       : daysOf(reference).map((day) => extentOf(new DayEvents(reference.kind, day, [reference])));
   const runs = extents.flatMap((one) => one.runs).sort(([one], [other]) => one - other);
-  return runs.some(([first], at) => first <= (runs[at - 1]?.[1] ?? -1)) ? [] : joinedRuns(runs);
+  return runs.some(([first], at) => first <= (runs[at - 1]?.[1] ?? -1))
+    ? []
+    : joinSequenceRuns(runs);
 }
 
 /**
@@ -191,9 +193,9 @@ function numbersOf(reference: ReferenceBoot | undefined): readonly SequenceRun[]
  * changed, and any other is added.
  * @param showsEvents whether to give the text of those that are not simply newer
  */
-function beyondReference(
+function judgeExtraEvents(
   events: DayEvents,
-  rows: Rows,
+  rows: DayRows,
   numbers: readonly SequenceRun[],
   showsEvents: boolean,
   coveredUntil: number,
@@ -203,14 +205,14 @@ function beyondReference(
     events.key(row) <= last && isInRuns(numbers, events.key(row));
   const moved = last < 0 ? [] : rows.filter(isKnown);
   const rest = moved.length === 0 ? rows : rows.filter((row) => !isKnown(row));
-  const range = (run: Rows, verdict: 'changed' | 'added'): DayRange =>
+  const range = (run: DayRows, verdict: 'changed' | 'added'): DayRange =>
     showsEvents && events.key(run[0] ?? 0) <= last
       ? rangeWithEvents(events, run, verdict, 'found')
-      : rangeOf(events.extent(run), verdict);
+      : toDayRange(events.extent(run), verdict);
   return {
     ranges: [
-      ...consecutive(events, moved).map((run) => range(run, 'changed')),
-      ...consecutive(events, rest).map((run) => {
+      ...splitAtGaps(events, moved).map((run) => range(run, 'changed')),
+      ...splitAtGaps(events, rest).map((run) => {
         const earlier = run.filter((row) => events.time(row) < coveredUntil).length;
         return { ...range(run, 'added'), ...(earlier > 0 && { earlier }) };
       }),

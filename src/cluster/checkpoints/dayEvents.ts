@@ -1,36 +1,36 @@
 import { partitionPoint } from '../../log/ordering/binarySearch';
-import { type BlockHasher, byBytes, canonicalText, inputLength } from './canonicalForm';
-import type { Block, BootName, Extent } from './checkpoint';
-import type { Chunk, FiledBoot, StoredText } from './filedEvents';
+import { type BlockHasher, byBytes, canonicalText, hasherInputBytes } from './canonicalForm';
+import type { HashedBlock, BootName, DayExtent } from './checkpoint';
+import type { DayChunk, BootDays, StoredText } from './filedEvents';
 
 /** Rows of a `DayEvents`, in its order. */
-export type Rows = readonly number[];
+export type DayRows = readonly number[];
 
 /** The events of one boot and day in canonical order: by key, then by text, and duplicates once. */
 export class DayEvents {
-  readonly rows: Rows;
+  readonly rows: DayRows;
   /** The number of events that share their key with an earlier, different one. */
   conflicts = 0;
   private readonly numbers: Float64Array;
-  private readonly places: Uint32Array;
-  private readonly chunks: readonly Chunk[];
+  private readonly offsets: Uint32Array;
+  private readonly chunks: readonly DayChunk[];
   private readonly chunkOfRow: Uint32Array;
 
   /** @param parts the boots whose events of that day are combined */
   constructor(
     private readonly kind: BootName['kind'],
     readonly day: number,
-    parts: readonly FiledBoot[],
+    parts: readonly BootDays[],
   ) {
     this.chunks = parts.flatMap(({ days }) => days.get(day) ?? []);
     const length = this.chunks.reduce((sum, { numbers }) => sum + numbers.length / 2, 0);
     this.numbers = new Float64Array(2 * length);
-    this.places = new Uint32Array(2 * length);
+    this.offsets = new Uint32Array(2 * length);
     this.chunkOfRow = new Uint32Array(length);
     let row = 0;
-    for (const [index, { numbers, places }] of this.chunks.entries()) {
+    for (const [index, { numbers, offsets }] of this.chunks.entries()) {
       this.numbers.set(numbers, 2 * row);
-      this.places.set(places, 2 * row);
+      this.offsets.set(offsets, 2 * row);
       this.chunkOfRow.fill(index, row, (row += numbers.length / 2));
     }
     const rows: number[] = [];
@@ -41,7 +41,7 @@ export class DayEvents {
     }
     this.rows = isOrdered
       ? rows
-      : this.distinct(rows.sort((one, other) => this.key(one) - this.key(other)));
+      : this.dropDuplicates(rows.sort((one, other) => this.key(one) - this.key(other)));
   }
 
   /** The sequence number, or else the time. */
@@ -60,7 +60,7 @@ export class DayEvents {
   }
 
   /** The rows whose keys are from `first` to `last`. */
-  between(first: number, last: number): Rows {
+  between(first: number, last: number): DayRows {
     const { rows } = this;
     return rows.slice(
       partitionPoint(rows.length, (at) => this.key(rows[at] ?? 0) < first),
@@ -68,7 +68,7 @@ export class DayEvents {
     );
   }
 
-  extent(rows: Rows): Extent {
+  extent(rows: DayRows): DayExtent {
     const runs: [number, number][] = [];
     let run: [number, number] | undefined;
     let from = Infinity;
@@ -84,11 +84,11 @@ export class DayEvents {
     return { day: this.day, runs, from, to, events: rows.length };
   }
 
-  block(rows: Rows, hasher: BlockHasher): Block {
+  block(rows: DayRows, hasher: BlockHasher): HashedBlock {
     return { ...this.extent(rows), sha256: this.hash(rows, hasher) };
   }
 
-  hash(rows: Rows, hasher: BlockHasher): string {
+  hash(rows: DayRows, hasher: BlockHasher): string {
     for (let at = 0; at < rows.length;) {
       const first = rows[at] ?? 0;
       const start = this.start(first);
@@ -110,9 +110,9 @@ export class DayEvents {
   }
 
   /** The end of the run of rows from `from` whose text fits in one read of the hasher's input. */
-  private endOfRead(rows: Rows, from: number): number {
+  private endOfRead(rows: DayRows, from: number): number {
     const first = rows[from] ?? 0;
-    const limit = this.start(first) + inputLength;
+    const limit = this.start(first) + hasherInputBytes;
     let at = from;
     for (let before = -1; at < rows.length; at++) {
       const row = rows[at] ?? 0;
@@ -123,7 +123,7 @@ export class DayEvents {
     return at;
   }
 
-  private distinct(sorted: Rows): Rows {
+  private dropDuplicates(sorted: DayRows): DayRows {
     const rows: number[] = [];
     for (let at = 0, end = 0; at < sorted.length; at = end) {
       const first = sorted[at] ?? 0;
@@ -151,16 +151,16 @@ export class DayEvents {
   }
 
   private start(row: number): number {
-    return this.places[2 * row] ?? 0;
+    return this.offsets[2 * row] ?? 0;
   }
 
   private end(row: number): number {
-    return this.places[2 * row + 1] ?? 0;
+    return this.offsets[2 * row + 1] ?? 0;
   }
 }
 
 /** The time of the earliest event in Unix µs; Infinity if there is none. */
-export function firstTime(boots: readonly FiledBoot[]): number {
+export function findEarliestTime(boots: readonly BootDays[]): number {
   return boots.reduce((least, boot) => {
     const day = [...boot.days.keys()].reduce((one, other) => Math.min(one, other), Infinity);
     const events = new DayEvents(boot.kind, day, [boot]);

@@ -1,11 +1,11 @@
 import { getOrAdd } from '../../log/maps';
-import { clusterIn } from '../../log/containers/streamNames';
+import { findClusterId } from '../../log/containers/streamNames';
 import type { LogBytes } from '../../log/scan/logBytes';
 import { Has } from '../../log/scan/shape';
 import type { EventTable } from '../../log/table/eventTable';
 import { formatHex } from '../../log/text/exactNumber';
 import type { LogText } from '../../log/text/logText';
-import { bootKey, bootKinds, type BootName, usecsPerDay } from './checkpoint';
+import { bootNameKey, bootKinds, type BootName, usecsPerDay } from './checkpoint';
 
 /** The text that a table's offsets refer to. It is read when events are hashed. */
 export interface StoredText {
@@ -14,26 +14,26 @@ export interface StoredText {
 }
 
 /** Events of one boot and day in one text: 24 bytes each. */
-export interface Chunk {
+export interface DayChunk {
   readonly text: StoredText;
   /** For each event, its key and its time. The key is the sequence number, or else the time. */
   readonly numbers: Float64Array;
   /** For each event, its start and its end. */
-  readonly places: Uint32Array;
+  readonly offsets: Uint32Array;
 }
 
-export interface FiledBoot extends BootName {
+export interface BootDays extends BootName {
   /** By UTC days since 1970. */
-  readonly days: Map<number, Chunk[]>;
+  readonly days: Map<number, DayChunk[]>;
 }
 
 const [numbered, unnumbered, certificates] = [0, 1, 2] as const;
 
 /** Groups events by HSM, boot and day, in whatever order they come. It keeps no table. */
-export class FiledEvents {
-  private readonly byKey = new Map<string, FiledBoot>();
+export class EventsByBoot {
+  private readonly byKey = new Map<string, BootDays>();
 
-  get boots(): readonly FiledBoot[] {
+  get boots(): readonly BootDays[] {
     return [...this.byKey.values()];
   }
 
@@ -42,12 +42,15 @@ export class FiledEvents {
    * @returns the number of events that are left out because they have no time
    */
   add(table: EventTable, text: StoredText, otherwise: string | undefined): number {
-    const rowsByDay = new Map<Chunk[], { readonly rows: number[]; readonly isNumbered: boolean }>();
+    const rowsByDay = new Map<
+      DayChunk[],
+      { readonly rows: number[]; readonly isNumbered: boolean }
+    >();
     let row = 0;
     let untimed = 0;
-    let last: { boot: FiledBoot; day: number; rows: number[] } | undefined;
+    let last: { boot: BootDays; day: number; rows: number[] } | undefined;
     for (const { piece, rows } of table.parts()) {
-      const boots: (FiledBoot | undefined)[] = [];
+      const boots: (BootDays | undefined)[] = [];
       const kinds: (0 | 1 | 2 | undefined)[] = [];
       for (let at = 0; at < rows; at++, row++) {
         const time = piece.times[at] ?? NaN;
@@ -71,14 +74,14 @@ export class FiledEvents {
       }
     }
     for (const [chunks, { rows, isNumbered }] of rowsByDay)
-      chunks.push(chunkOf(table, rows, isNumbered, text));
+      chunks.push(buildChunk(table, rows, isNumbered, text));
     return untimed;
   }
 
-  private boot(name: BootName): FiledBoot {
-    return getOrAdd(this.byKey, bootKey(name), () => ({
+  private boot(name: BootName): BootDays {
+    return getOrAdd(this.byKey, bootNameKey(name), () => ({
       ...name,
-      days: new Map<number, Chunk[]>(),
+      days: new Map<number, DayChunk[]>(),
     }));
   }
 }
@@ -100,25 +103,25 @@ function nameOf(
   if (kind === 'certificates') return { kind, hsm: undefined, rebootCounter: undefined };
   const stream = table.stream(row) ?? otherwise;
   // A file that is named after its cluster does not say which HSM wrote it.
-  const hsm = stream === '' || clusterIn(stream) === stream ? undefined : stream;
+  const hsm = stream === '' || findClusterId(stream) === stream ? undefined : stream;
   return { kind, hsm, rebootCounter: formatHex(table.rebootCounter(row)) };
 }
 
-function chunkOf(
+function buildChunk(
   table: EventTable,
   rows: readonly number[],
   isNumbered: boolean,
   text: StoredText,
-): Chunk {
+): DayChunk {
   const numbers = new Float64Array(2 * rows.length);
-  const places = new Uint32Array(2 * rows.length);
+  const offsets = new Uint32Array(2 * rows.length);
   let at = 0;
   for (const row of rows) {
     const time = table.time(row);
     numbers[at] = isNumbered ? Number(table.exactSequence(row)) : time;
-    places[at++] = table.start(row);
+    offsets[at++] = table.start(row);
     numbers[at] = time;
-    places[at++] = table.end(row);
+    offsets[at++] = table.end(row);
   }
-  return { text, numbers, places };
+  return { text, numbers, offsets };
 }

@@ -1,12 +1,19 @@
 /** The result of a comparison: ranges of events, each with a verdict. */
 import * as l10n from '@vscode/l10n';
-import { eventWithoutSecrets } from '../../log/event/decodeEvent';
+import { maskEventSecrets } from '../../log/event/decodeEvent';
 import type { BlockHasher } from './canonicalForm';
-import type { BootName, Extent, SequenceRun } from './checkpoint';
-import type { DayEvents, Rows } from './dayEvents';
+import type { BootName, DayExtent, SequenceRun } from './checkpoint';
+import type { DayEvents, DayRows } from './dayEvents';
 
-export const verdicts = ['same', 'changed', 'missing', 'added', 'expired', 'not-compared'] as const;
-export type Verdict = (typeof verdicts)[number];
+export const rangeVerdicts = [
+  'same',
+  'changed',
+  'missing',
+  'added',
+  'expired',
+  'not-compared',
+] as const;
+export type RangeVerdict = (typeof rangeVerdicts)[number];
 
 /**
  * Why a range was not compared.
@@ -16,11 +23,11 @@ export type Verdict = (typeof verdicts)[number];
  * - `unnamed`: it may be in a log that does not name its HSM
  * - `masked`: it differs, but one side has values replaced by asterisks
  */
-export type Reason = Unasked | 'partial-block' | 'unread' | 'unnamed' | 'masked';
+export type UncomparedReason = Unasked | 'partial-block' | 'unread' | 'unnamed' | 'masked';
 type Unasked = 'before-since' | 'after-until';
 
 /** An event as each side has it, without passwords. Untrusted. */
-export interface Difference {
+export interface EventDifference {
   readonly sequence: number | undefined;
   /** Unix µs. */
   readonly time: number;
@@ -30,8 +37,8 @@ export interface Difference {
 
 /** The verdict on some events of one day. */
 export interface DayRange {
-  readonly verdict: Verdict;
-  readonly reason?: Reason;
+  readonly verdict: RangeVerdict;
+  readonly reason?: UncomparedReason;
   /** UTC days since 1970. */
   readonly day: number;
   /** The lowest and the highest sequence number. */
@@ -40,10 +47,10 @@ export interface DayRange {
   /** Of added events: how many are so old that the checkpoint should have them. */
   readonly earlier?: number;
   /** Against a copy: the first `maxDifferences` events of a range that differs. */
-  readonly differences?: readonly Difference[];
+  readonly differences?: readonly EventDifference[];
 }
 
-export interface Range extends DayRange {
+export interface ComparedRange extends DayRange {
   readonly boot: BootName;
 }
 
@@ -61,13 +68,13 @@ export interface DayContext {
 export interface ComparedDay {
   readonly ranges: readonly DayRange[];
   /** The events that the reference does not hold. */
-  readonly rest: Rows;
+  readonly rest: DayRows;
 }
 
-export function rangeOf(
-  { day, runs, events }: Pick<Extent, 'day' | 'runs' | 'events'>,
-  verdict: Verdict,
-  reason?: Reason,
+export function toDayRange(
+  { day, runs, events }: Pick<DayExtent, 'day' | 'runs' | 'events'>,
+  verdict: RangeVerdict,
+  reason?: UncomparedReason,
 ): DayRange {
   const first = runs[0];
   const last = runs.at(-1);
@@ -76,7 +83,7 @@ export function rangeOf(
 }
 
 /** Splits rows where their sequence numbers are not consecutive. */
-export function consecutive(events: DayEvents, rows: Rows): readonly Rows[] {
+export function splitAtGaps(events: DayEvents, rows: DayRows): readonly DayRows[] {
   const { runs } = events.extent(rows);
   if (runs.length > 0) {
     let at = 0;
@@ -92,34 +99,34 @@ export function consecutive(events: DayEvents, rows: Rows): readonly Rows[] {
 /** A range with the text of its first events, which only one side has. */
 export function rangeWithEvents(
   events: DayEvents,
-  rows: Rows,
-  verdict: Verdict,
+  rows: DayRows,
+  verdict: RangeVerdict,
   side: 'reference' | 'found',
 ): DayRange {
-  const range = rangeOf(events.extent(rows), verdict);
+  const range = toDayRange(events.extent(rows), verdict);
   const differences = rows.slice(0, maxDifferences).map((row) => ({
     sequence: range.sequences && events.key(row),
     time: events.time(row),
     reference: undefined,
     found: undefined,
-    [side]: eventWithoutSecrets(events.text(row)),
+    [side]: maskEventSecrets(events.text(row)),
   }));
   return { ...range, differences };
 }
 
 /** Consecutive ranges that are printed as one line. */
 export interface RangeRun {
-  readonly first: Range;
-  last: Range;
+  readonly first: ComparedRange;
+  last: ComparedRange;
   events: number;
   /** The first few. */
-  readonly differences: Difference[];
+  readonly differences: EventDifference[];
 }
 
-const maxShown = 5;
+const maxPrinted = 5;
 
 /** Joins consecutive days with the same verdict, except changed ones. */
-export function rangeRuns(ranges: readonly Range[]): readonly RangeRun[] {
+export function joinComparedRanges(ranges: readonly ComparedRange[]): readonly RangeRun[] {
   const runs: RangeRun[] = [];
   for (const range of ranges) {
     let run = runs.at(-1);
@@ -127,19 +134,24 @@ export function rangeRuns(ranges: readonly Range[]): readonly RangeRun[] {
       runs.push((run = { first: range, last: range, events: 0, differences: [] }));
     run.last = range;
     run.events += range.events;
-    run.differences.push(...(range.differences ?? []).slice(0, maxShown - run.differences.length));
+    run.differences.push(
+      ...(range.differences ?? []).slice(0, maxPrinted - run.differences.length),
+    );
   }
   return runs;
 }
 
-function continues(before: Range, { boot, verdict, reason, sequences }: Range): boolean {
+function continues(
+  before: ComparedRange,
+  { boot, verdict, reason, sequences }: ComparedRange,
+): boolean {
   if (before.boot !== boot || before.verdict !== verdict || before.reason !== reason) return false;
   if (verdict === 'changed') return false;
   if (sequences === undefined || before.sequences === undefined) return true;
   return sequences[0] === before.sequences[1] + 1;
 }
 
-export function verdictWord(verdict: Verdict): string {
+export function formatRangeVerdict(verdict: RangeVerdict): string {
   return {
     same: l10n.t('same'),
     changed: l10n.t('changed'),
@@ -150,7 +162,7 @@ export function verdictWord(verdict: Verdict): string {
   }[verdict];
 }
 
-export function reasonWords(reason: Reason): string {
+export function formatUncompared(reason: UncomparedReason): string {
   return {
     'before-since': l10n.t('before the chosen period'),
     'after-until': l10n.t('after the chosen period'),

@@ -20,7 +20,7 @@ export interface Retention {
  * @param present undefined if it is unknown
  * @param oldest the time of the oldest event that was read, Unix ms
  */
-export function expiryOf(
+export function computeExpiry(
   saved: Expiry | undefined,
   present: Retention | undefined,
   oldest: number,
@@ -33,7 +33,7 @@ export function expiryOf(
 }
 
 /** Says that the period has become shorter, unless it is still a year and no event is lost by it. */
-export function shortening(
+export function describeShortening(
   { expiry: saved, boots }: Checkpoint,
   present: Retention | undefined,
 ): string | undefined {

@@ -2,15 +2,20 @@ import * as l10n from '@vscode/l10n';
 import { tallyOf } from '../../log/table/pieceTally';
 import { OutcomeCode } from '../../log/event/outcome';
 import type { ClusterRecord } from '../record/clusterRecord';
-import type { KeyLife } from '../record/tables/keys';
-import { hsmsHolding, type Change } from '../record/tables/presence';
-import { logOf, placeOf, rowOf, type Place } from '../record/recordLog';
-import { hsmOf } from '../record/replay/startEvents';
+import type { KeyEntry } from '../record/tables/keys';
+import { findHoldingHsms, type Change } from '../record/tables/presence';
+import { logOf, toEventRef, rowOf, type EventRef } from '../record/recordLog';
+import { hsmOfRow } from '../record/replay/startEvents';
 import type { EventTable } from '../../log/table/eventTable';
 import { formatDuration } from '../../log/time/moments';
 import type { ClientMentions, Mention } from '../../log/client/links/clientMentions';
-import { clockOffset, loginToleranceMs, nearest, type ClockOffset } from './clockOffset';
-import { hsmAt, type ListedHsm } from '../../log/client/links/hsmAddress';
+import {
+  estimateClockOffset,
+  loginToleranceMs,
+  findNearestTime,
+  type ClockOffset,
+} from './clockOffset';
+import { findHsmByAddress, type ListedHsm } from '../../log/client/links/hsmAddress';
 
 /** What the cluster knows about something in a client log. Its texts come from logs: escape them. */
 export interface AuditLink {
@@ -24,7 +29,7 @@ export interface AuditLink {
 
 /** Links client logs to the audit log of their cluster. */
 export class AuditLinks {
-  private readonly refused: readonly { readonly time: number; readonly event: Place }[];
+  private readonly refused: readonly { readonly time: number; readonly event: EventRef }[];
   private readonly refusedTimes: readonly number[];
   private readonly offsets = new WeakMap<ClientMentions, ClockOffset | undefined>();
 
@@ -35,9 +40,9 @@ export class AuditLinks {
   ) {
     this.refused = record.logs
       .flatMap(({ table }, log) =>
-        refusedRows(table).map((row) => ({
+        findRefusedLoginRows(table).map((row) => ({
           time: table.time(row) / 1000,
-          event: placeOf(log, row),
+          event: toEventRef(log, row),
         })),
       )
       .sort((one, other) => one.time - other.time);
@@ -45,40 +50,46 @@ export class AuditLinks {
   }
 
   /** The links of one client log. Its times are corrected if its clock is off. */
-  of(mentions: ClientMentions): readonly AuditLink[] {
+  findLinks(mentions: ClientMentions): readonly AuditLink[] {
     const offset = this.offsetOf(mentions);
-    const links = this.atOffset(mentions, offset?.ms ?? 0);
+    const links = this.findLinksAtOffset(mentions, offset?.ms ?? 0);
     if (offset === undefined) return links;
     const line = mentions.failedLogins[0]?.line ?? 1;
-    return [{ kind: 'clock', subject: undefined, sentence: clockSentence(offset), line }, ...links];
+    return [
+      { kind: 'clock', subject: undefined, sentence: describeClockOffset(offset), line },
+      ...links,
+    ];
   }
 
   /** The client's clock offset, if its failed logins reveal one. */
   offsetOf(mentions: ClientMentions): ClockOffset | undefined {
     if (!this.offsets.has(mentions)) {
       const failed = mentions.failedLogins.map(({ time }) => time);
-      this.offsets.set(mentions, clockOffset(failed, this.refusedTimes));
+      this.offsets.set(mentions, estimateClockOffset(failed, this.refusedTimes));
     }
     return this.offsets.get(mentions);
   }
 
   /** @param aheadMs how far the client's clock is ahead, in ms */
-  atOffset({ addresses, keys, failedLogins }: ClientMentions, ahead: number): readonly AuditLink[] {
-    const lives =
+  findLinksAtOffset(
+    { addresses, keys, failedLogins }: ClientMentions,
+    aheadMs: number,
+  ): readonly AuditLink[] {
+    const entries =
       keys.size === 0 ? [] : this.record.keys.filter(({ handle }) => keys.has(String(handle)));
     return [
       ...[...addresses].flatMap(([address, { line }]) => this.hsmLink(address, line) ?? []),
       ...[...keys].map(([subject, { line, time = Infinity }]): AuditLink => {
-        const sentence = this.keySentence(subject, lives, (time - ahead) * 1000);
+        const sentence = this.keySentence(subject, entries, (time - aheadMs) * 1000);
         return { kind: 'key', subject, sentence, line };
       }),
-      ...this.loginLinks(failedLogins, ahead),
+      ...this.loginLinks(failedLogins, aheadMs),
     ];
   }
 
   private hsmLink(address: string, line: number): AuditLink | undefined {
     if (this.hsms === undefined) return undefined;
-    const subject = hsmAt(address, this.hsms)?.id;
+    const subject = findHsmByAddress(address, this.hsms)?.id;
     const sentence =
       subject === undefined
         ? l10n.t(
@@ -90,43 +101,44 @@ export class AuditLinks {
   }
 
   /** Handles are reused, so this describes the last key that had the handle by that time. */
-  private keySentence(handle: string, lives: readonly KeyLife[], usecs: number): string {
-    const life = lives.findLast(
-      (one) => String(one.handle) === handle && (one.made?.time ?? -Infinity) <= usecs,
+  private keySentence(handle: string, entries: readonly KeyEntry[], usecs: number): string {
+    const key = entries.findLast(
+      (one) => String(one.handle) === handle && (one.created?.time ?? -Infinity) <= usecs,
     );
-    if (life === undefined)
+    if (key === undefined)
       return l10n.t('The audit log shows no key {0} up to this failure.', handle);
-    const { made, ended, wentUnseen } = life;
+    const { created, ended, endedUnlogged } = key;
     const start =
-      made === undefined
+      created === undefined
         ? l10n.t('The audit log does not show the creation of key {0}.', handle)
-        : l10n.t('Key {0} was created {1}.', handle, this.formatChange(made));
-    const hsms = hsmsHolding(life, this.record.hsms, usecs)?.map(({ name }) => name) ?? [];
+        : l10n.t('Key {0} was created {1}.', handle, this.formatChange(created));
+    const hsms = findHoldingHsms(key, this.record.hsms, usecs)?.map(({ name }) => name) ?? [];
     if (hsms.length > 0)
       return `${start} ${l10n.t('Before this failure it was last seen on {0}.', hsms.join(', '))}`;
     if (ended === undefined || ended.time > usecs) return start;
-    return wentUnseen
-      ? `${start} ${l10n.t('It seems to be a session key, whose session ended at {0}.', utc(ended.time / 1000))}`
+    return endedUnlogged
+      ? `${start} ${l10n.t('It seems to be a session key, whose session ended at {0}.', formatUtcSeconds(ended.time / 1000))}`
       : `${start} ${l10n.t('It was deleted {0}.', this.formatChange(ended))}`;
   }
 
   private formatChange({ time, event }: Change): string {
-    const { name, sure } = this.record.actor(event);
-    if (name === undefined) return l10n.t('at {0}', utc(time / 1000));
+    const { name, sure } = this.record.senderOf(event);
+    if (name === undefined) return l10n.t('at {0}', formatUtcSeconds(time / 1000));
     return sure === 'recorded'
-      ? l10n.t('at {0} by {1}', utc(time / 1000), name)
-      : l10n.t('at {0} by {1} (inferred)', utc(time / 1000), name);
+      ? l10n.t('at {0} by {1}', formatUtcSeconds(time / 1000), name)
+      : l10n.t('at {0} by {1} (inferred)', formatUtcSeconds(time / 1000), name);
   }
 
   /** One link for each user that was refused, and one for the logins without an event. */
-  private loginLinks(logins: readonly Mention[], ahead: number): readonly AuditLink[] {
+  private loginLinks(logins: readonly Mention[], aheadMs: number): readonly AuditLink[] {
     const byUser = new Map<
       string | undefined,
-      { count: number; line: number; event: Place | undefined }
+      { count: number; line: number; event: EventRef | undefined }
     >();
     for (const { time = NaN, line } of logins) {
       const event =
-        this.refused[nearest(this.refusedTimes, time - ahead, loginToleranceMs) ?? -1]?.event;
+        this.refused[findNearestTime(this.refusedTimes, time - aheadMs, loginToleranceMs) ?? -1]
+          ?.event;
       const user =
         event === undefined ? undefined : (this.record.tableOf(event).user(rowOf(event)) ?? '');
       const known = byUser.get(user);
@@ -141,7 +153,7 @@ export class AuditLinks {
     }));
   }
 
-  private loginSentence(count: number, event: Place | undefined): string {
+  private loginSentence(count: number, event: EventRef | undefined): string {
     const log = event === undefined ? undefined : this.record.logs[logOf(event)];
     if (event === undefined || log === undefined) {
       return l10n.t(
@@ -152,8 +164,8 @@ export class AuditLinks {
     const row = rowOf(event);
     const facts = [
       log.table.user(row) ?? '?',
-      utc(log.table.time(row) / 1000),
-      hsmOf(log, row),
+      formatUtcSeconds(log.table.time(row) / 1000),
+      hsmOfRow(log, row),
       log.table.facts(row)?.responseText ?? '?',
     ];
     return count === 1
@@ -167,7 +179,7 @@ export class AuditLinks {
 }
 
 /** The logins that an HSM refused. */
-export function refusedRows(table: EventTable): readonly number[] {
+export function findRefusedLoginRows(table: EventTable): readonly number[] {
   const rows: number[] = [];
   let first = 0;
   for (const { piece, rows: count } of table.parts()) {
@@ -183,7 +195,7 @@ export function refusedRows(table: EventTable): readonly number[] {
   return rows.sort((one, other) => one - other);
 }
 
-export function clockSentence({ ms, logins }: ClockOffset): string {
+export function describeClockOffset({ ms, logins }: ClockOffset): string {
   const amount = formatDuration(BigInt(Math.round(Math.abs(ms) / 1000)) * 1_000_000n);
   return l10n.t(
     ms > 0
@@ -194,7 +206,7 @@ export function clockSentence({ ms, logins }: ClockOffset): string {
   );
 }
 
-function utc(ms: number): string {
+function formatUtcSeconds(ms: number): string {
   // A damaged log may have a time that is out of range.
   const date = new Date(ms);
   return Number.isNaN(date.getTime()) ? '?' : date.toISOString().replace(/\.\d+/, '');

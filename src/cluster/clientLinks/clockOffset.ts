@@ -12,9 +12,9 @@ export const loginToleranceMs = 2000;
 /** That delay varies by at most this many ms. */
 const jitterMs = 300;
 /** A clock set to local time as if it were UTC is off by up to 14 hours. */
-const largestMs = 15 * 3_600_000;
+const maxOffsetMs = 15 * 3_600_000;
 /** The number of logins compared at each end of the log. */
-const compared = 32;
+const loginsPerEnd = 32;
 
 /**
  * Finds the one shift that aligns every failed client login with a login that an HSM refused.
@@ -22,12 +22,12 @@ const compared = 32;
  * @param refused the audit log's times, Unix ms, ascending
  * @returns undefined if the clocks agree, or if the logins are too few or too regular to decide
  */
-export function clockOffset(
+export function estimateClockOffset(
   failed: readonly number[],
   refused: readonly number[],
 ): ClockOffset | undefined {
-  const isRefused = (time: number, within: number): boolean =>
-    nearest(refused, time, within) !== undefined;
+  const isRefused = (time: number, toleranceMs: number): boolean =>
+    findNearestTime(refused, time, toleranceMs) !== undefined;
   // A burst fits wherever one of its logins does, so it counts once.
   let last = -Infinity;
   const apart = failed.filter((time) => {
@@ -35,7 +35,7 @@ export function clockOffset(
     last = time;
     return true;
   });
-  const logins = apart.filter((_, at) => at < compared || at >= apart.length - compared);
+  const logins = apart.filter((_, at) => at < loginsPerEnd || at >= apart.length - loginsPerEnd);
   const pauses = apart.slice(1).map((time, at) => time - (apart[at] ?? NaN));
   // Evenly spaced retries fit any other run of the same application, and so do fewer than three logins.
   if (pauses.every((pause) => Math.abs(pause - (pauses[0] ?? NaN)) <= jitterMs)) return undefined;
@@ -51,7 +51,7 @@ export function clockOffset(
     .map((time) => (logins[0] ?? NaN) - time)
     .filter(
       (shift) =>
-        Math.abs(shift) <= largestMs && logins.every((time) => isRefused(time - shift, jitterMs)),
+        Math.abs(shift) <= maxOffsetMs && logins.every((time) => isRefused(time - shift, jitterMs)),
     );
   const [ms] = shifts;
   if (ms === undefined || Math.abs(ms) <= loginToleranceMs) return undefined;
@@ -61,13 +61,13 @@ export function clockOffset(
 }
 
 /** The index of the nearest time in a sorted list, if it is within the tolerance. */
-export function nearest(
+export function findNearestTime(
   times: readonly number[],
   time: number,
-  within: number,
+  toleranceMs: number,
 ): number | undefined {
   const before = lastNotAbove(times.length, (at) => times[at] ?? NaN, time);
   const distance = (at: number): number => Math.abs((times[at] ?? Infinity) - time);
   const at = distance(before) <= distance(before + 1) ? before : before + 1;
-  return distance(at) <= within ? at : undefined;
+  return distance(at) <= toleranceMs ? at : undefined;
 }

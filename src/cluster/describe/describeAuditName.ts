@@ -4,14 +4,14 @@ import { commandTypes } from '../../log/reference/commandTypes';
 import { factSentences, type Description } from '../../log/reference/description';
 import { fieldFacts } from '../../log/reference/fields';
 import { logTypes } from '../../log/reference/logTypes';
-import type { NamedUser, Opcode } from '../../log/reference/opcode';
+import type { UserNameMeaning, Opcode } from '../../log/reference/opcode';
 import { formatHex } from '../../log/text/exactNumber';
-import { labelOf } from '../../log/text/labels';
+import { findFieldLabel } from '../../log/text/labels';
 
 /** A command type, a log type or a label, alone or as its line prints it: `Log type : USER_AUTH_LOG (7)`. */
 export function describeAuditName(text: string): Description | undefined {
   const [, printed, value = ''] = /^(?:([^:]+):\s*)?(.+?)(?:\s*\(\w+\))?$/.exec(text) ?? [];
-  const [label, word] = [labelOf((printed ?? value).trim()), value.toUpperCase()];
+  const [label, word] = [findFieldLabel((printed ?? value).trim()), value.toUpperCase()];
   if (printed !== undefined && (label === undefined || value.includes(' '))) return undefined;
   const type =
     commandTypes.find(({ name, code }) => name === word || formatHex(code) === text) ??
@@ -23,7 +23,7 @@ export function describeAuditName(text: string): Description | undefined {
   return fact && { title: fact.name, facts: [], ...factSentences(fact) };
 }
 
-const namedUsers: Readonly<Record<NamedUser, string>> = {
+const namedUsers: Readonly<Record<UserNameMeaning, string>> = {
   actor: 'the sender',
   target: 'the target, not the sender',
   unstated: 'either the sender or the target',

@@ -18,15 +18,15 @@ import { formatHex } from '../../log/text/exactNumber';
 import { parseDecimal } from '../../log/text/values';
 import type { Locale } from '../../log/time/moments';
 import { momentPhrase } from './describeTime';
-import type { EventContext } from './eventContext';
-import { handleHistory } from './handleHistory';
+import type { HoverContext } from './eventContext';
+import { describeHandleHistory } from './handleHistory';
 
 /** Explains what the value of a field means in its certificate storage event. */
 export function describeCertificateField(
   { id, label, value }: CertificateField,
   event: CertificateEvent,
   locale: Locale,
-  context?: EventContext,
+  context?: HoverContext,
 ): HoverDescription {
   const fact = certificateFieldFacts[id];
   const title = hoverTitle(l10n.t(fact.title), id === 'unknown' ? label : value);
@@ -75,7 +75,7 @@ function describeResult(name: string): Partial<HoverDescription> {
   return { title, paragraphs: advicePhrases(response), ...citeFact(response, []) };
 }
 
-function describeObject(value: string, context?: EventContext): Partial<HoverDescription> {
+function describeObject(value: string, context?: HoverContext): Partial<HoverDescription> {
   if (value === 'null')
     return {
       paragraphs: [prose('There is no handle, as when a certificate could not be stored.')],
@@ -84,6 +84,6 @@ function describeObject(value: string, context?: EventContext): Partial<HoverDes
   if (handle === undefined) return { paragraphs: [prose('This is not a valid number.')] };
   return {
     title: hoverTitle(l10n.t(certificateFieldFacts.objectHandle.title), value, formatHex(handle)),
-    paragraphs: context ? [handleHistory(handle, context)] : [],
+    paragraphs: context ? [describeHandleHistory(handle, context)] : [],
   };
 }

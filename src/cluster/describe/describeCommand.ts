@@ -10,13 +10,13 @@ import { describeOpcode } from './describeName';
 import { responseOf } from './describeResponse';
 import { printedSender } from './describeUser';
 import { isServiceOpcode, senderPhrase, unknownSenderPhrase } from './describeWho';
-import { linkEvent, type EventContext } from './eventContext';
+import { linkEvent, type HoverContext } from './eventContext';
 
 /** An opcode in its event: who did what, or what failed. The remedy is left to the response. */
 export function describeCommand(
   field: NamedField,
   event: AuditEvent,
-  context?: EventContext,
+  context?: HoverContext,
 ): HoverDescription {
   const opcode = opcodeByName(field.name);
   const printed = printedSender(event);
@@ -24,7 +24,7 @@ export function describeCommand(
   const command = { opcode, event, sender, target: targetPhrase(opcode, event, context) };
   const outcome = outcomeOf(event);
   const success = outcome === 'success' ? successSentence(command) : undefined;
-  const original = context?.record?.copyOf(context.logNumber, context.row);
+  const original = context?.record?.originalOf(context.logNumber, context.row);
   const story = joinPhrases([
     outcome === 'failure' ? failureSentence(command) : (success ?? sentBySentence(sender)),
     sender ? undefined : context && unknownSenderPhrase(context),
@@ -51,7 +51,7 @@ interface SentCommand {
 function targetPhrase(
   opcode: Opcode | undefined,
   event: AuditEvent,
-  context?: EventContext,
+  context?: HoverContext,
 ): Phrase | undefined {
   if (opcode?.users === undefined)
     return keysPhrase(event, opcode?.publicKey !== undefined, context);

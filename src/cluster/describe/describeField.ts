@@ -28,7 +28,7 @@ import { rebootPhrase, sequencePhrase } from './describeSequence';
 import { momentPhrase, timeWarning } from './describeTime';
 import { describeUserType, userNamePhrase, userTypePhrase } from './describeUser';
 import { sessionPhrase } from './describeWho';
-import type { EventContext } from './eventContext';
+import type { HoverContext } from './eventContext';
 
 /**
  * Explains what the value of a field means in its event, and what to do about a failure.
@@ -38,7 +38,7 @@ export function describeField(
   field: AuditField | CertificateField,
   event: LogEvent,
   locale: Locale,
-  context?: EventContext,
+  context?: HoverContext,
 ): HoverDescription {
   if (event.kind === 'certificate' && !('form' in field))
     return describeCertificateField(field, event, locale, context);
@@ -51,12 +51,12 @@ export function describeField(
     title: hoverTitle(l10n.t(fact.title), field.id === 'unknown' ? field.label : field.value),
     ...citeFact(fact),
     ...own,
-    paragraphs: [repetition(field, event), ...(own.paragraphs ?? [])],
+    paragraphs: [repeatedLabelWarning(field, event), ...(own.paragraphs ?? [])],
   };
 }
 
 /** Warns about a duplicate label. Everything else uses the first occurrence. */
-function repetition(field: AuditField, event: AuditEvent): Phrase {
+function repeatedLabelWarning(field: AuditField, event: AuditEvent): Phrase {
   const alike = event.fields.filter(({ id, label }) => id === field.id && label === field.label);
   const [first, second] = alike;
   if (first === undefined || second === undefined) return [];
@@ -76,7 +76,7 @@ function describeValue(
   field: AuditField,
   event: AuditEvent,
   locale: Locale,
-  context?: EventContext,
+  context?: HoverContext,
 ): Partial<HoverDescription> {
   switch (field.form) {
     case 'time':
@@ -98,7 +98,7 @@ function describeValue(
 function describeNumber(
   field: NumberField,
   event: AuditEvent,
-  context?: EventContext,
+  context?: HoverContext,
 ): Partial<HoverDescription> {
   if (field.number === undefined) return { paragraphs: [prose('This is not a valid number.')] };
   const title = hoverTitle(l10n.t(fieldFacts[field.id].title), field.value, field.number);
@@ -121,7 +121,7 @@ function describeNumber(
 function describeNamedValue(
   field: NamedField,
   event: AuditEvent,
-  context?: EventContext,
+  context?: HoverContext,
 ): Partial<HoverDescription> {
   switch (field.id) {
     case 'opcode':

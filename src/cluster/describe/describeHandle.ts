@@ -15,8 +15,8 @@ import { formatHex } from '../../log/text/exactNumber';
 import { joinPhrases, type Phrase } from '../../log/text/phrase';
 import { capitalised } from '../../log/text/printable';
 import { describeLabel } from './describeLabel';
-import type { EventContext } from './eventContext';
-import { handleHistory } from './handleHistory';
+import type { HoverContext } from './eventContext';
+import { describeHandleHistory } from './handleHistory';
 
 /** Explains why the events of a session cannot be identified. */
 export function unknownSessionMessage(): string {
@@ -29,7 +29,7 @@ export function unknownSessionMessage(): string {
 export function describeKey(
   field: NumberField,
   event: AuditEvent,
-  context?: EventContext,
+  context?: HoverContext,
 ): HoverDescription {
   const { id, value, number = 0n } = field;
   const fact = fieldFacts[id];
@@ -42,7 +42,9 @@ export function describeKey(
   const { reference, page } = citeFact(fact);
   return {
     title: hoverTitle(name, value, formatHex(number)),
-    paragraphs: [joinPhrases([keyRole(field, event), context && handleHistory(number, context)])],
+    paragraphs: [
+      joinPhrases([keyRole(field, event), context && describeHandleHistory(number, context)]),
+    ],
     reference: [listed?.details ?? [], ...reference],
     page,
   };
@@ -65,7 +67,7 @@ function isAmbiguous(event: AuditEvent): boolean {
 export function keysPhrase(
   event: AuditEvent,
   isPair: boolean,
-  context?: EventContext,
+  context?: HoverContext,
 ): Phrase | undefined {
   const keys = handlesOf(event).map((handle) => {
     const label = describeLabel(handle, context)?.label;

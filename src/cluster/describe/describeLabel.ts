@@ -1,24 +1,24 @@
 import * as l10n from '@vscode/l10n';
-import { nameInPath } from '../../log/containers/streamNames';
+import { lastPathPart } from '../../log/containers/streamNames';
 import type { AuditField, CertificateField } from '../../log/event/auditEvent';
-import { inferredLabel, kmsKeyId, shownLabel } from '../../log/listings/keyLabel';
+import { inferredLabel, kmsKeyId, formatKeyLabel } from '../../log/listings/keyLabel';
 import { inCode, prose } from '../../log/reference/hoverDescription';
-import { exactOf, type ExactNumber } from '../../log/text/exactNumber';
+import { toExactNumber, type ExactNumber } from '../../log/text/exactNumber';
 import { joinPhrases, type Phrase } from '../../log/text/phrase';
-import type { EventContext } from './eventContext';
+import type { HoverContext } from './eventContext';
 
 /** The key handle in a field; undefined for any other field. */
-export function handleIn(field: AuditField | CertificateField): ExactNumber | undefined {
+export function keyHandleOfField(field: AuditField | CertificateField): ExactNumber | undefined {
   const isKey = field.id === 'privateKey' || field.id === 'publicKey' || field.id === 'key';
-  return isKey && 'number' in field && field.number ? exactOf(field.number) : undefined;
+  return isKey && 'number' in field && field.number ? toExactNumber(field.number) : undefined;
 }
 
 /** What the listings say about a key at the time of an event; undefined if they give it no label. */
 export function describeLabel(
   handle: bigint,
-  context: EventContext | undefined,
+  context: HoverContext | undefined,
 ): { readonly label: string; readonly details: Phrase } | undefined {
-  const key = context?.names?.key(exactOf(handle), context.log.table.time(context.row));
+  const key = context?.names?.key(toExactNumber(handle), context.log.table.time(context.row));
   if (key?.label === undefined) return undefined;
   const facts = [
     [l10n.t('ARN'), kmsKeyId(key.label) && key.label],
@@ -29,9 +29,12 @@ export function describeLabel(
     ? prose(
         'The label is inferred: CloudTrail has a call of AWS KMS at the time of this key’s creation or deletion.',
       )
-    : prose('The label is inferred: {0} lists this number.', inCode(nameInPath(key.listing.file)));
+    : prose(
+        'The label is inferred: {0} lists this number.',
+        inCode(lastPathPart(key.listing.file)),
+      );
   return {
-    label: shownLabel(key.isLabelInferred ? inferredLabel(key.label) : key.label),
+    label: formatKeyLabel(key.isLabelInferred ? inferredLabel(key.label) : key.label),
     details: joinPhrases([
       origin,
       ...facts.map(([name, value]) => (value ? prose('{0}: {1}.', name, inCode(value, 128)) : [])),

@@ -21,7 +21,7 @@ import {
   classifyUnknownOpcode,
   opcodeByCode,
   opcodeByName,
-  relativeOf,
+  opcodeByStem,
 } from '../../log/reference/opcodes';
 import type { NamedField } from '../../log/event/auditEvent';
 import { formatHex } from '../../log/text/exactNumber';
@@ -33,7 +33,7 @@ export function describeOpcode(
   wanted: 'all' | 'note' | 'none',
 ): HoverDescription {
   const { name, code } = field;
-  const opcode = opcodeByName(name) ?? relativeOf(name);
+  const opcode = opcodeByName(name) ?? opcodeByStem(name);
   if (opcode === undefined) return describeUnknownOpcode(field);
   const isListed = opcode.name === name;
   const { reference, page } = citeFact(opcode, [

@@ -47,7 +47,7 @@ export function describeResponse(response: ResponseField): HoverDescription {
   const meaning = known ? (known.short ?? 'Failed') : 'Failed with an unknown code';
   return {
     title: hoverTitle(l10n.t(meaning), text, code),
-    paragraphs: [...contradiction(response), ...advicePhrases(known ?? unknownFailure)],
+    paragraphs: [...contradictionWarning(response), ...advicePhrases(known ?? unknownFailure)],
     ...citeFact(known ?? fieldFacts.response, [
       prose(known?.note),
       code ? prose('Client tools print this code as {0}.', inCode(formatHex(code))) : [],
@@ -56,7 +56,7 @@ export function describeResponse(response: ResponseField): HoverDescription {
 }
 
 /** A code and a verdict that contradict each other, which no known firmware prints. */
-function contradiction({ code, verdict }: ResponseField): readonly Phrase[] {
+function contradictionWarning({ code, verdict }: ResponseField): readonly Phrase[] {
   if (code === undefined || verdict === undefined || (code === 0n) === (verdict === 'return'))
     return [];
   return [

@@ -4,15 +4,15 @@ import { inCode, prose } from '../../log/reference/hoverDescription';
 import type { EventTable } from '../../log/table/eventTable';
 import { formatHex } from '../../log/text/exactNumber';
 import type { Phrase } from '../../log/text/phrase';
-import { sequenceGap } from '../subjects/relations';
-import { linkRow, type EventContext } from './eventContext';
+import { findSequenceGap } from '../subjects/relations';
+import { linkRow, type HoverContext } from './eventContext';
 
 /** Describes the events that are missing before a sequence number. */
-export function sequencePhrase(sequence: bigint, context: EventContext | undefined): Phrase {
+export function sequencePhrase(sequence: bigint, context: HoverContext | undefined): Phrase {
   if (sequence === 0n) return prose('The first event since the HSM started.');
   if (context === undefined) return [];
   const { log, row } = context;
-  const gap = sequenceGap(log, row);
+  const gap = findSequenceGap(log, row);
   if (gap === undefined) return [];
   const events = gap.missing === 1n ? l10n.t('1 event') : l10n.t('{0} events', `${gap.missing}`);
   if (gap.previous === undefined) return prose('This log lacks the {0} before it.', events);
@@ -30,7 +30,7 @@ function mayPrecede(table: EventTable, earlier: number, row: number): boolean {
 }
 
 /** Compares an event's reboot counter with that of the event before it. */
-export function rebootPhrase({ log: { table }, row, logNumber, locate }: EventContext): Phrase {
+export function rebootPhrase({ log: { table }, row, logNumber, locate }: HoverContext): Phrase {
   const isNewestFirst = table.time(0) > table.time(table.length - 1);
   const other = isNewestFirst ? row + 1 : row - 1;
   if (other < 0 || other >= table.length) return [];

@@ -10,14 +10,14 @@ import {
   prose,
   type HoverDescription,
 } from '../../log/reference/hoverDescription';
-import type { NamedUser } from '../../log/reference/opcode';
+import type { UserNameMeaning } from '../../log/reference/opcode';
 import { opcodeByName } from '../../log/reference/opcodes';
 import { termName } from '../../log/reference/terms';
 import { userTypeByCode, userTypeByName, type UserType } from '../../log/reference/userTypes';
 import type { Phrase } from '../../log/text/phrase';
 
 /** Whom the event's `User Name` means. */
-function namedUserOf(event: AuditEvent): NamedUser | undefined {
+function namedUserOf(event: AuditEvent): UserNameMeaning | undefined {
   if (fieldOf(event, 'targetUserName') !== undefined) return 'actor';
   return opcodeByName(fieldOf(event, 'opcode')?.name ?? '')?.users;
 }

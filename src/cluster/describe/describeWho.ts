@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { categoryOf } from '../../log/event/category';
-import { printedActor } from '../../log/event/who';
+import { printedSenderName } from '../../log/event/who';
 import {
   hoverTitle,
   inBold,
@@ -10,9 +10,9 @@ import {
 import type { OpcodeCategory } from '../../log/reference/opcode';
 import { opcodeByName } from '../../log/reference/opcodes';
 import type { Phrase } from '../../log/text/phrase';
-import type { Actor, WhyUnknown } from '../record/actors';
-import { placeOf } from '../record/recordLog';
-import { linkEvent, type EventContext } from './eventContext';
+import type { CommandSender, UnknownSenderReason } from '../record/actors';
+import { toEventRef } from '../record/recordLog';
+import { linkEvent, type HoverContext } from './eventContext';
 
 const serviceCategories: ReadonlySet<OpcodeCategory | undefined> = new Set([
   'clone',
@@ -29,7 +29,7 @@ export function isServiceOpcode(name: string): boolean {
   return serviceCategories.has(opcodeByName(name)?.category) || name === 'CN_CREATE_APPLIANCE_USER';
 }
 
-const whyUnknown: Readonly<Record<WhyUnknown, string>> = {
+const whyUnknown: Readonly<Record<UnknownSenderReason, string>> = {
   service: 'AWS does this itself, without a login.',
   'no-login': 'The sender is unknown: this log has no login for the session.',
   gap: 'The sender is unknown: events are missing since the last login.',
@@ -38,12 +38,12 @@ const whyUnknown: Readonly<Record<WhyUnknown, string>> = {
     'The sender is unknown: this log is incomplete, or mixes HSMs without naming them.',
 };
 
-function senderOf({ record, logNumber, row }: EventContext): Actor | undefined {
-  return record?.by(logNumber, row);
+function senderOf({ record, logNumber, row }: HoverContext): CommandSender | undefined {
+  return record?.senderAt(logNumber, row);
 }
 
 /** The sender's name, and what it is inferred from; undefined if the sender is unknown. */
-export function senderPhrase(context: EventContext): Phrase | undefined {
+export function senderPhrase(context: HoverContext): Phrase | undefined {
   const sender = senderOf(context);
   if (sender?.name === undefined) return undefined;
   if (sender.sure === 'recorded') return inBold(sender.name);
@@ -53,7 +53,7 @@ export function senderPhrase(context: EventContext): Phrase | undefined {
 }
 
 /** Why no sender is named; undefined if one is, or if the command needs none. */
-export function unknownSenderPhrase(context: EventContext): Phrase | undefined {
+export function unknownSenderPhrase(context: HoverContext): Phrase | undefined {
   const sender = senderOf(context);
   if (sender === undefined || sender.name !== undefined) return undefined;
   const name = context.log.table.opcode(context.row) ?? '';
@@ -65,21 +65,21 @@ export function unknownSenderPhrase(context: EventContext): Phrase | undefined {
 }
 
 /** Which login a session belongs to. No event records that, even if it names its user. */
-export function sessionPhrase(context: EventContext): Phrase {
+export function sessionPhrase(context: HoverContext): Phrase {
   const sender = senderOf(context);
   if (sender?.name === undefined || sender.login === undefined) return [];
-  if (sender.login === placeOf(context.logNumber, context.row))
+  if (sender.login === toEventRef(context.logNumber, context.row))
     return prose('The session in which {0} logged in.', inBold(sender.name));
   const login = linkEvent(context, l10n.t('the login'), sender.login);
   return prose('Belongs to {0} by {1} (inferred).', login, inBold(sender.name));
 }
 
 /** Explains the column of senders in a decoded view. */
-export function describeWho(context: EventContext): HoverDescription | undefined {
+export function describeSenderColumn(context: HoverContext): HoverDescription | undefined {
   const [sender, phrase] = [senderOf(context), senderPhrase(context)];
   const sentence = phrase ? prose('Sent by {0}.', phrase) : unknownSenderPhrase(context);
   if (sender === undefined || sentence === undefined) return undefined;
-  const isPrinted = printedActor(context.log.table, context.row) !== undefined;
+  const isPrinted = printedSenderName(context.log.table, context.row) !== undefined;
   const evidence =
     sender.sure !== 'recorded'
       ? 'If an event names no sender, it is taken to be the last user who logged in on the same connection.'

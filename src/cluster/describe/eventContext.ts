@@ -2,28 +2,35 @@ import * as l10n from '@vscode/l10n';
 import type { AuditLog } from '../../log/table/auditLog';
 import type { Phrase, PhrasePart } from '../../log/text/phrase';
 import type { ClusterNames } from '../names/clusterNames';
-import type { Actor } from '../record/actors';
-import { logOf, placeOf, rowOf, type Place } from '../record/recordLog';
-import { ownRecord } from '../subjects/ownRecord';
+import type { CommandSender } from '../record/actors';
+import { logOf, toEventRef, rowOf, type EventRef } from '../record/recordLog';
+import { getSingleLogRecord } from '../subjects/ownRecord';
 
 /** What a view knows around an event, and how it links to other events. */
-export interface EventContext {
+export interface HoverContext {
   readonly log: AuditLog;
   readonly row: number;
   /** The number of `log` among the logs of the view. */
   readonly logNumber: number;
   /** Undefined until the logs are replayed. */
   readonly record:
-    | { by(log: number, row: number): Actor; copyOf(log: number, row: number): Place | undefined }
+    | {
+        senderAt(log: number, row: number): CommandSender;
+        originalOf(log: number, row: number): EventRef | undefined;
+      }
     | undefined;
   readonly names: ClusterNames | undefined;
   /** A link whose text says where an event is: `on line 12`. Undefined if the view lacks the event. */
   readonly locate: (log: number, row: number) => PhrasePart | undefined;
 }
 
-export function rawLogContext(log: AuditLog, row: number, names?: ClusterNames): EventContext {
+export function createRawLogContext(
+  log: AuditLog,
+  row: number,
+  names?: ClusterNames,
+): HoverContext {
   const locate = (_log: number, other: number): PhrasePart => lineLink(log.table.line(other));
-  return { log, row, logNumber: 0, record: ownRecord(log), names, locate };
+  return { log, row, logNumber: 0, record: getSingleLogRecord(log), names, locate };
 }
 
 /** @param line zero-based */
@@ -32,12 +39,12 @@ export function lineLink(line: number): PhrasePart {
 }
 
 /** Links text to an event, and adds where it is: `the login on line 12`. */
-export function linkEvent({ locate }: EventContext, words: string, event: Place): Phrase {
+export function linkEvent({ locate }: HoverContext, text: string, event: EventRef): Phrase {
   const link = locate(logOf(event), rowOf(event));
-  return [{ ...link, text: `${words} ${link?.text ?? l10n.t('outside this view')}` }];
+  return [{ ...link, text: `${text} ${link?.text ?? l10n.t('outside this view')}` }];
 }
 
 /** Like `linkEvent`, for a row of the event's own log. */
-export function linkRow(context: EventContext, words: string, row: number): Phrase {
-  return linkEvent(context, words, placeOf(context.logNumber, row));
+export function linkRow(context: HoverContext, text: string, row: number): Phrase {
+  return linkEvent(context, text, toEventRef(context.logNumber, row));
 }

@@ -1,12 +1,12 @@
 import * as l10n from '@vscode/l10n';
 import { OutcomeCode } from '../../log/event/outcome';
 import { prose } from '../../log/reference/hoverDescription';
-import { opcodeByName, relativeOf } from '../../log/reference/opcodes';
+import { opcodeByName, opcodeByStem } from '../../log/reference/opcodes';
 import type { EventTable } from '../../log/table/eventTable';
 import { joinPhrases, type Phrase } from '../../log/text/phrase';
 import { capitalised } from '../../log/text/printable';
 import { formatInteger } from '../../log/text/quantities';
-import { linkRow, type EventContext } from './eventContext';
+import { linkRow, type HoverContext } from './eventContext';
 
 /** What can happen to a key or certificate, most notable first, by verb, command or operation. */
 const actions = new Map([
@@ -33,14 +33,14 @@ interface HandleEvent {
 }
 
 function actionOf(table: EventTable, row: number): string {
-  if (table.ended(row) !== OutcomeCode.success) return otherAction;
+  if (table.outcome(row) !== OutcomeCode.success) return otherAction;
   const name = table.opcode(row) ?? '';
-  const { verb = '', command = name } = opcodeByName(name) ?? relativeOf(name) ?? {};
+  const { verb = '', command = name } = opcodeByName(name) ?? opcodeByStem(name) ?? {};
   return actions.get(verb) ?? actions.get(command) ?? otherAction;
 }
 
 /** Links to the most notable other events with a handle, and counts the rest. */
-export function handleHistory(handle: bigint, context: EventContext): Phrase {
+export function describeHandleHistory(handle: bigint, context: HoverContext): Phrase {
   const { table, lookups } = context.log;
   const all = Array.from(lookups.onKey(handle), (row) => ({ row, action: actionOf(table, row) }));
   const others = eventsOfSameKey(table, all, context.row).filter(({ row }) => row !== context.row);

@@ -12,7 +12,7 @@ import { responseOf } from './describeResponse';
 import { userTypeOf } from './describeUser';
 
 /** A hint after a field's value: what an opcode does, why a command failed, which role a user type is. */
-export function shortMeaning(field: AuditField | CertificateField): string | undefined {
+export function describeFieldBriefly(field: AuditField | CertificateField): string | undefined {
   if (!('form' in field)) return undefined;
   switch (field.id) {
     case 'opcode':
@@ -39,8 +39,8 @@ function opcodeHint({ name }: NamedField): string {
 function failureHint(field: ResponseField): string | undefined {
   if (responseOutcome(field.code, field.verdict) !== 'failure') return undefined;
   const known = responseOf(field);
-  const words = known === undefined ? l10n.t('Failed with an unknown code') : l10n.t(known.meaning);
-  return words.replace(/\.$/, '');
+  const text = known === undefined ? l10n.t('Failed with an unknown code') : l10n.t(known.meaning);
+  return text.replace(/\.$/, '');
 }
 
 function roleHint(field: NamedField): string | undefined {

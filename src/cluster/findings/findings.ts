@@ -1,52 +1,52 @@
 import type { Steps } from '../../log/slices';
 import type { ClusterRecord } from '../record/clusterRecord';
-import { deliveryOf } from './activity/delivery';
-import { eventFaults } from './activity/eventFaults';
+import { estimateDelivery } from './activity/delivery';
+import { findEventFaults } from './activity/eventFaults';
 import { RecordFacts } from './activity/recordFacts';
-import { routineOf } from './activity/routine';
-import { severalClustersNotes } from './activity/severalClusters';
+import { listRoutines } from './activity/routine';
+import { warnOfSeveralClusters } from './activity/severalClusters';
 import { readContext } from './activity/subjects';
-import { assumptionsOf } from './detect/assumptions/assumptions';
+import { checkAssumptions } from './detect/assumptions/assumptions';
 import { applyConditions } from './detect/conditions';
-import { quietOf } from './detect/departures/quiet';
+import { findRecentSilence } from './detect/departures/quiet';
 import { runDetectors } from './detect/detection';
-import { faultFindings } from './detect/faultFindings';
+import { reportFaults } from './detect/faultFindings';
 import { isNotable, isOpen, type Finding } from './detect/finding';
 import { applyFloors } from './detect/floors';
-import { observedInListings } from './detect/listed/listedFindings';
-import { notesOn } from './detect/notTested';
-import { observedFindings, observedNotTested } from './detect/observations';
+import { observeListings } from './detect/listed/listedFindings';
+import { listVerdictNotes } from './detect/notTested';
+import { reportObservations, listUntestedChecks } from './detect/observations';
 import { groupFindings } from './incidents/grouping';
-import { groupOf } from './incidents/rank';
+import { chooseGroup } from './incidents/rank';
 import { dropDuplicates, dropRequested } from './reduce/duplicates';
-import { applyExceptions, exceptionLookup } from './reduce/exceptions';
+import { applyExceptions, indexExceptions } from './reduce/exceptions';
 import { foldFailedAssumptions } from './reduce/failedAssumptions';
 import { cutToPeriod } from './reduce/period';
-import { backgroundWork, sameLoginWork } from './reduce/related';
+import { findBackgroundWork, findSameLoginWork } from './reduce/related';
 import { foldRepeats } from './reduce/repeats';
 import { dropWaiting } from './reduce/waiting';
-import { isOfCluster, thresholdsOf, type Rule, type RuleSet } from './rules/rule';
+import { isOfCluster, resolveThresholds, type Rule, type RuleSet } from './rules/rule';
 import { flatMapInSteps } from './series';
-import { ranked, type Verdict, type VerdictScope } from './verdict';
+import { rankFindings, type Verdict, type VerdictScope } from './verdict';
 import { DescribedFinding } from './words/describedFinding';
-import { formerIncidentNotes } from './words/formerIncidents';
-import { groupedBy } from '../../log/maps';
+import { noteFormerIncidents } from './words/formerIncidents';
+import { groupBy } from '../../log/maps';
 
 /**
  * Applies rules to a record, in steps of about a millisecond. Everything up to the end of the period
  * is judged, because it shows what is routine. What was over before the period is dropped last.
  */
-export function* verdictInSteps(
+export function* buildVerdict(
   record: ClusterRecord,
   given: RuleSet,
   scope: VerdictScope = {},
 ): Steps<Verdict> {
   const { from = -Infinity, to = Infinity, isPart = false, readAt } = scope;
-  const { deliveryDelay } = thresholdsOf(given);
-  const delivery = readAt && !isPart ? deliveryOf(record, readAt, deliveryDelay) : undefined;
+  const { deliveryDelay } = resolveThresholds(given);
+  const delivery = readAt && !isPart ? estimateDelivery(record, readAt, deliveryDelay) : undefined;
   const facts = yield* RecordFacts.read(record, from, to, isPart, delivery);
-  facts.faults = [...(scope.faults ?? []), ...(yield* eventFaults(record))];
-  const observed = [...(scope.observed ?? []), ...observedInListings(facts)];
+  facts.faults = [...(scope.faults ?? []), ...(yield* findEventFaults(record))];
+  const observed = [...(scope.observed ?? []), ...observeListings(facts)];
   const hasInput = ({ id, method }: Rule): boolean =>
     method !== 'observation' ||
     id === 'assumption-fails' ||
@@ -58,27 +58,27 @@ export function* verdictInSteps(
   const context = yield* readContext(facts, rules, readAt);
   const notes = [
     ...observed.flatMap((one) => one.notes ?? []),
-    ...severalClustersNotes(facts),
-    ...notesOn(context),
+    ...warnOfSeveralClusters(facts),
+    ...listVerdictNotes(context),
   ];
-  const exceptionOf = exceptionLookup(rules, facts, notes);
+  const exceptionOf = indexExceptions(rules, facts, notes);
 
   const conditions = yield* applyConditions(rules.rules, context);
   let findings: readonly Finding[] = [...conditions.findings, ...(yield* runDetectors(context))];
-  const assumptions = yield* assumptionsOf(context);
+  const assumptions = yield* checkAssumptions(context);
 
   findings = yield* dropDuplicates(dropWaiting(findings, context), context);
   findings = foldRepeats(findings, exceptionOf, context);
-  findings = [...findings, ...sameLoginWork(findings, context)];
+  findings = [...findings, ...findSameLoginWork(findings, context)];
   // From here on, descriptions and later occasions of a routine leave out the acts of incidents.
-  context.setApart(findings.filter(isDeparture));
+  context.markIncidentActs(findings.filter(isDeparture));
   // Only now are the later occasions of a routine known.
   findings = yield* applyFloors(findings, context);
   findings = yield* applyExceptions(dropRequested(findings), exceptionOf, context);
   // These depend on which findings are open.
   const added = [
-    ...(yield* backgroundWork(findings, context)),
-    ...observedFindings(observed, rules.rules, context, findings),
+    ...(yield* findBackgroundWork(findings, context)),
+    ...reportObservations(observed, rules.rules, context, findings),
   ];
   findings = [...findings, ...(yield* applyExceptions(added, exceptionOf, context))];
   findings = foldFailedAssumptions(
@@ -88,30 +88,30 @@ export function* verdictInSteps(
     exceptionOf,
     context,
   );
-  findings = [...findings, ...faultFindings(context, exceptionOf)];
+  findings = [...findings, ...reportFaults(context, exceptionOf)];
 
   const grouped = yield* groupFindings(findings, reviews, context);
   const described = yield* flatMapInSteps(cutToPeriod(grouped.findings, from), (one) => [
     new DescribedFinding(one),
   ]);
-  const members = groupedBy(from > -Infinity ? grouped.findings : [], ({ incident }) => incident);
-  const order = ranked(described, grouped.incidents, context, (part) => {
+  const members = groupBy(from > -Infinity ? grouped.findings : [], ({ incident }) => incident);
+  const order = rankFindings(described, grouped.incidents, context, (part) => {
     const all = members.get(part.id) ?? [];
     const kept = new Set(part.findings.map(({ plain }) => plain));
     return all.every((one) => kept.has(one))
       ? undefined
       : all.map((one) => new DescribedFinding(one));
   });
-  const notTested = [...conditions.notTested, ...observedNotTested(observed, rules.rules)];
+  const notTested = [...conditions.notTested, ...listUntestedChecks(observed, rules.rules)];
   const reviewed = reviews.map(({ incident }) => incident);
   return {
     ...{ from, to, isPart, rules, ...order, notTested, assumptions },
-    failing: order.findings.find(({ plain }) => groupOf([plain]) === 'now'),
-    quiet: (readAt ?? Infinity) < to ? yield* quietOf(context, findings) : undefined,
+    failing: order.findings.find(({ plain }) => chooseGroup([plain]) === 'now'),
+    quiet: (readAt ?? Infinity) < to ? yield* findRecentSilence(context, findings) : undefined,
     openFaults: new Set(grouped.findings.filter(isOpen).flatMap(({ fault }) => fault ?? [])),
     rulesWithoutInput: given.rules.filter((rule) => !hasInput(rule)),
-    routine: [...routineOf(context), ...observed.flatMap((one) => one.routine?.(context) ?? [])],
-    notes: [...notes, ...formerIncidentNotes({ ...order, context, notTested }, reviewed)],
+    routine: [...listRoutines(context), ...observed.flatMap((one) => one.routine?.(context) ?? [])],
+    notes: [...notes, ...noteFormerIncidents({ ...order, context, notTested }, reviewed)],
     ...{ facts, history: context.history, context },
   };
 }

@@ -2,13 +2,13 @@
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../log/text/quantities';
 import type { Fault, FaultKind } from './activity/faults';
-import { formatLocked, lockedAtEnd, refusedAtEnd } from './activity/shutOutUsers';
+import { formatLocked, listLockedAtEnd, listRefusedAtEnd } from './activity/shutOutUsers';
 import { joinNames, joinSentences } from './phrases';
-import { groups, type Group } from './rules/rule';
+import { urgencyGroups, type UrgencyGroup } from './rules/rule';
 import { day } from './series';
 import type { Verdict } from './verdict';
 
-export function groupTitle(group: Group): string {
+export function groupTitle(group: UrgencyGroup): string {
   return {
     now: l10n.t('Happening now'),
     attention: l10n.t('Needs attention'),
@@ -19,31 +19,39 @@ export function groupTitle(group: Group): string {
 /**
  * Groups incidents. Empty groups are left out, except Happening now, which then says whether anything
  * is failing.
- * @param clock formats Unix µs
+ * @param formatTime formats Unix µs
  */
-export function inGroups<Item extends { readonly group: Group }>(
+export function groupIncidents<Item extends { readonly group: UrgencyGroup }>(
   listed: readonly Item[],
   verdict: Verdict | undefined,
-  clock: (usecs: number) => string,
-): readonly { group: Group; title: string; members: readonly Item[]; note?: string }[] {
-  return groups.flatMap((group) => {
+  formatTime: (usecs: number) => string,
+): readonly { group: UrgencyGroup; title: string; members: readonly Item[]; note?: string }[] {
+  return urgencyGroups.flatMap((group) => {
     const [title, members] = [groupTitle(group), listed.filter((one) => one.group === group)];
-    const quiet = group === 'now' ? verdict?.quiet?.(clock) : undefined;
+    const quiet = group === 'now' ? verdict?.quiet?.(formatTime) : undefined;
     const counted = `${title} (${formatInteger(members.length)})`;
     if (members.length > 0)
       return { group, members, title: counted, ...(quiet && { note: quiet }) };
     if (verdict === undefined || group !== 'now') return [];
-    return { group, members, title, note: joinSentences(quiet, atEnd(verdict, clock)) };
+    return {
+      group,
+      members,
+      title,
+      note: joinSentences(quiet, describeEndState(verdict, formatTime)),
+    };
   });
 }
 
 /** Faults that have no time, but affect the latest events too. */
-const lasting: readonly FaultKind[] = ['masked', 'unknown-opcodes', 'next-page'];
+const lastingFaults: readonly FaultKind[] = ['masked', 'unknown-opcodes', 'next-page'];
 
-function atEnd(verdict: Verdict, clock: (usecs: number) => string): string | undefined {
+function describeEndState(
+  verdict: Verdict,
+  formatTime: (usecs: number) => string,
+): string | undefined {
   const { failing, facts, isPart, quiet } = verdict;
   const whole = facts.end < facts.record.last ? l10n.t('the period') : l10n.t('the audit log');
-  const end = `${isPart ? l10n.t('the loaded part') : whole}, ${clock(facts.end)}`;
+  const end = `${isPart ? l10n.t('the loaded part') : whole}, ${formatTime(facts.end)}`;
   if (failing !== undefined) {
     const { review, exception, headline } = failing;
     const why = review ? l10n.t('Reviewed') : exception ? l10n.t('Excepted') : l10n.t('Not listed');
@@ -51,19 +59,21 @@ function atEnd(verdict: Verdict, clock: (usecs: number) => string): string | und
   }
   if (facts.looksFiltered(facts.end - day))
     return l10n.t('Unknown, because the log looks filtered.');
-  const shutOut = shutOutClauses(verdict).join('; ');
+  const shutOut = describeShutOut(verdict).join('; ');
   if (shutOut !== '') return l10n.t('At the end of {0}, {1}.', end, shutOut);
   if (quiet !== undefined) return undefined;
   const hides = ({ kind, time }: Fault): boolean =>
-    time === undefined ? lasting.includes(kind) : kind !== 'renumbered';
+    time === undefined ? lastingFaults.includes(kind) : kind !== 'renumbered';
   return facts.faultsSince(facts.end - day).some(hides)
     ? l10n.t('Unknown, because some of the latest events could not be audited.')
     : l10n.t('Nothing is failing at the end of {0}.', end);
 }
 
-function shutOutClauses({ facts, context }: Verdict): readonly string[] {
-  const locked = lockedAtEnd(facts);
-  const refused = refusedAtEnd(context).filter((user) => !locked.some(({ name }) => name === user));
+function describeShutOut({ facts, context }: Verdict): readonly string[] {
+  const locked = listLockedAtEnd(facts);
+  const refused = listRefusedAtEnd(context).filter(
+    (user) => !locked.some(({ name }) => name === user),
+  );
   const form =
     refused.length === 1
       ? 'the last login attempt by {0} had failed'

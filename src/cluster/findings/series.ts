@@ -1,6 +1,6 @@
 /** Helpers for lists in time order. Times and durations are in µs. */
 import { inBatches } from '../../log/batches';
-import { groupedBy } from '../../log/maps';
+import { groupBy } from '../../log/maps';
 import { firstAtLeast } from '../../log/ordering/binarySearch';
 import type { Steps } from '../../log/slices';
 
@@ -53,7 +53,7 @@ export function once<Value>(compute: () => Value): () => Value {
 
 /** The first item with each key. */
 export function firstOfEach<Item>(items: Iterable<Item>, keyOf: (item: Item) => unknown): Item[] {
-  return [...groupedBy(items, keyOf).values()].map(([first]) => first);
+  return [...groupBy(items, keyOf).values()].map(([first]) => first);
 }
 
 /** The values that are defined, each once, in order of first appearance. */
@@ -81,7 +81,7 @@ export function lengthOf(items: readonly Timed[]): number {
 }
 
 /** Splits items into runs at each pause longer than `pause`, and after each `longest`. */
-export function runsOf<Item extends Timed>(
+export function splitRuns<Item extends Timed>(
   items: readonly Item[],
   pause: number,
   longest = Infinity,
@@ -100,7 +100,7 @@ export function dayOf(time: number): number {
   return Math.floor(time / day);
 }
 
-export function timesOf(items: readonly Timed[]): readonly number[] {
+export function itemTimes(items: readonly Timed[]): readonly number[] {
   return items.map(({ time }) => time);
 }
 
@@ -109,7 +109,7 @@ export function timesOf(items: readonly Timed[]): readonly number[] {
  * @param times ascending
  * @param most where to stop counting
  */
-export function daysOf(times: ArrayLike<number>, most = Infinity): number {
+export function countDays(times: ArrayLike<number>, most = Infinity): number {
   let days = 0;
   for (let at = 0; at < times.length && days < most; days++) {
     const began = times[at] ?? 0;
@@ -135,7 +135,7 @@ export function shortestSpan(times: Float64Array, count: number): number {
 }
 
 /** Whether a part is more than half of the whole. */
-export function isMost(part: number, whole: number): boolean {
+export function isMajority(part: number, whole: number): boolean {
   return 2 * part > whole;
 }
 

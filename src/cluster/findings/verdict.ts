@@ -1,19 +1,19 @@
 import * as l10n from '@vscode/l10n';
-import { groupedBy } from '../../log/maps';
+import { groupBy } from '../../log/maps';
 import { formatInteger } from '../../log/text/quantities';
-import type { Place } from '../record/recordLog';
+import type { EventRef } from '../record/recordLog';
 import type { AuditContext } from './activity/auditContext';
 import type { Fault, FaultKind } from './activity/faults';
-import type { History } from './activity/history';
+import type { ActivityHistory } from './activity/history';
 import type { RecordFacts } from './activity/recordFacts';
 import type { Routine } from './activity/routine';
 import type { Assumption } from './detect/assumptions/assumptions';
-import type { Quiet } from './detect/departures/quiet';
+import type { SilenceNotice } from './detect/departures/quiet';
 import { isOpen } from './detect/finding';
 import type { NotTested } from './detect/needs';
-import type { Observed } from './detect/observations';
+import type { SourceCheck } from './detect/observations';
 import type { IncidentRecord } from './incidents/grouping';
-import { byRankKeys, rankKeysOf } from './incidents/rank';
+import { byRankKeys, buildRankKeys } from './incidents/rank';
 import { byLevel, isSerious, rankOf, type Level, type Rule, type RuleSet } from './rules/rule';
 import type { DescribedFinding } from './words/describedFinding';
 import { Incident } from './words/incident';
@@ -30,7 +30,7 @@ export interface VerdictScope {
   /** For a log group: when it was read, Unix µs. Silences are measured up to then. */
   readonly readAt?: number | undefined;
   /** What was seen outside the events. */
-  readonly observed?: readonly Observed[] | undefined;
+  readonly observed?: readonly SourceCheck[] | undefined;
 }
 
 /** What the rules say about a cluster's record. Every front end presents this and nothing else. */
@@ -54,7 +54,7 @@ export interface Verdict {
   /** The first finding that is happening now, even if it is closed, or a search or baseline hides it. */
   readonly failing: DescribedFinding | undefined;
   /** Work that is overdue now, but has no finding yet because its events may be late. */
-  readonly quiet: Quiet | undefined;
+  readonly quiet: SilenceNotice | undefined;
   /** Work on persistent keys and users first. */
   readonly routine: readonly Routine[];
   readonly notTested: readonly NotTested[];
@@ -69,7 +69,7 @@ export interface Verdict {
   readonly isUnmatched?: boolean;
   /** What it was derived from. Only the reports and baselines read these. */
   readonly facts: RecordFacts;
-  readonly history: History;
+  readonly history: ActivityHistory;
   readonly context: AuditContext;
 }
 
@@ -78,13 +78,13 @@ export interface Verdict {
  * closes all of it.
  * @param wholeOf all findings of an incident; undefined if `all` has them
  */
-export function ranked(
+export function rankFindings(
   all: readonly DescribedFinding[],
   records: readonly IncidentRecord[],
   context: AuditContext,
   wholeOf?: (part: Incident) => readonly DescribedFinding[] | undefined,
 ): Pick<Verdict, 'incidents' | 'changes' | 'findings'> {
-  const members = groupedBy(all, ({ incident }) => incident);
+  const members = groupBy(all, ({ incident }) => incident);
   const incidents = records
     .map((record) => new Incident(record, members.get(record.id) ?? [], context))
     .filter(({ findings }) => findings.length > 0)
@@ -95,7 +95,7 @@ export function ranked(
     .filter(({ level }) => isSerious(level))
     .map((incident) => ({
       incident,
-      keys: rankKeysOf(
+      keys: buildRankKeys(
         incident.findings.map(({ plain }) => plain),
         incident.review,
       ),
@@ -122,7 +122,7 @@ function selectedFindings({ part, findings }: Incident): readonly DescribedFindi
  * Keeps what rests on at least one of the given events, and what was observed about the log as a
  * whole or could not be read. Incidents keep their ids and reviews.
  */
-export function narrowed(verdict: Verdict, hasEvent: (place: Place) => boolean): Verdict {
+export function narrowVerdict(verdict: Verdict, hasEvent: (ref: EventRef) => boolean): Verdict {
   const findings = verdict.findings.filter(
     ({ plain, event, users, keys, allEvents }) =>
       plain.fault !== undefined ||
@@ -131,7 +131,7 @@ export function narrowed(verdict: Verdict, hasEvent: (place: Place) => boolean):
   const records = verdict.incidents.map(({ record }) => record);
   const routine = verdict.routine.filter(({ events }) => events.some(hasEvent));
   const wholes = new Map(verdict.incidents.map((one) => [one.id, one]));
-  const order = ranked(findings, records, verdict.context, (part) => {
+  const order = rankFindings(findings, records, verdict.context, (part) => {
     const whole = wholes.get(part.id) ?? part;
     return whole.part || whole.findings.length > part.findings.length ? whole.findings : undefined;
   });
@@ -142,7 +142,7 @@ export function narrowed(verdict: Verdict, hasEvent: (place: Place) => boolean):
  * Decides `--fail-on`. A wrongly written rule or an unusable input outranks a finding, because the
  * run did not test what was asked. A log that is too short for a rule does not.
  */
-export function gate(verdict: Verdict, level: Level): 'pass' | 'fail' | 'untested' {
+export function decideGate(verdict: Verdict, level: Level): 'pass' | 'fail' | 'untested' {
   if (verdict.notTested.some(({ cause }) => cause !== 'log')) return 'untested';
   const fails = (finding: DescribedFinding): boolean =>
     isOpen(finding) && rankOf(finding.level) >= rankOf(level);
@@ -193,19 +193,19 @@ const maxChanges = 8;
  * Each change if there are few, otherwise the latest of each rule and how many it stands for.
  * @param changes newest first
  */
-export function latestChanges(
+export function summariseChanges(
   changes: readonly DescribedFinding[],
 ): readonly { readonly latest: DescribedFinding; readonly count: number }[] {
   const groupOf = (finding: DescribedFinding): unknown =>
     changes.length > maxChanges ? finding.rule.id : finding;
-  return [...groupedBy(changes, groupOf).values()].map((group) => ({
+  return [...groupBy(changes, groupOf).values()].map((group) => ({
     latest: group[0],
     count: group.length,
   }));
 }
 
 /** The rules that were tested and found nothing. */
-export function silentRules({ rules, findings, notTested }: Verdict): readonly Rule[] {
+export function listPassedRules({ rules, findings, notTested }: Verdict): readonly Rule[] {
   const others = new Set([...findings, ...notTested].map(({ rule }) => rule.id));
   return rules.rules.filter(({ id }) => !others.has(id));
 }

@@ -1,19 +1,23 @@
 /** How far an exception reaches beyond its finding: to a family of accounts, and to other incidents. */
 import * as l10n from '@vscode/l10n';
-import type { Family } from './activity/activity';
+import type { AccountFamily } from './activity/activity';
 import { isOfFamily } from './activity/families';
 import { actionsIn, type ActionRow } from './activity/tables/actionTable';
 import { allRowsOf } from './detect/finding';
 import { isSerious, isUrgent, type RuleSet } from './rules/rule';
-import { testOf } from './rules/values';
+import { compileCondition } from './rules/values';
 import { distinct, startOf } from './series';
 import { openIncidents, type Verdict } from './verdict';
 import type { DescribedFinding } from './words/describedFinding';
 import type { Incident } from './words/incident';
-import { proposalFor, type Proposal } from './words/proposedExceptions';
+import { proposeException, type ExceptionProposal } from './words/proposedExceptions';
 
 export interface ExceptionOffer {
-  readonly findings: readonly { headline: string; narrow: Proposal; wide?: Proposal | undefined }[];
+  readonly findings: readonly {
+    headline: string;
+    narrow: ExceptionProposal;
+    wide?: ExceptionProposal | undefined;
+  }[];
   /** `formatEffect` for each change of the rules; empty if the logs cannot be judged now. */
   readonly effectsOf?: (rules: RuleSet, changed: readonly RuleSet[]) => Promise<readonly string[]>;
 }
@@ -23,15 +27,15 @@ export interface ExceptionOffer {
  * can create an account can choose such a name. So an urgent rule is widened only to what one named sender
  * does to them, and an export of lasting keys never. Nor is a minor finding: that would excuse a burst.
  */
-export function familyProposalFor(
+export function proposeFamilyException(
   finding: DescribedFinding,
   verdict: Verdict,
-): Proposal | undefined {
+): ExceptionProposal | undefined {
   const [{ rule, level, plain }, { context }] = [finding, verdict];
   const isExport = (row: ActionRow): boolean => row.verb === 'export' && row.keyKind !== 'session';
   if (!isSerious(level) || actionsIn(allRowsOf(plain)).some(isExport)) return undefined;
-  const { where } = proposalFor(finding);
-  const columnsOf = (one: DescribedFinding, family: Family): readonly string[] =>
+  const { where } = proposeException(finding);
+  const columnsOf = (one: DescribedFinding, family: AccountFamily): readonly string[] =>
     ['by', 'user'].filter(
       (column) =>
         column in where &&
@@ -47,7 +51,7 @@ export function familyProposalFor(
     .flatMap(({ findings }) => findings)
     .filter((one) => one.rule === rule && columnsOf(one, family).length > 0);
   const strangers = distinct(context.facts.record.users.map(({ name }) => name)).filter(
-    (name) => testOf(label)(name) && !isOfFamily(family, name, context),
+    (name) => compileCondition(label)(name) && !isOfFamily(family, name, context),
   );
   // Drop the conditions on keys, because each account has its own.
   const { key: _key, wrappingKey: _wrappingKey, ...anyKey } = where;

@@ -1,7 +1,7 @@
 import type { CallListing, NamedListing } from '../../log/listings/listing';
-import { groupedBy } from '../../log/maps';
+import { groupBy } from '../../log/maps';
 import type { ClusterChange } from '../../log/trail/clusterChange';
-import { logOf, type TrailEvent } from '../../log/trail/trailEvent';
+import { affectedLogOf, type TrailEvent } from '../../log/trail/trailEvent';
 import { distinct, hour } from '../findings/series';
 import type { Hsm } from '../record/tables/hsms';
 
@@ -33,31 +33,31 @@ export class ClusterCalls {
   constructor(hsms: readonly Hsm[], listings: readonly NamedListing[]) {
     this.sources = listings.flatMap(({ calls, ...rest }) => (calls ? { ...rest, calls } : []));
     const events = this.sources.flatMap(({ calls }) => calls.events);
-    const once = new Map(events.map((event) => [event.id ?? JSON.stringify(event), event]));
-    const calls = [...once.values()]
+    const unique = new Map(events.map((event) => [event.id ?? JSON.stringify(event), event]));
+    const calls = [...unique.values()]
       .flatMap((event) => (event.change ? { ...event.change, event, time: event.time * 1000 } : []))
       .sort((one, other) => (one.time || 0) - (other.time || 0));
-    const done = calls.filter(({ event }) => event.rejection === undefined);
+    const accepted = calls.filter(({ event }) => event.rejection === undefined);
     const ids = new Set(distinct(hsms.map(hsmId)));
     const own =
       this.sources.find(({ calls }) => calls.cluster !== undefined)?.calls.cluster ??
-      done.find(({ hsm = '' }) => ids.has(hsm))?.cluster;
-    this.onLog = [...once.values()].flatMap((event) => {
-      const { group = '', stream = '' } = logOf(event) ?? {};
+      accepted.find(({ hsm = '' }) => ids.has(hsm))?.cluster;
+    this.onLog = [...unique.values()].flatMap((event) => {
+      const { group = '', stream = '' } = affectedLogOf(event) ?? {};
       const cluster = /^\/aws\/cloudhsm\/(cluster-\w+)$/.exec(group)?.[1];
       const isTied = cluster === own || ids.has(stream);
       return cluster !== undefined && (isTied || own === undefined) ? { event, isTied } : [];
     });
     // Most calls name only the backup. The answers to some name its cluster.
     const owners = new Map(
-      done.flatMap(({ name, backups, cluster }) =>
+      accepted.flatMap(({ name, backups, cluster }) =>
         name === 'CreateCluster' || cluster === undefined
           ? []
           : backups.map((backup) => [backup, cluster] as const),
       ),
     );
     const mayBeOwn = (cluster: string | undefined): boolean => (cluster ?? own) === own || !own;
-    const shares = groupedBy(done, ({ share }) => share);
+    const shares = groupBy(accepted, ({ share }) => share);
     this.all = calls.flatMap((call): ClusterCall | [] => {
       const { name, event, cluster, share } = call;
       // A share may get its backups in one call and its principals in another.
@@ -71,8 +71,9 @@ export class ClusterCalls {
           ? call.recipients
           : parts.flatMap((part) => (part.time < call.time + hour ? part.recipients : []));
       const backups = distinct(named).filter((backup) => mayBeOwn(owners.get(backup)));
-      const mayBeOwnStart = own === undefined ? named.length === 0 : cluster === own;
-      const isCreation = name === 'CreateCluster' && event.rejection === undefined && mayBeOwnStart;
+      const mayBeOwnCreation = own === undefined ? named.length === 0 : cluster === own;
+      const isCreation =
+        name === 'CreateCluster' && event.rejection === undefined && mayBeOwnCreation;
       const isOnBackups = named.length > 0 || name.endsWith('ResourceShare');
       const isOther = isOnBackups
         ? backups.length === 0
@@ -83,12 +84,12 @@ export class ClusterCalls {
       return { ...call, backups, recipients: distinct(recipients), isTied, isCreation };
     });
     const dated = this.all.filter(({ event, time }) => event.rejection === undefined && time > 0);
-    const byId = groupedBy(dated, ({ hsm }) => hsm ?? '');
+    const byId = groupBy(dated, ({ hsm }) => hsm ?? '');
     this.byHsm = new Map(hsms.map((hsm) => [hsm.name, byId.get(hsmId(hsm) ?? hsm.name) ?? []]));
   }
 
   /** The accepted call that added or deleted an HSM. */
-  on(hsm: Pick<Hsm, 'name'>, name: 'CreateHsm' | 'DeleteHsm'): ClusterCall | undefined {
+  findCall(hsm: Pick<Hsm, 'name'>, name: 'CreateHsm' | 'DeleteHsm'): ClusterCall | undefined {
     return this.byHsm.get(hsm.name)?.find((call) => call.name === name);
   }
 }

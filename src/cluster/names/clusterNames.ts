@@ -5,7 +5,7 @@ import {
   type LabelAt,
   type LabelledKey,
   labelledHandle,
-  shownIdLength,
+  displayedIdLength,
 } from '../../log/listings/keyLabel';
 import {
   isTrailListing,
@@ -14,17 +14,17 @@ import {
   type NamedListing,
   namesKeys,
 } from '../../log/listings/listing';
-import { addTo, groupedBy } from '../../log/maps';
+import { addTo, groupBy } from '../../log/maps';
 import type { ExactNumber } from '../../log/text/exactNumber';
 import type { LoggedCluster } from './loggedCluster';
-import type { KeyLife } from '../record/tables/keys';
-import type { UserLife } from '../record/tables/users';
+import type { KeyEntry } from '../record/tables/keys';
+import type { UserEntry } from '../record/tables/users';
 import { ClusterCalls } from './clusterCalls';
 import { type ComparedListing, compareListings } from './comparedListings';
 import { KeyStore } from './keyStore';
 import { hasKmsUser } from './keyStorePairs';
 import { type ComparedKey, creatorOf, firstSeen } from './listedLives';
-import { type ListingNote, listingNotes } from './listingNotes';
+import { type ListingNote, buildListingNotes } from './listingNotes';
 
 /** One key, with all that the listings say about it. Its text is untrusted. */
 export interface NamedKey extends KeyFacts, Omit<ComparedKey, 'facts'> {
@@ -36,7 +36,7 @@ export interface NamedKey extends KeyFacts, Omit<ComparedKey, 'facts'> {
   readonly listing: ComparedListing;
 }
 
-export interface NamedUser extends ListedUser {
+export interface UserWithListing extends ListedUser {
   readonly listing: ComparedListing;
 }
 
@@ -58,15 +58,17 @@ export class ClusterNames {
   readonly calls: ClusterCalls | undefined;
   /** Oldest listing first. */
   private readonly mentions = new Map<ExactNumber, Mention[]>();
-  private readonly listedUsers = new Map<string, NamedUser[]>();
-  private readonly lives: ReadonlyMap<string, readonly UserLife[]>;
+  private readonly listedUsers = new Map<string, UserWithListing[]>();
+  private readonly usersByName: ReadonlyMap<string, readonly UserEntry[]>;
   private knownNotes: readonly ListingNote[] | undefined;
 
   constructor(
     private readonly record: LoggedCluster,
     listings: readonly NamedListing[],
   ) {
-    this.lives = groupedBy(listings.length === 0 ? [] : record.users, ({ name }) => userKey(name));
+    this.usersByName = groupBy(listings.length === 0 ? [] : record.users, ({ name }) =>
+      userKey(name),
+    );
     const trails = listings.filter(({ keyStoreCalls }) => keyStoreCalls !== undefined);
     const printed = compareListings(
       record,
@@ -96,7 +98,7 @@ export class ClusterNames {
   /** How well each listing fits the log, its time, and what it lacks. */
   get notes(): readonly ListingNote[] {
     return (this.knownNotes ??= [
-      ...listingNotes(
+      ...buildListingNotes(
         this.record,
         this.listings.filter((one) => one !== this.keyStore?.listing),
       ),
@@ -131,33 +133,36 @@ export class ClusterNames {
     const mentions = this.mentionsAt(handle, time);
     const nearest = mentions.at(-1);
     if (nearest === undefined) return undefined;
-    const { inLog, life, source, from, to } = nearest.key;
+    const { inLog, entry, source, from, to } = nearest.key;
     const facts = mentions.map(({ key }) => key.facts).reduce((all, one) => ({ ...all, ...one }));
     const isOwn =
-      facts.owner !== undefined && isSameUser(facts.owner, creatorOf(this.record, life));
+      facts.owner !== undefined && isSameUser(facts.owner, creatorOf(this.record, entry));
     const match = isOwn ? 'owner' : 'handle';
     const { listing } = nearest;
     const isLabelInferred = mentions.some(({ key }) => key.source === 'trail');
     return Object.assign(
-      { handle, inLog, life, source, from, to, match, listing, isLabelInferred } as const,
+      { handle, inLog, entry, source, from, to, match, listing, isLabelInferred } as const,
       facts,
     );
   }
 
   /** Like `key`, for a key of the record. @param time by default, as it was last listed */
-  keyOf(life: KeyLife, time = Infinity): NamedKey | undefined {
-    const first = firstSeen(life);
-    const own = this.mentions.get(life.handle)?.find(({ key }) => isWithin(key, first));
+  keyOf(entry: KeyEntry, time = Infinity): NamedKey | undefined {
+    const first = firstSeen(entry);
+    const own = this.mentions.get(entry.handle)?.find(({ key }) => isWithin(key, first));
     if (own === undefined) return undefined;
-    return this.key(life.handle, Math.min(Math.max(time, first), own.key.to - 1, Number.MAX_VALUE));
+    return this.key(
+      entry.handle,
+      Math.min(Math.max(time, first), own.key.to - 1, Number.MAX_VALUE),
+    );
   }
 
   /** The kind of a key of the record. A listed `token` settles it, unless the log shows that the key persists. */
-  kindOf(life: KeyLife): KeyLife['kind'] {
-    const { kind } = life;
-    if (kind === 'token' || this.mentions.size === 0 || !this.mentions.has(life.handle))
+  kindOf(entry: KeyEntry): KeyEntry['kind'] {
+    const { kind } = entry;
+    if (kind === 'token' || this.mentions.size === 0 || !this.mentions.has(entry.handle))
       return kind;
-    const isToken = this.keyOf(life)?.isToken;
+    const isToken = this.keyOf(entry)?.isToken;
     return isToken === undefined ? kind : isToken ? 'token' : 'session';
   }
 
@@ -171,42 +176,42 @@ export class ClusterNames {
    * matches exactly. The id of a KMS key, or its first eight characters or more, finds that key.
    * It does not read the record, which may have moved on.
    */
-  labelled(wanted: string): readonly LabelledKey[] {
+  findByLabel(wanted: string): readonly LabelledKey[] {
     const lower = wanted.toLowerCase();
     const id = lower.replace(/^kms key |…$/g, '');
-    const exact = this.whose((label) => label === wanted);
+    const exact = this.filterByLabel((label) => label === wanted);
     if (exact.length > 0) return exact;
-    return this.whose(
+    return this.filterByLabel(
       (label) =>
         label.toLowerCase() === lower ||
-        (id.length >= shownIdLength && kmsKeyId(label)?.startsWith(id) === true),
+        (id.length >= displayedIdLength && kmsKeyId(label)?.startsWith(id) === true),
     );
   }
 
   /** The listed facts of the user who has a name at a time. */
-  user(name: string, time: number): NamedUser | undefined {
+  user(name: string, time: number): UserWithListing | undefined {
     const listed = this.listedUsers.get(userKey(name));
     if (listed === undefined) return undefined;
-    const made = this.livesOf(name).flatMap((user) => user.made?.time ?? []);
+    const creations = this.usersNamed(name).flatMap((user) => user.created?.time ?? []);
     // A creation between the listing and the time means another user of that name.
     const own = listed.filter(
-      ({ listing }) => !made.some((at) => at <= time !== at <= listing.time.at),
+      ({ listing }) => !creations.some((at) => at <= time !== at <= listing.time.at),
     );
-    return nearestLast(own, time).at(-1);
+    return sortNearestLast(own, time).at(-1);
   }
 
   /** The users of the record that have had a name, in any case. Empty without listings. */
-  livesOf(name: string): readonly UserLife[] {
-    return this.lives.get(userKey(name)) ?? [];
+  usersNamed(name: string): readonly UserEntry[] {
+    return this.usersByName.get(userKey(name)) ?? [];
   }
 
   /** Every listed user who has their name at a time, whether they exist then or not. */
-  usersAt(time: number): readonly NamedUser[] {
+  usersAt(time: number): readonly UserWithListing[] {
     return [...this.listedUsers.keys()].flatMap((name) => this.user(name, time) ?? []);
   }
 
   /** The keys that have or had a wanted label, each once. */
-  whose(isWanted: (label: string) => boolean): readonly LabelledKey[] {
+  filterByLabel(isWanted: (label: string) => boolean): readonly LabelledKey[] {
     return [...this.mentions].flatMap(([handle, mentions]) => {
       const found = mentions.flatMap(({ key: { facts, from, to } }) =>
         facts.label && isWanted(facts.label) ? { handle, label: facts.label, from, to } : [],
@@ -217,7 +222,7 @@ export class ClusterNames {
 
   private mentionsAt(handle: ExactNumber, time: number): readonly Mention[] {
     const own = this.mentions.get(handle)?.filter(({ key }) => isWithin(key, time)) ?? [];
-    return own.length < 2 ? own : nearestLast(own, time);
+    return own.length < 2 ? own : sortNearestLast(own, time);
   }
 }
 
@@ -228,7 +233,7 @@ function isWithin({ from, to }: ComparedKey, time: number): boolean {
 /**
  * Sorts listings by rising precedence, as facts can change. The last one before a time wins, else the next after it.
  */
-function nearestLast<Item extends { readonly listing: ComparedListing }>(
+function sortNearestLast<Item extends { readonly listing: ComparedListing }>(
   oldestFirst: readonly Item[],
   time: number,
 ): readonly Item[] {

@@ -1,11 +1,11 @@
-import { getOrAdd, groupedBy } from '../../log/maps';
+import { getOrAdd, groupBy } from '../../log/maps';
 import { isSameUser, userKey } from '../../log/event/who';
 import type { KeyPage, ListedKey, ListingTime, NamedListing } from '../../log/listings/listing';
 import type { ExactNumber } from '../../log/text/exactNumber';
 import type { LoggedCluster } from './loggedCluster';
-import type { KeyLife } from '../record/tables/keys';
+import type { KeyEntry } from '../record/tables/keys';
 import { areForeignUsers } from './foreignUsers';
-import { type ComparedKey, compareKey, creatorOf, livingKeys } from './listedLives';
+import { type ComparedKey, compareKey, creatorOf, listLivingKeys } from './listedLives';
 
 /** The pages of one run of `key list`, which may be in several files. */
 export interface KeyList {
@@ -31,7 +31,7 @@ export interface ComparedListing extends Omit<NamedListing, 'time' | 'keys'> {
   readonly living: number;
   readonly matched: number;
   /** The other living keys. */
-  readonly unlisted: readonly KeyLife[];
+  readonly unlisted: readonly KeyEntry[];
   /** The number of its keys whose owner is not the creator of the log's key with that handle. */
   readonly contradicted: number;
   /** False if nothing ties its keys to the log. They then give no label and no finding. */
@@ -50,16 +50,16 @@ export function compareListings(
   listings: readonly NamedListing[],
 ): readonly ComparedListing[] {
   const end: ListingTime = { from: record.last, at: record.last, source: 'assumed' };
-  const livingAt = new Map<number, readonly KeyLife[]>();
-  const living = (at: number): readonly KeyLife[] =>
-    getOrAdd(livingAt, at, () => livingKeys(record, at));
+  const livingAt = new Map<number, readonly KeyEntry[]>();
+  const living = (at: number): readonly KeyEntry[] =>
+    getOrAdd(livingAt, at, () => listLivingKeys(record, at));
   const lists = new Map<NamedListing, KeyList[]>(listings.map((listing) => [listing, []]));
   const timeOf = ({ listings: [first] }: PageRun): number => (first?.time ?? end).at;
-  for (const [at, runs] of groupedBy(pageRuns(listings), timeOf)) {
-    const owned = runs.length > 1 ? keysByOwner(record, runs, living(at)) : [];
+  for (const [at, runs] of groupBy(groupPages(listings), timeOf)) {
+    const owned = runs.length > 1 ? groupKeysByOwner(record, runs, living(at)) : [];
     for (const run of runs) {
       const { keys, total, isFiltered } = run;
-      const owners = ownersOf(record, run, living(at));
+      const owners = inferOwners(record, run, living(at));
       const isApart = (other: readonly ListedKey[] | undefined): boolean =>
         other?.every(({ handle }) => !keys.has(handle)) === true;
       const isSplit =
@@ -106,21 +106,21 @@ export function compareListings(
 }
 
 /** The keys of each list, by the `userKey` of their owner. */
-function keysByOwner(
+function groupKeysByOwner(
   record: LoggedCluster,
   runs: readonly PageRun[],
-  living: readonly KeyLife[],
+  living: readonly KeyEntry[],
 ): readonly ReadonlyMap<string, readonly ListedKey[]>[] {
-  const lives = new Map(living.map((life) => [life.handle, life]));
+  const entries = new Map(living.map((entry) => [entry.handle, entry]));
   return runs.map(({ keys }) =>
-    groupedBy(keys.values(), ({ handle, facts }) =>
-      userKey(facts.owner ?? creatorOf(record, lives.get(handle)) ?? ''),
+    groupBy(keys.values(), ({ handle, facts }) =>
+      userKey(facts.owner ?? creatorOf(record, entries.get(handle)) ?? ''),
     ),
   );
 }
 
 /** Groups pages into lists. A page continues the unfinished list with the same time, user and total. */
-function pageRuns(listings: readonly NamedListing[]): readonly PageRun[] {
+function groupPages(listings: readonly NamedListing[]): readonly PageRun[] {
   const runs: PageRun[] = [];
   const unfinished = new Map<string, PageRun>();
   for (const listing of listings) {
@@ -144,17 +144,17 @@ function pageRuns(listings: readonly NamedListing[]): readonly PageRun[] {
 }
 
 /** Infers whose keys a list covers. A crypto user sees their own keys, those shared with them, and all public keys. */
-function ownersOf(
+function inferOwners(
   record: LoggedCluster,
   { keys, user }: PageRun,
-  living: readonly KeyLife[],
+  living: readonly KeyEntry[],
 ): readonly string[] {
   if (user !== undefined) return [record.userName(user)];
   const secrets = Array.from(keys.values(), ({ facts }) => facts).filter(
     ({ isPublic }) => isPublic === false,
   );
   const owners = [...new Set(secrets.map(({ owner }) => owner))].filter((one) => one !== undefined);
-  if (owners.length === 0) return mainCreator(record, keys, living);
+  if (owners.length === 0) return findMainCreator(record, keys, living);
   const [first] = secrets;
   const viewers = [first?.owner ?? [], first?.sharedWith ?? []]
     .flat()
@@ -165,10 +165,10 @@ function ownersOf(
 }
 
 /** For a list without owners: the user who created all its keys, if it has most of that user's. */
-function mainCreator(
+function findMainCreator(
   record: LoggedCluster,
   keys: PageRun['keys'],
-  living: readonly KeyLife[],
+  living: readonly KeyEntry[],
 ): readonly string[] {
   const listed = living.filter(({ handle }) => keys.has(handle));
   const [only, other] = new Set(listed.flatMap((key) => creatorOf(record, key) ?? []));

@@ -21,7 +21,7 @@ export function areForeignUsers(
   const logged = record.users.filter(({ name }) => !usualNames.has(userKey(name)));
   return (
     logged.some(
-      ({ made, ended }) => (made?.time ?? -Infinity) < from && (ended?.time ?? Infinity) > at,
+      ({ created, ended }) => (created?.time ?? -Infinity) < from && (ended?.time ?? Infinity) > at,
     ) && !logged.some(({ name }) => names.has(userKey(name)))
   );
 }

@@ -3,17 +3,17 @@ import * as l10n from '@vscode/l10n';
 import { addTo } from '../../log/maps';
 import type { Verb } from '../../log/reference/opcode';
 import type { Steps } from '../../log/slices';
-import { exactOf, type ExactNumber } from '../../log/text/exactNumber';
+import { toExactNumber, type ExactNumber } from '../../log/text/exactNumber';
 import type { RecordFacts } from '../findings/activity/recordFacts';
 import { eachInSteps, visitInSteps } from '../findings/series';
 import { verbOf } from '../record/commands';
-import { noEvent, type Place, type TimedEvent } from '../record/recordLog';
-import { sharingOf, unnamedUser } from '../record/sharing';
+import { noEvent, type EventRef, type TimedEvent } from '../record/recordLog';
+import { readSharing, formatUnnamedUser } from '../record/sharing';
 import type { NamedKey } from './clusterNames';
 import { firstSeen } from './listedLives';
-import { lockoutsAt } from './lockedUsers';
+import { findLockouts } from './lockedUsers';
 import {
-  namedStateAt,
+  buildNamedState,
   type NamedKeyState,
   type NamedState,
   type NamedUserState,
@@ -21,7 +21,7 @@ import {
 
 /* Unknown values are null, and times are Unix µs. Nothing here reads the record later. */
 
-export interface Spread {
+export interface HsmPresence {
   /** The cluster's HSMs that are not known to have it; null if HSMs cannot be told apart. */
   readonly notOn: readonly string[] | null;
   /** Whether an HSM in `notOn` kept logging after the creation, and so could have shown the user or key. */
@@ -30,7 +30,7 @@ export interface Spread {
   readonly coverage: 'full' | 'partial' | null;
 }
 
-export interface InventoryKey extends NamedKeyState, Spread {
+export interface InventoryKey extends NamedKeyState, HsmPresence {
   /** What ties it to a listed key: see `NamedKey.match`. */
   readonly match: NamedKey['match'] | null;
   /** Its creator, unless a listing gives the owner. */
@@ -38,19 +38,19 @@ export interface InventoryKey extends NamedKeyState, Spread {
   /** Whom it is shared with, if the log has shares that no listing has caught up with. */
   readonly inferredSharedWith: readonly string[] | null;
   readonly lastExport: number | null;
-  readonly exportEvent: Place | undefined;
+  readonly exportEvent: EventRef | undefined;
   /** Whether that event names another key too, which may be the exported one. */
   readonly isExportUnsure: boolean;
   /** Whether the log has every event since its creation. */
   readonly isFullyLogged: boolean;
 }
 
-export interface InventoryUser extends NamedUserState, Spread {
+export interface InventoryUser extends NamedUserState, HsmPresence {
   /** When wrong passwords probably locked the user, unless something shows that it is not locked. */
   readonly lockedOut: number | null;
 }
 
-export interface Inventory extends NamedState {
+export interface ClusterInventory extends NamedState {
   readonly keys: readonly InventoryKey[];
   readonly users: readonly InventoryUser[];
   /** No event is missing after this time; -Infinity if the log begins with the cluster and has no gap. */
@@ -58,28 +58,31 @@ export interface Inventory extends NamedState {
 }
 
 /** Whether a key outlasts its connection. One of unknown kind may. */
-export function isLasting({ kind }: { readonly kind: string | null }): boolean {
+export function mayBePersistent({ kind }: { readonly kind: string | null }): boolean {
   return kind !== 'session';
 }
 
 /** @param facts read at least up to the time of the state */
-export function* inventoryOf(facts: RecordFacts, state: NamedState): Steps<Inventory> {
+export function* buildInventory(facts: RecordFacts, state: NamedState): Steps<ClusterInventory> {
   const { names, isMixed } = facts.record;
   const { at } = state;
-  const members = facts.membersAt(at);
-  const spreadOf = ({ on, made }: NamedKeyState | NamedUserState): Omit<Spread, 'coverage'> => {
+  const members = facts.hsmsAt(at);
+  const presenceOf = ({
+    on,
+    made,
+  }: NamedKeyState | NamedUserState): Omit<HsmPresence, 'coverage'> => {
     const others = members.filter(({ name }) => !on.includes(name));
     const isMissing = !isMixed && others.some((hsm) => facts.wroteAfter(hsm, made ?? Infinity));
     return { notOn: isMixed ? null : others.map(({ name }) => name), isMissing };
   };
-  const completeSince = completeBefore(facts, at);
+  const completeSince = findCompleteSince(facts, at);
   const exports = new Map<ExactNumber, TimedEvent>();
   yield* visitCommands(facts, state, 'export', (handle, event) => exports.set(handle, event));
   const shares = new Map<ExactNumber, TimedEvent[]>();
   yield* visitCommands(facts, state, 'share', (handle, event) => addTo(shares, handle, event));
   const keys: InventoryKey[] = [];
   yield* visitInSteps(state.keys, (key) => {
-    const handle = exactOf(BigInt(key.handle));
+    const handle = toExactNumber(BigInt(key.handle));
     const listed = names.key(handle, at);
     const last = exports.get(handle);
     const isOwn = ({ time }: TimedEvent): boolean => time >= beginOf(facts, key, listed, at);
@@ -90,25 +93,25 @@ export function* inventoryOf(facts: RecordFacts, state: NamedState): Steps<Inven
       ?.filter((one) => isOwn(one) && !(one.time <= listedAt && listedAt <= at));
     // A spread with further members is several times slower.
     keys.push(
-      Object.assign({}, key, spreadOf(key), {
+      Object.assign({}, key, presenceOf(key), {
         coverage: coverageOf(listed),
         match: listed?.match ?? null,
         inferredOwner: key.owner === null ? key.madeBy : null,
-        inferredSharedWith: unlisted ? sharedAfter(unlisted, key, facts, state) : null,
+        inferredSharedWith: unlisted ? applyShares(unlisted, key, facts, state) : null,
         lastExport: own?.time ?? null,
-        exportEvent: own?.place,
-        isExportUnsure: own !== undefined && facts.otherKeyOf(own.place) !== undefined,
+        exportEvent: own?.ref,
+        isExportUnsure: own !== undefined && facts.otherKeyOf(own.ref) !== undefined,
         isFullyLogged: key.made !== null && key.made >= completeSince,
       }),
     );
   });
-  const lockouts = lockoutsAt(facts, new Map(state.users.map(({ name }) => [name, at])));
+  const lockouts = findLockouts(facts, new Map(state.users.map(({ name }) => [name, at])));
   const users = state.users.map((user): InventoryUser => {
     const listed = names.user(user.name, at);
     const lockout = lockouts.get(user.name) ?? null;
     const isRefuted = listed?.isLocked === false && listed.listing.time.at >= (lockout ?? 0);
     const isPartial = listed?.inconsistent.includes('cluster-coverage');
-    return Object.assign({}, user, spreadOf(user), {
+    return Object.assign({}, user, presenceOf(user), {
       coverage: isPartial === undefined ? null : isPartial ? 'partial' : 'full',
       lockedOut: isRefuted ? null : lockout,
     } as const);
@@ -117,51 +120,51 @@ export function* inventoryOf(facts: RecordFacts, state: NamedState): Steps<Inven
 }
 
 /** The users and keys at the end of the audited period. */
-export function inventoryAtEnd(facts: RecordFacts): Steps<Inventory> {
+export function inventoryAtEnd(facts: RecordFacts): Steps<ClusterInventory> {
   return facts.shared(readInventoryAtEnd, facts);
 }
 
-function readInventoryAtEnd(facts: RecordFacts): Steps<Inventory> {
-  return inventoryOf(facts, namedStateAt(facts.record, facts.end));
+function readInventoryAtEnd(facts: RecordFacts): Steps<ClusterInventory> {
+  return buildInventory(facts, buildNamedState(facts.record, facts.end));
 }
 
 /** The start of the stretch of log without missing events that ends at a time; Infinity if there is none. */
-function completeBefore(facts: RecordFacts, time: number): number {
+function findCompleteSince(facts: RecordFacts, time: number): number {
   const { isMixed, isFromStart } = facts.record;
   if (facts.isPart || isMixed || facts.lacksOtherHsms(time)) return Infinity;
   return facts.gapsBetween(-Infinity, time).at(-1)?.to ?? (isFromStart ? -Infinity : facts.first);
 }
 
 /** Only a verbose list gives the coverage, and the owner with it. */
-function coverageOf(key: NamedKey | undefined): Spread['coverage'] {
+function coverageOf(key: NamedKey | undefined): HsmPresence['coverage'] {
   if (key?.source !== 'list') return null;
   if (key.inconsistent?.includes('cluster-coverage') === true) return 'partial';
   return key.owner === undefined ? null : 'full';
 }
 
 /** Applies shares to what is listed; null if none of them names a user. */
-function sharedAfter(
+function applyShares(
   shares: readonly TimedEvent[],
   { sharedWith }: NamedKeyState,
   { record }: RecordFacts,
   state: NamedState,
 ): readonly string[] | null {
-  let shown: Map<string, string> | undefined;
-  for (const { place, time } of shares) {
-    const { operation, users } = sharingOf(record, place);
+  let recipients: Map<string, string> | undefined;
+  for (const { ref, time } of shares) {
+    const { operation, users } = readSharing(record, ref);
     for (const { id, name } of users) {
-      shown ??= new Map(sharedWith?.map((one) => [record.userName(one), one]));
-      const user = name ?? unnamedUser(id);
+      recipients ??= new Map(sharedWith?.map((one) => [record.userName(one), one]));
+      const user = name ?? formatUnnamedUser(id);
       const isGone =
         name !== undefined &&
         !state.users.some((one) => one.name === name && (one.made ?? 0) <= time);
       // An earlier share may have had only the id.
-      shown.delete(unnamedUser(id));
-      if (operation === 'unshare' || isGone) shown.delete(user);
-      else shown.set(user, operation === 'share' ? user : l10n.t('possibly {0}', user));
+      recipients.delete(formatUnnamedUser(id));
+      if (operation === 'unshare' || isGone) recipients.delete(user);
+      else recipients.set(user, operation === 'share' ? user : l10n.t('possibly {0}', user));
     }
   }
-  return shown ? [...shown.values()] : null;
+  return recipients ? [...recipients.values()] : null;
 }
 
 /** Visits the commands with a verb on the handles of a state's keys, oldest first. */
@@ -171,13 +174,13 @@ function* visitCommands(
   verb: Verb,
   visit: (handle: ExactNumber, event: TimedEvent) => void,
 ): Steps<void> {
-  const { places, times } = yield* facts.events.commands((opcode) => verbOf(opcode) === verb);
-  if (places.length === 0) return;
-  const handles = new Set(keys.map(({ handle }) => exactOf(BigInt(handle))));
-  yield* eachInSteps(places.length, (index) => {
-    const [place = noEvent, time = NaN] = [places[index], times[index]];
+  const { refs, times } = yield* facts.events.readCommands((opcode) => verbOf(opcode) === verb);
+  if (refs.length === 0) return;
+  const handles = new Set(keys.map(({ handle }) => toExactNumber(BigInt(handle))));
+  yield* eachInSteps(refs.length, (index) => {
+    const [place = noEvent, time = NaN] = [refs[index], times[index]];
     for (const handle of [facts.keysOf(place)[0] ?? -1, facts.otherKeyOf(place) ?? -1])
-      if (time <= at && handles.has(handle)) visit(handle, { place, time });
+      if (time <= at && handles.has(handle)) visit(handle, { ref: place, time });
   });
 }
 
@@ -190,6 +193,6 @@ function beginOf(
 ): number {
   if (made !== null) return made;
   if (listed?.inLog === 'unseen' && event === undefined) return listed.from;
-  const life = record.keys.withHandleAt(exactOf(BigInt(handle)), at);
-  return life === undefined ? -Infinity : firstSeen(life);
+  const entry = record.keys.withHandleAt(toExactNumber(BigInt(handle)), at);
+  return entry === undefined ? -Infinity : firstSeen(entry);
 }

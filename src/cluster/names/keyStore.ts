@@ -8,10 +8,10 @@ import {
 import { formatInteger } from '../../log/text/quantities';
 import type { KeyStoreCall } from '../../log/trail/keyStoreCall';
 import type { LoggedCluster } from './loggedCluster';
-import type { KeyLife } from '../record/tables/keys';
+import type { KeyEntry } from '../record/tables/keys';
 import type { ComparedListing } from './comparedListings';
-import { keyStorePairs } from './keyStorePairs';
-import { compareKey, livingKeys } from './listedLives';
+import { pairCallsWithKeys } from './keyStorePairs';
+import { compareKey, listLivingKeys } from './listedLives';
 import type { ListingNote } from './listingNotes';
 
 /** The calls of AWS KMS on a cluster, from all CloudTrail events that came with its logs. */
@@ -23,28 +23,28 @@ export class KeyStore {
   /** The keys that the calls name, as a listing. */
   readonly listing: ComparedListing;
   /** By the ARN of the KMS key. */
-  readonly keys: ReadonlyMap<string, KeyLife>;
+  readonly keys: ReadonlyMap<string, KeyEntry>;
 
   constructor(record: LoggedCluster, trails: readonly NamedListing[]) {
     const all = trails.flatMap(({ keyStoreCalls = [] }) => keyStoreCalls);
-    const once = new Map(all.map((call) => [`${call.name} ${call.arn}`, call]));
+    const unique = new Map(all.map((call) => [`${call.name} ${call.arn}`, call]));
     this.isAmbiguous = new Set(all.map(({ cluster }) => cluster)).size > 1;
     this.calls = this.isAmbiguous
       ? []
-      : [...once.values()].sort((one, other) => one.time - other.time);
-    const pairs = keyStorePairs(record, this.calls);
-    this.keys = new Map(pairs.map(({ call, life }) => [call.arn, life]));
+      : [...unique.values()].sort((one, other) => one.time - other.time);
+    const pairs = pairCallsWithKeys(record, this.calls);
+    this.keys = new Map(pairs.map(({ call, entry }) => [call.arn, entry]));
     const time: ListingTime = { from: record.last, at: record.last, source: 'assumed' };
-    const living = livingKeys(record, time.at);
-    const keys = pairs.map(({ call, life }) => {
-      const seen = life.marks[0]?.time ?? call.time;
+    const living = listLivingKeys(record, time.at);
+    const keys = pairs.map(({ call, entry }) => {
+      const seen = entry.marks[0]?.time ?? call.time;
       const listed = {
-        handle: life.handle,
+        handle: entry.handle,
         source: 'trail',
         facts: { label: call.arn, isToken: true },
       } as const;
       const key = compareKey(record, listed, { ...time, from: seen, at: seen });
-      return life.ended === undefined || life.wentUnseen
+      return entry.ended === undefined || entry.endedUnlogged
         ? key
         : { ...key, inLog: 'deleted' as const };
     });
@@ -71,10 +71,10 @@ export class KeyStore {
 
   get note(): ListingNote {
     const { file, isApplied } = this.listing;
-    return { kind: isApplied ? 'matched' : 'unmatched', file, sentence: this.fit };
+    return { kind: isApplied ? 'matched' : 'unmatched', file, sentence: this.matchSentence };
   }
 
-  private get fit(): string {
+  private get matchSentence(): string {
     const { size } = new Set(this.calls.map(({ arn }) => arn));
     if (this.isAmbiguous)
       return l10n.t(
@@ -91,7 +91,10 @@ export class KeyStore {
 }
 
 /** Removes the parts of a listing that belong to other clusters. @param cluster its id, if it is known */
-export function ofCluster(listing: NamedListing, cluster: string | undefined): NamedListing {
+export function restrictToCluster(
+  listing: NamedListing,
+  cluster: string | undefined,
+): NamedListing {
   const { keyStoreCalls, clusters = [] } = listing;
   const otherCluster = cluster && clusters.find((one) => one !== cluster);
   if (otherCluster) return { ...listing, users: [], otherCluster };

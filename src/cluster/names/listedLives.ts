@@ -4,10 +4,10 @@ import type { KeyFacts, ListedKey, ListingTime } from '../../log/listings/listin
 import { lastNotAbove } from '../../log/ordering/binarySearch';
 import { day } from '../findings/series';
 import type { LoggedCluster } from './loggedCluster';
-import { creationOf } from '../record/actors';
+import { describeCreation } from '../record/actors';
 import type { RowViews } from '../record/tables/columns';
-import type { KeyLife } from '../record/tables/keys';
-import { exists } from '../record/tables/presence';
+import type { KeyEntry } from '../record/tables/keys';
+import { existsAt } from '../record/tables/presence';
 
 /** A listed key, and what the log knows of its handle at the time of the listing. */
 export interface ComparedKey extends ListedKey {
@@ -19,55 +19,55 @@ export interface ComparedKey extends ListedKey {
    */
   readonly inLog: 'living' | 'deleted' | 'unseen' | 'other';
   /** Undefined if it is unseen or another key. */
-  readonly life: KeyLife | undefined;
+  readonly entry: KeyEntry | undefined;
   /** When the handle means this key: Unix µs, `to` exclusive. Both may be infinite. */
   readonly from: number;
   readonly to: number;
 }
 
-export function firstSeen({ marks }: KeyLife): number {
+export function firstSeen({ marks }: KeyEntry): number {
   return marks[0]?.time ?? -Infinity;
 }
 
 /** Finds the key of the record that a listed handle refers to. */
 export function compareKey(record: LoggedCluster, key: ListedKey, time: ListingTime): ComparedKey {
   const { handle, source, facts } = key;
-  const lives = record.keys.withHandle(handle);
+  const entries = record.keys.withHandle(handle);
   const compared = (
     inLog: ComparedKey['inLog'],
-    life: KeyLife | undefined,
+    entry: KeyEntry | undefined,
     from: number,
     to: number,
-  ): ComparedKey => ({ handle, source, facts, inLog, life, from, to });
-  const index = findListedIndex(record, lives, facts, time);
-  const life = lives.length === 0 ? undefined : lives.at(index);
-  if (life === undefined || (life.made?.time ?? -Infinity) > time.at)
-    return compared('unseen', undefined, -Infinity, startOf(lives, 0));
-  const from = index === 0 ? (life.made?.time ?? -Infinity) : startOf(lives, index);
-  const to = startOf(lives, index + 1);
-  const end = life.ended?.time ?? Infinity;
+  ): ComparedKey => ({ handle, source, facts, inLog, entry, from, to });
+  const index = findListedIndex(record, entries, facts, time);
+  const entry = entries.length === 0 ? undefined : entries.at(index);
+  if (entry === undefined || (entry.created?.time ?? -Infinity) > time.at)
+    return compared('unseen', undefined, -Infinity, startOf(entries, 0));
+  const from = index === 0 ? (entry.created?.time ?? -Infinity) : startOf(entries, index);
+  const to = startOf(entries, index + 1);
+  const end = entry.ended?.time ?? Infinity;
   // That a key ended with its connection is a guess, which a listing refutes.
-  const hasSurvived = life.wentUnseen && source === 'list' && facts.isToken !== false;
-  const isOther = hasOtherOwner(record, life, facts);
-  if (end >= time.from || hasSurvived || exists(life, record.hsms, time.at))
-    return isOther ? compared('other', undefined, NaN, NaN) : compared('living', life, from, to);
+  const hasSurvived = entry.endedUnlogged && source === 'list' && facts.isToken !== false;
+  const isOther = hasOtherOwner(record, entry, facts);
+  if (end >= time.from || hasSurvived || existsAt(entry, record.hsms, time.at))
+    return isOther ? compared('other', undefined, NaN, NaN) : compared('living', entry, from, to);
   if (isOther) return compared('unseen', undefined, end + 1, to);
   // No backup brings a session key back, so a token key with its handle is another key.
-  if (life.kind === 'session' && !life.wentUnseen && facts.isToken === true)
+  if (entry.kind === 'session' && !entry.endedUnlogged && facts.isToken === true)
     return compared('unseen', undefined, end + 1, to);
   // After the end of the log, a new key may have been given the handle.
-  const isLater = source === 'list' && endsEarly(record, time);
-  return compared('deleted', life, isLater ? end + 1 : from, to);
+  const isLater = source === 'list' && endsBeforeListing(record, time);
+  return compared('deleted', entry, isLater ? end + 1 : from, to);
 }
 
-function startOf(keys: RowViews<KeyLife>, index: number): number {
+function startOf(keys: RowViews<KeyEntry>, index: number): number {
   return index < keys.length ? firstSeen(keys.at(index)) : Infinity;
 }
 
 /** Chooses among the keys that had one handle. It may have been reused on the listing's day, after the listing. */
 function findListedIndex(
   record: LoggedCluster,
-  keys: RowViews<KeyLife>,
+  keys: RowViews<KeyEntry>,
   facts: KeyFacts,
   time: ListingTime,
 ): number {
@@ -83,36 +83,36 @@ function findListedIndex(
 }
 
 /** A key belongs to its creator for life. One that was copied in has no creator in this log. */
-function hasOtherOwner(record: LoggedCluster, life: KeyLife, { owner }: KeyFacts): boolean {
-  if (owner === undefined || (life.origin !== 'generated' && life.origin !== 'imported'))
+function hasOtherOwner(record: LoggedCluster, entry: KeyEntry, { owner }: KeyFacts): boolean {
+  if (owner === undefined || (entry.origin !== 'generated' && entry.origin !== 'imported'))
     return false;
-  const creator = creatorOf(record, life);
+  const creator = creatorOf(record, entry);
   return creator !== undefined && !isSameUser(creator, owner);
 }
 
 /** Whether the log was saved before the listing. A current log has a backup at least every 24 hours. */
-export function endsEarly({ last }: LoggedCluster, { from }: ListingTime): boolean {
+export function endsBeforeListing({ last }: LoggedCluster, { from }: ListingTime): boolean {
   return last < from - day;
 }
 
 /** The keys that the log has at a time, except session keys, which no other client can list. */
-export function livingKeys(record: LoggedCluster, at: number): readonly KeyLife[] {
+export function listLivingKeys(record: LoggedCluster, at: number): readonly KeyEntry[] {
   return record.keys
     .candidatesAt(at)
-    .filter((key) => key.kind !== 'session' && exists(key, record.hsms, at));
+    .filter((key) => key.kind !== 'session' && existsAt(key, record.hsms, at));
 }
 
 /** The user who created a key, and so owns it. */
-export function creatorOf(record: LoggedCluster, life: KeyLife | undefined): string | undefined {
-  return creationOf(record, life?.made).madeBy ?? undefined;
+export function creatorOf(record: LoggedCluster, entry: KeyEntry | undefined): string | undefined {
+  return describeCreation(record, entry?.created).madeBy ?? undefined;
 }
 
 /** A time at which the handle means this key, to ask for its label. Unix µs. */
-export function lastSeen({ marks, made }: KeyLife): number {
-  return marks.at(-1)?.time ?? made?.time ?? NaN;
+export function lastSeen({ marks, created }: KeyEntry): number {
+  return marks.at(-1)?.time ?? created?.time ?? NaN;
 }
 
 /** Whether a key of the record is the one that a label names. */
-export function isLifeOf({ from, to }: LabelledKey, life: KeyLife): boolean {
-  return from <= lastSeen(life) && lastSeen(life) < to;
+export function isLabelledEntry({ from, to }: LabelledKey, entry: KeyEntry): boolean {
+  return from <= lastSeen(entry) && lastSeen(entry) < to;
 }

@@ -25,11 +25,11 @@ export interface ListingNote {
 /** The most keys that a cluster can hold. */
 const maxKeys = 16_666;
 
-export function listCommand(total = 0): string {
+export function keyListCommand(total = 0): string {
   return `cloudhsm-cli key list --verbose --max-items ${Math.max(maxKeys, total)}`;
 }
 
-export function listingNotes(
+export function buildListingNotes(
   record: LoggedCluster,
   listings: readonly ComparedListing[],
 ): readonly ListingNote[] {
@@ -104,7 +104,7 @@ function assumedMessage(at: number): string {
 function partialMessages(list: KeyList): readonly string[] {
   const { keys, total, isWhole, isFiltered, isSplit } = list;
   if (isWhole) return [];
-  const command = listCommand(total);
+  const command = keyListCommand(total);
   if (isFiltered)
     return [
       l10n.t('this list is partial: it was made with --filter. “{0}” lists all keys.', command),
@@ -151,7 +151,7 @@ function otherOwnersMessages(
   return [
     l10n.t(
       'this list is partial: a crypto user lists only their own, shared and public keys. For the others, run “{0}” as {1}.',
-      listCommand(),
+      keyListCommand(),
       formatNames([...new Set(creators)]),
     ),
   ];

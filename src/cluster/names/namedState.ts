@@ -3,10 +3,15 @@ import type { ListingTime } from '../../log/listings/listing';
 import { lastNotAbove } from '../../log/ordering/binarySearch';
 import { roleOfCliName } from '../../log/reference/userTypes';
 import type { ClusterRecord } from '../record/clusterRecord';
-import { type ClusterState, type KeyState, stateAt, type UserState } from '../record/clusterState';
-import { creationOf } from '../record/actors';
+import {
+  type ClusterState,
+  type KeyState,
+  buildClusterState,
+  type UserState,
+} from '../record/clusterState';
+import { describeCreation } from '../record/actors';
 import type { NumberList } from '../record/tables/columns';
-import type { NamedKey, NamedUser } from './clusterNames';
+import type { NamedKey, UserWithListing } from './clusterNames';
 import type { ComparedListing } from './comparedListings';
 
 /* The state of a cluster with what its listings add. Unknown values are null. */
@@ -47,9 +52,9 @@ export interface NamedState extends ClusterState {
 }
 
 /** Like `buildClusterState`, and with the keys and users that only a listing has. @param at Unix µs, inclusive */
-export function namedStateAt(record: ClusterRecord, at: number): NamedState {
+export function buildNamedState(record: ClusterRecord, at: number): NamedState {
   const { names } = record;
-  const state = stateAt(record, at);
+  const state = buildClusterState(record, at);
   const partial = new Set(
     names.notes.flatMap(({ kind, file }) => (kind === 'partial' ? file : [])),
   );
@@ -59,7 +64,7 @@ export function namedStateAt(record: ClusterRecord, at: number): NamedState {
   const handles = new Set(state.keys.map(({ handle }) => handle));
   const users = new Set(state.users.map(({ name }) => userKey(name)));
   const otherKeys = [...listedKeys].filter(
-    ([handle, key]) => !handles.has(handle) && isThere(record, key, at),
+    ([handle, key]) => !handles.has(handle) && existsByListing(record, key, at),
   );
   const listedUsers = names.usersAt(at);
   const otherUsers = listedUsers.filter(
@@ -72,8 +77,8 @@ export function namedStateAt(record: ClusterRecord, at: number): NamedState {
   return {
     ...state,
     keys: [
-      ...otherKeys.map(([, key]) => namedKey(listedKeyState(record, key), key)),
-      ...state.keys.map((key) => namedKey(key, listedKeys.get(key.handle))),
+      ...otherKeys.map(([, key]) => toNamedKeyState(listedKeyState(record, key), key)),
+      ...state.keys.map((key) => toNamedKeyState(key, listedKeys.get(key.handle))),
     ],
     users: [...otherUsers.map(listedUserState), ...state.users].map((user) => {
       const listed = names.user(user.name, at);
@@ -91,7 +96,7 @@ export function namedStateAt(record: ClusterRecord, at: number): NamedState {
 
 /** Whether a user is locked at a time; null if a login lies between that time and the listed lock. */
 function lockAt(
-  user: NamedUser | undefined,
+  user: UserWithListing | undefined,
   logins: NumberList | undefined,
   at: number,
 ): boolean | null {
@@ -104,17 +109,17 @@ function lockAt(
 }
 
 /** Whether a listing shows that a key exists at a time, although the log does not. */
-function isThere(record: ClusterRecord, key: NamedKey, at: number): boolean {
+function existsByListing(record: ClusterRecord, key: NamedKey, at: number): boolean {
   if (key.source !== 'list' || key.inLog === 'deleted') return false;
-  if (key.life !== undefined) return key.life.wentUnseen && key.isToken !== false;
+  if (key.entry !== undefined) return key.entry.endedUnlogged && key.isToken !== false;
   return mayBeOlder(record, key.listing, at);
 }
 
 /** Whether no event names a listed user, at least until the listing. */
-function isUnseen(record: ClusterRecord, { name, listing }: NamedUser, at: number): boolean {
+function isUnseen(record: ClusterRecord, { name, listing }: UserWithListing, at: number): boolean {
   const isKnown = record.names
-    .livesOf(name)
-    .some(({ made }) => (made?.time ?? -Infinity) <= listing.time.at);
+    .usersNamed(name)
+    .some(({ created }) => (created?.time ?? -Infinity) <= listing.time.at);
   return !isKnown && mayBeOlder(record, listing, at);
 }
 
@@ -123,15 +128,15 @@ function mayBeOlder(record: ClusterRecord, { time }: ComparedListing, at: number
   return !record.isFromStart || at >= Math.min(time.from, record.last);
 }
 
-function listedKeyState(record: ClusterRecord, { handle, life }: NamedKey): KeyState {
-  const { made, madeBy, sure } = creationOf(record, life?.made);
-  const origin = life?.origin ?? null;
-  const event = life?.made?.event;
+function listedKeyState(record: ClusterRecord, { handle, entry }: NamedKey): KeyState {
+  const { made, madeBy, sure } = describeCreation(record, entry?.created);
+  const origin = entry?.origin ?? null;
+  const event = entry?.created?.event;
   return { handle: String(handle), kind: null, origin, made, madeBy, on: [], sure, event };
 }
 
 /** Names each member, because spreading takes ten times as long. */
-function namedKey(key: KeyState, listed: NamedKey | undefined): NamedKeyState {
+function toNamedKeyState(key: KeyState, listed: NamedKey | undefined): NamedKeyState {
   const { handle, origin, made, madeBy, on, sure, event } = key;
   const isToken = listed?.isToken;
   return {
@@ -153,7 +158,7 @@ function namedKey(key: KeyState, listed: NamedKey | undefined): NamedKeyState {
   };
 }
 
-function listedUserState(user: NamedUser): UserState {
+function listedUserState(user: UserWithListing): UserState {
   return {
     name: user.name,
     role: listedRole(user),
@@ -167,7 +172,7 @@ function listedUserState(user: NamedUser): UserState {
   };
 }
 
-function listedRole(user: NamedUser | undefined): string | null {
+function listedRole(user: UserWithListing | undefined): string | null {
   return user?.role === undefined ? null : (roleOfCliName(user.role) ?? user.role);
 }
 

@@ -3,13 +3,13 @@ import {
   inferredLabel,
   type LabelAt,
   labelledHandle,
-  shownLabel,
+  formatKeyLabel,
 } from '../../log/listings/keyLabel';
-import { exactOf } from '../../log/text/exactNumber';
-import { columns } from '../report/columns';
+import { toExactNumber } from '../../log/text/exactNumber';
+import { pickColumns } from '../report/columns';
 import type { RecordRow, RecordTable } from '../report/recordTable';
-import { inVersion, stateTables } from '../report/stateTables';
-import type { Inventory } from './inventory';
+import { columnsInVersion, buildStateTables } from '../report/stateTables';
+import type { ClusterInventory } from './inventory';
 import { type InventoryColumn, keyColumns, userColumns } from './inventoryColumns';
 
 function columnsOf(table: string): Readonly<Record<string, InventoryColumn<never>>> | undefined {
@@ -17,18 +17,18 @@ function columnsOf(table: string): Readonly<Record<string, InventoryColumn<never
 }
 
 /** A table of a state as a version of `schemas/state-N` defines it. */
-export function inSchema(table: RecordTable, version: number): RecordTable {
+export function restrictToSchema(table: RecordTable, version: number): RecordTable {
   const all = columnsOf(table.name);
-  return all === undefined ? table : { ...table, columns: inVersion(all, version) };
+  return all === undefined ? table : { ...table, columns: columnsInVersion(all, version) };
 }
 
 /**
  * The tables of a state, with all that is known of users and keys. Without listings they lack the
  * columns that only a listing fills.
  */
-export function inventoryTables(state: Inventory): readonly RecordTable[] {
+export function buildInventoryTables(state: ClusterInventory): readonly RecordTable[] {
   const hasListings = state.listings.length > 0;
-  const tables = stateTables(state).map((table) => {
+  const tables = buildStateTables(state).map((table) => {
     const all = Object.entries(columnsOf(table.name) ?? {});
     const own = all.filter(([, { version }]) => hasListings || version !== 2);
     return { ...table, columns: { ...table.columns, ...Object.fromEntries(own) } };
@@ -40,10 +40,10 @@ export function inventoryTables(state: Inventory): readonly RecordTable[] {
       name: 'listings',
       title: l10n.t('Key lists and user lists'),
       columns: {
-        ...columns('file'),
+        ...pickColumns('file'),
         at: { title: l10n.t('Time'), form: 'time' },
         timeFrom: { title: l10n.t('Time from') },
-        ...columns('keys'),
+        ...pickColumns('keys'),
         users: { title: l10n.t('Users') },
         matched: { title: l10n.t('Matched') },
         living: { title: l10n.t('Current in the log') },
@@ -63,7 +63,7 @@ export function withKeyLabels(
   return tables.map((table) => {
     if (table.name !== 'keys') return table;
     const rows = table.rows.map((row) => {
-      const label = labelAt(exactOf(BigInt(row.handle as string)), Number(row.time));
+      const label = labelAt(toExactNumber(BigInt(row.handle as string)), Number(row.time));
       return { ...row, label: label ?? null };
     });
     return { ...table, columns: { ...table.columns, label: { title: l10n.t('Label') } }, rows };
@@ -75,11 +75,11 @@ export function withLabelledHandles(table: RecordTable): RecordTable {
   const { label, labels, handle, ...others } = table.columns;
   if (label === undefined && labels === undefined) return table;
   const rows = table.rows.map((row): RecordRow => {
-    const shown = (key: unknown, own: unknown): string =>
+    const format = (key: unknown, own: unknown): string =>
       labelledHandle(String(key), typeof own === 'string' && own !== '' ? own : undefined);
-    if (label !== undefined) return { ...row, handle: shown(row.handle, row.label) };
+    if (label !== undefined) return { ...row, handle: format(row.handle, row.label) };
     const own = [row.labels].flat();
-    return { ...row, keys: [row.keys].flat().map((key, at) => shown(key, own[at])) };
+    return { ...row, keys: [row.keys].flat().map((key, at) => format(key, own[at])) };
   });
   const key = handle && { handle: { title: l10n.t('Key') } };
   const { time, change } = others;
@@ -102,22 +102,22 @@ export function withInferences(table: RecordTable): RecordTable {
   const all = Object.entries(columnsOf(table.name) ?? {}).filter(([, one]) => !one.isDetail);
   const filled = new Set<string>();
   const rows = table.rows.map((row): RecordRow => {
-    const shown = Object.assign({}, row) as Record<string, RecordRow[string]>;
+    const formatted = Object.assign({}, row) as Record<string, RecordRow[string]>;
     for (const [key, column] of all) {
       const { value } = column.infer?.(row as never) ?? {};
       if (value === undefined) continue;
-      shown[key] = l10n.t('{0} (inferred)', yesOrNo(value) ?? String(value));
+      formatted[key] = l10n.t('{0} (inferred)', yesOrNo(value) ?? String(value));
       filled.add(key);
     }
-    return shown;
+    return formatted;
   });
-  const { columns: ordered, ...read } = forReading({ ...table, rows });
+  const { columns: ordered, ...read } = formatForReading({ ...table, rows });
   const added = all.filter(([key]) => filled.has(key));
   return { ...read, columns: { ...ordered, ...Object.fromEntries(added) } };
 }
 
 /** Orders the columns of users, keys or listings for people, and formats their flags and labels. */
-export function forReading(table: RecordTable): RecordTable {
+export function formatForReading(table: RecordTable): RecordTable {
   const first = firstColumns[table.name];
   if (first === undefined) return table;
   const keys = [...new Set([...first, ...Object.keys(table.columns)])];
@@ -126,11 +126,13 @@ export function forReading(table: RecordTable): RecordTable {
     .filter(([key]) => all?.[key]?.isDetail !== true)
     .sort(([one], [other]) => keys.indexOf(one) - keys.indexOf(other));
   const rows = table.rows.map((row): RecordRow => {
-    const shown = { ...row };
-    for (const key of keys) shown[key] = yesOrNo(row[key]) ?? row[key];
+    const formatted = { ...row };
+    for (const key of keys) formatted[key] = yesOrNo(row[key]) ?? row[key];
     if (typeof row.label === 'string')
-      shown.label = shownLabel(row.labelInferred === true ? inferredLabel(row.label) : row.label);
-    return shown;
+      formatted.label = formatKeyLabel(
+        row.labelInferred === true ? inferredLabel(row.label) : row.label,
+      );
+    return formatted;
   });
   return { ...table, columns: Object.fromEntries(ordered), rows };
 }

@@ -1,33 +1,33 @@
-import { clusterIn } from '../../log/containers/streamNames';
+import { findClusterId } from '../../log/containers/streamNames';
 import { hsmIdIn } from '../../log/event/hsmId';
 import { FormerNames } from '../../log/search/formerNames';
 import type { NamedListing } from '../../log/listings/listing';
 import { ClusterNames } from '../names/clusterNames';
-import { actorOf, hsmLoginOf, traceOf, type Actor } from './actors';
-import type { Gap, Hsm } from './tables/hsms';
+import { findSender, findHsmLogin, findSenderTrace, type CommandSender } from './actors';
+import type { HsmGap, Hsm } from './tables/hsms';
 import type { ConnectionSession } from './tables/connections';
-import type { ReplayStart } from './replay/replayEvent';
+import type { ReplayBoot } from './replay/replayEvent';
 import type { EventLists } from './tables/eventLists';
-import { KeyLives } from './tables/keyLives';
+import { KeyEntries } from './tables/keyLives';
 import type { HsmLogin } from './tables/loginColumns';
 import { LoginList } from './tables/loginList';
 import { none } from './tables/columns';
 import type { Change } from './tables/presence';
-import { logOf, placeOf, rowOf, type Place, type RecordLog } from './recordLog';
+import { logOf, toEventRef, rowOf, type EventRef, type RecordLog } from './recordLog';
 import { Replay, type ReplayScope } from './replay/replay';
 import { EventReader } from './replay/eventReader';
-import { StartReader } from './replay/startReader';
+import { BootReader } from './replay/startReader';
 import type { RecordTables } from './tables/recordTables';
 import type { SessionLayout } from './tables/sessionLayout';
-import type { UserLife } from './tables/users';
-import { connectionOf } from '../../log/event/sessionHandle';
+import type { UserEntry } from './tables/users';
+import { connectionOfSession } from '../../log/event/sessionHandle';
 import { atOnce, type Steps } from '../../log/slices';
 import type { EventTable } from '../../log/table/eventTable';
 import { tallyOf } from '../../log/table/pieceTally';
-import { hsmOf } from './replay/startEvents';
+import { hsmOfRow } from './replay/startEvents';
 
 /** The boot is undefined if the log mixes several HSMs. */
-type LogReader = StartReader<ReplayStart | undefined>;
+type RecordLogReader = BootReader<ReplayBoot | undefined>;
 
 /**
  * The history of a cluster, built by replaying the events of all its HSMs once, in time order. It
@@ -39,12 +39,12 @@ export class ClusterRecord {
   private readonly tables: RecordTables;
   private knownFormerNames: FormerNames | undefined;
   /** By log number. */
-  private readonly readers: (LogReader | undefined)[] = [];
+  private readonly readers: (RecordLogReader | undefined)[] = [];
   /** A token for caches. It is replaced only when new events change the sender of earlier commands. */
-  readonly answers: object;
+  readonly senderVersion: object;
   readonly logins: LoginList;
-  readonly keys: KeyLives;
-  private joined: ClusterNames | undefined;
+  readonly keys: KeyEntries;
+  private cachedNames: ClusterNames | undefined;
 
   /**
    * Replays all events synchronously.
@@ -52,19 +52,19 @@ export class ClusterRecord {
    */
   constructor(
     logs: readonly RecordLog[],
-    private readonly replay = atOnce(replayOf(logs, 'all')),
+    private readonly replay = atOnce(replayLogs(logs, 'all')),
     private readonly listings: readonly NamedListing[] = [],
   ) {
     this.tables = replay.tables;
-    this.answers = replay.answers;
+    this.senderVersion = replay.senderVersion;
     const { logins, keys } = replay.tables;
     this.logins = new LoginList(logins.all);
-    this.keys = new KeyLives(keys.all);
+    this.keys = new KeyEntries(keys.all);
   }
 
   /** The labels and other facts that listings give its keys and users. */
   get names(): ClusterNames {
-    return (this.joined ??= new ClusterNames(
+    return (this.cachedNames ??= new ClusterNames(
       this,
       Number.isFinite(this.last) ? this.listings : [],
     ));
@@ -74,7 +74,7 @@ export class ClusterRecord {
   ids(time = this.last): readonly string[] {
     const distance = ({ first, last }: Hsm): number => Math.max(first - time, time - last);
     const hsms = this.hsms.toSorted((one, other) => distance(one) - distance(other));
-    const cluster = clusterIn(this.logs.find((log) => log.cluster !== undefined)?.cluster);
+    const cluster = findClusterId(this.logs.find((log) => log.cluster !== undefined)?.cluster);
     return [cluster, ...hsms.map(({ name }) => hsmIdIn(name))].filter((id) => id !== undefined);
   }
 
@@ -97,13 +97,13 @@ export class ClusterRecord {
    * @param before an earlier record of the same logs, so that only new events are read; do not use
    * it afterwards
    */
-  static *inSteps(
+  static *buildInSteps(
     logs: readonly RecordLog[],
     before?: ClusterRecord,
     scope: ReplayScope = 'all',
     listings: readonly NamedListing[] = [],
   ): Steps<ClusterRecord> {
-    return new ClusterRecord(logs, yield* replayOf(logs, scope, before?.replay), listings);
+    return new ClusterRecord(logs, yield* replayLogs(logs, scope, before?.replay), listings);
   }
 
   /** Whether a log mixes HSMs that cannot be distinguished. If so, few senders are known. */
@@ -141,8 +141,8 @@ export class ClusterRecord {
   }
 
   /** The time of an HSM's last event at or before `time`, or null. */
-  lastEventOf(hsm: Hsm, time: number): number | null {
-    const last = lastEventTime(this.logs, hsm.name, time);
+  lastEventTimeOf(hsm: Hsm, time: number): number | null {
+    const last = findLastEventTime(this.logs, hsm.name, time);
     return Number.isFinite(last) ? last : null;
   }
 
@@ -151,23 +151,23 @@ export class ClusterRecord {
    *
    * @param needsLogin false is faster, for callers that do not read `login`
    */
-  by(log: number, row: number, needsLogin = true): Actor {
+  senderAt(log: number, row: number, needsLogin = true): CommandSender {
     const { userIds, witnesses, layout } = this.tables;
-    const { fields, start } = this.eventAt(log, row);
-    const own = actorOf(fields, start, userIds, needsLogin);
-    if (layout.isOther && !fields.facts.isOfService)
-      return own.sure === 'recorded' ? { ...own, login: undefined } : withheld;
+    const { fields, boot } = this.eventAt(log, row);
+    const own = findSender(fields, boot, userIds, needsLogin);
+    if (layout.isRefuted && !fields.facts.isSentByService)
+      return own.sure === 'recorded' ? { ...own, login: undefined } : unknownByLayout;
     if (own.name !== undefined || witnesses.size === 0) return own;
-    const witness = witnesses.get(placeOf(log, row));
+    const witness = witnesses.get(toEventRef(log, row));
     const name = witness === undefined ? undefined : this.nameOnHsm(witness);
     return name === undefined ? own : { name, sure: 'inferred', login: undefined };
   }
 
   /** Identifies an unnamed sender by its user id or its connection, if either is reliable. */
-  traceOf(event: Place): string | ConnectionSession | undefined {
-    const { fields, start } = this.eventAt(logOf(event), rowOf(event));
-    const trace = traceOf(fields, start);
-    return typeof trace === 'object' && this.layout.isOther ? undefined : trace;
+  senderTraceOf(event: EventRef): string | ConnectionSession | undefined {
+    const { fields, boot } = this.eventAt(logOf(event), rowOf(event));
+    const trace = findSenderTrace(fields, boot);
+    return typeof trace === 'object' && this.layout.isRefuted ? undefined : trace;
   }
 
   /** How well the session handles fit the layout that is assumed for inferring senders. */
@@ -177,22 +177,22 @@ export class ClusterRecord {
 
   /** The one spelling that the record uses for a user name, given in any case. */
   userName(name: string): string {
-    return this.tables.names.of(name);
+    return this.tables.names.canonical(name);
   }
 
   /** The user who had an id on the HSM of an event, at its time. */
-  userWithId(id: string, event: Place): string | undefined {
-    const { fields, start } = this.eventAt(logOf(event), rowOf(event));
-    return start && this.tables.userIds.nameOf(start.hsmNumber, id, fields.time);
+  userWithId(id: string, event: EventRef): string | undefined {
+    const { fields, boot } = this.eventAt(logOf(event), rowOf(event));
+    return boot && this.tables.userIds.nameOf(boot.hsmNumber, id, fields.time);
   }
 
-  actor(event: Place): Actor {
-    return this.by(logOf(event), rowOf(event));
+  senderOf(event: EventRef): CommandSender {
+    return this.senderAt(logOf(event), rowOf(event));
   }
 
   /** The events that identify a command's sender: a login, a logout, or the same command on another HSM. */
-  actorEvidence(event: Place): readonly Place[] {
-    const onHsm = (command: Place): readonly Place[] => {
+  findSenderEvidence(event: EventRef): readonly EventRef[] {
+    const onHsm = (command: EventRef): readonly EventRef[] => {
       const hsmLogin = this.hsmLoginOf(command);
       if (hsmLogin === undefined || hsmLogin.login.user !== this.nameOnHsm(command)) return [];
       return [hsmLogin.event ?? hsmLogin.login.event, hsmLogin.logout].filter(
@@ -205,68 +205,68 @@ export class ClusterRecord {
   }
 
   /** The login that was active on an event's connection. */
-  hsmLoginOf(event: Place): HsmLogin | undefined {
-    const { fields, start } = this.eventAt(logOf(event), rowOf(event));
-    if (start === undefined) return undefined;
-    const hsmLogin = hsmLoginOf(fields, start);
-    return hsmLogin === none ? undefined : start.hsmLogins.view(hsmLogin);
+  hsmLoginOf(event: EventRef): HsmLogin | undefined {
+    const { fields, boot } = this.eventAt(logOf(event), rowOf(event));
+    if (boot === undefined) return undefined;
+    const hsmLogin = findHsmLogin(fields, boot);
+    return hsmLogin === none ? undefined : boot.hsmLogins.view(hsmLogin);
   }
 
   /** The latest login on an event's connection, even if it is over. */
-  lastLoginOf(event: Place): HsmLogin['login'] | undefined {
-    const { fields, start } = this.eventAt(logOf(event), rowOf(event));
-    if (start === undefined || fields.session === undefined) return undefined;
-    const hsmLogin = start.lastLoginAt(connectionOf(fields.session), fields.sequence);
-    return hsmLogin === none ? undefined : start.hsmLogins.view(hsmLogin).login;
+  lastLoginOf(event: EventRef): HsmLogin['login'] | undefined {
+    const { fields, boot } = this.eventAt(logOf(event), rowOf(event));
+    if (boot === undefined || fields.session === undefined) return undefined;
+    const hsmLogin = boot.lastLoginAt(connectionOfSession(fields.session), fields.sequence);
+    return hsmLogin === none ? undefined : boot.hsmLogins.view(hsmLogin).login;
   }
 
   /** The sender according to the event's own HSM only. */
-  private nameOnHsm(event: Place): string | undefined {
-    const { fields, start } = this.eventAt(logOf(event), rowOf(event));
-    return actorOf(fields, start, this.tables.userIds, false).name;
+  private nameOnHsm(event: EventRef): string | undefined {
+    const { fields, boot } = this.eventAt(logOf(event), rowOf(event));
+    return findSender(fields, boot, this.tables.userIds, false).name;
   }
 
   /** An event's session; undefined if it has none or the log mixes several HSMs. */
   sessionOf(log: number, row: number): ConnectionSession | undefined {
-    const { fields, start } = this.eventAt(log, row);
+    const { fields, boot } = this.eventAt(log, row);
     const { session, sequence, time } = fields;
     return session === undefined
       ? undefined
-      : start?.sessionAt(connectionOf(session), sequence, time);
+      : boot?.sessionAt(connectionOfSession(session), sequence, time);
   }
 
   /** Valid until the next call. */
-  private eventAt(log: number, row: number): LogReader {
-    const reader = (this.readers[log] ??= this.readerOf(this.logAt(log))).moveTo(row);
-    if (this.redated.size > 0) reader.fields.redated = this.redated.get(placeOf(log, row));
+  private eventAt(log: number, row: number): RecordLogReader {
+    const reader = (this.readers[log] ??= this.createReader(this.logAt(log))).moveTo(row);
+    if (this.redated.size > 0) reader.fields.redated = this.redated.get(toEventRef(log, row));
     return reader;
   }
 
-  private readerOf(log: RecordLog): LogReader {
-    return new StartReader(
+  private createReader(log: RecordLog): RecordLogReader {
+    return new BootReader(
       log,
-      (row) => this.replay.startOf(log, row),
+      (row) => this.replay.bootOf(log, row),
       new EventReader(this.tables.names),
     );
   }
 
-  tableOf(event: Place): EventTable {
+  tableOf(event: EventRef): EventTable {
     return this.logAt(logOf(event)).table;
   }
 
   /** Reads several fields of an event with one look-up. Valid until the next call on this record. */
-  fieldsOf(event: Place): EventReader {
+  fieldsOf(event: EventRef): EventReader {
     return this.eventAt(logOf(event), rowOf(event)).fields;
   }
 
   /** The printed time of an event unless it is `redated`, Unix µs; NaN if it has none. */
-  timeOf(event: Place): number {
+  timeOf(event: EventRef): number {
     const time = this.redated.size > 0 ? this.redated.get(event) : undefined;
     return time ?? this.tableOf(event).time(rowOf(event));
   }
 
   /** The events that are dated far ahead, each with the time of the event before it. */
-  get redated(): ReadonlyMap<Place, number> {
+  get redated(): ReadonlyMap<EventRef, number> {
     return this.tables.redated;
   }
 
@@ -277,11 +277,11 @@ export class ClusterRecord {
   }
 
   /** If the event is a copy, its original: the same command, recorded first on another HSM. */
-  copyOf(log: number, row: number): Place | undefined {
-    return this.tables.copies.originalOf(placeOf(log, row));
+  originalOf(log: number, row: number): EventRef | undefined {
+    return this.tables.copies.originalOf(toEventRef(log, row));
   }
 
-  visitCopies(visit: (copy: Place, original: Place) => void): void {
+  visitCopies(visit: (copy: EventRef, original: EventRef) => void): void {
     this.tables.copies.visit(visit);
   }
 
@@ -290,7 +290,7 @@ export class ClusterRecord {
     return this.tables.events;
   }
 
-  get users(): readonly UserLife[] {
+  get users(): readonly UserEntry[] {
     return this.tables.users.all;
   }
 
@@ -303,7 +303,7 @@ export class ClusterRecord {
    * Includes the beginning of a log that has expired: see `HsmGap.isBeginning`. If the record
    * `isMixed`, only HSMs that are known by name have gaps.
    */
-  get gaps(): readonly Gap[] {
+  get gaps(): readonly HsmGap[] {
     return this.replay.gaps;
   }
 
@@ -313,7 +313,7 @@ export class ClusterRecord {
   }
 
   /** Whether the command's login had requested a quorum token, approved or not. */
-  hadToken(command: Place): boolean {
+  hadToken(command: EventRef): boolean {
     return this.tables.approvals.hadToken(this.tables.copies.originalOf(command) ?? command);
   }
 
@@ -321,15 +321,21 @@ export class ClusterRecord {
    * The successful CN_APPROVE_TOKEN of the command's own login that no earlier command has used.
    * Empty if there is none.
    */
-  approvalsOf(command: Place): readonly Change[] {
-    const approval = this.tables.approvals.of(this.tables.copies.originalOf(command) ?? command);
+  approvalsOf(command: EventRef): readonly Change[] {
+    const approval = this.tables.approvals.approvalOf(
+      this.tables.copies.originalOf(command) ?? command,
+    );
     return approval === undefined ? [] : [approval];
   }
 }
 
-const withheld: Actor = { name: undefined, sure: 'unknown', why: 'layout' };
+const unknownByLayout: CommandSender = { name: undefined, sure: 'unknown', why: 'layout' };
 
-function* replayOf(logs: readonly RecordLog[], scope: ReplayScope, before?: Replay): Steps<Replay> {
+function* replayLogs(
+  logs: readonly RecordLog[],
+  scope: ReplayScope,
+  before?: Replay,
+): Steps<Replay> {
   if (before !== undefined && (yield* before.readNew(logs))) return before;
   const replay = new Replay(scope);
   yield* replay.readNew(logs);
@@ -337,7 +343,7 @@ function* replayOf(logs: readonly RecordLog[], scope: ReplayScope, before?: Repl
 }
 
 /** The time of an HSM's last event at or before `time`, Unix µs, or -Infinity. Skips pieces by their time range. */
-function lastEventTime(logs: readonly RecordLog[], hsm: string, time: number): number {
+function findLastEventTime(logs: readonly RecordLog[], hsm: string, time: number): number {
   const pieces: { log: RecordLog; from: number; to: number; latest: number }[] = [];
   for (const log of logs) {
     let from = 0;
@@ -353,7 +359,7 @@ function lastEventTime(logs: readonly RecordLog[], hsm: string, time: number): n
     if (latest <= found) break;
     for (let row = to - 1; row >= from; row--) {
       const own = log.table.time(row);
-      if (own > found && own <= time && hsmOf(log, row) === hsm) found = own;
+      if (own > found && own <= time && hsmOfRow(log, row) === hsm) found = own;
     }
   }
   return found;

@@ -1,11 +1,11 @@
-import { groupedBy } from '../../log/maps';
+import { groupBy } from '../../log/maps';
 import type { Steps } from '../../log/slices';
-import type { Actor } from './actors';
+import type { CommandSender } from './actors';
 import { ClusterRecord } from './clusterRecord';
-import { logOf, placeOf, rowOf, type Place, type RecordLog } from './recordLog';
+import { logOf, toEventRef, rowOf, type EventRef, type RecordLog } from './recordLog';
 
 /** The record of one cluster. */
-interface Part {
+interface ClusterPart {
   readonly record: ClusterRecord;
   /** Maps the record's log numbers to the global ones. */
   readonly logs: readonly number[];
@@ -14,25 +14,25 @@ interface Part {
 /** Finds senders in logs that may span several clusters, with one record per cluster. */
 export class ClusterRecords {
   /** By global log number: the log's part and its number in that part. */
-  private readonly places: readonly { readonly part: Part; readonly log: number }[];
+  private readonly logOwners: readonly { readonly part: ClusterPart; readonly log: number }[];
 
-  private constructor(private readonly parts: readonly Part[]) {
-    const places: { part: Part; log: number }[] = [];
-    for (const part of parts) part.logs.forEach((all, log) => (places[all] = { part, log }));
-    this.places = places;
+  private constructor(private readonly parts: readonly ClusterPart[]) {
+    const logOwners: { part: ClusterPart; log: number }[] = [];
+    for (const part of parts) part.logs.forEach((all, log) => (logOwners[all] = { part, log }));
+    this.logOwners = logOwners;
   }
 
   /**
    * Builds the records in steps of about a millisecond.
    * @param before earlier records of the same logs; do not use them afterwards
    */
-  static *inSteps(logs: readonly RecordLog[], before?: ClusterRecords): Steps<ClusterRecords> {
-    const parts: Part[] = [];
-    for (const numbers of byCluster(logs)) {
+  static *buildInSteps(logs: readonly RecordLog[], before?: ClusterRecords): Steps<ClusterRecords> {
+    const parts: ClusterPart[] = [];
+    for (const numbers of groupLogsByCluster(logs)) {
       const same = before?.parts.find((part) => part.logs.join() === numbers.join());
       const own = numbers.flatMap((number) => logs[number] ?? []);
       parts.push({
-        record: yield* ClusterRecord.inSteps(own, same?.record, 'senders'),
+        record: yield* ClusterRecord.buildInSteps(own, same?.record, 'senders'),
         logs: numbers,
       });
     }
@@ -43,18 +43,20 @@ export class ClusterRecords {
   agreesWith({ parts }: ClusterRecords): boolean {
     return (
       parts.length === this.parts.length &&
-      parts.every(({ record }, index) => record.answers === this.parts[index]?.record.answers)
+      parts.every(
+        ({ record }, index) => record.senderVersion === this.parts[index]?.record.senderVersion,
+      )
     );
   }
 
   /** See `ClusterRecord.senderAt`. */
-  by(log: number, row: number, needsLogin = true): Actor {
-    const { part, log: own } = this.placeOf(log);
-    const actor = part.record.by(own, row, needsLogin);
-    if (this.parts.length === 1 || actor.name === undefined || actor.login === undefined) {
-      return actor;
+  senderAt(log: number, row: number, needsLogin = true): CommandSender {
+    const { part, log: own } = this.ownerOf(log);
+    const sender = part.record.senderAt(own, row, needsLogin);
+    if (this.parts.length === 1 || sender.name === undefined || sender.login === undefined) {
+      return sender;
     }
-    return { ...actor, login: among(part, actor.login) };
+    return { ...sender, login: toGlobalRef(part, sender.login) };
   }
 
   /** The one spelling of a user name, given in any case, in all of the clusters. */
@@ -63,40 +65,42 @@ export class ClusterRecords {
   }
 
   /** See `ClusterRecord.originalOf`. */
-  copyOf(log: number, row: number): Place | undefined {
-    const { part, log: own } = this.placeOf(log);
-    const original = part.record.copyOf(own, row);
-    return original === undefined ? undefined : among(part, original);
+  originalOf(log: number, row: number): EventRef | undefined {
+    const { part, log: own } = this.ownerOf(log);
+    const original = part.record.originalOf(own, row);
+    return original === undefined ? undefined : toGlobalRef(part, original);
   }
 
   /** A log, with the names that its record has given to unnamed HSMs. */
   logAt(log: number): RecordLog {
-    const { part, log: own } = this.placeOf(log);
+    const { part, log: own } = this.ownerOf(log);
     const named = part.record.logs[own];
     if (named === undefined) throw new RangeError(`no log ${log}`);
     return named;
   }
 
-  visitCopies(visit: (copy: Place, original: Place) => void): void {
+  visitCopies(visit: (copy: EventRef, original: EventRef) => void): void {
     for (const part of this.parts) {
-      part.record.visitCopies((copy, original) => visit(among(part, copy), among(part, original)));
+      part.record.visitCopies((copy, original) =>
+        visit(toGlobalRef(part, copy), toGlobalRef(part, original)),
+      );
     }
   }
 
-  private placeOf(log: number): { readonly part: Part; readonly log: number } {
-    const place = this.places[log];
-    if (place === undefined) throw new RangeError(`no log ${log} of ${this.places.length}`);
-    return place;
+  private ownerOf(log: number): { readonly part: ClusterPart; readonly log: number } {
+    const owner = this.logOwners[log];
+    if (owner === undefined) throw new RangeError(`no log ${log} of ${this.logOwners.length}`);
+    return owner;
   }
 }
 
-function among({ logs }: Part, event: Place): Place {
-  return placeOf(logs[logOf(event)] ?? 0, rowOf(event));
+function toGlobalRef({ logs }: ClusterPart, event: EventRef): EventRef {
+  return toEventRef(logs[logOf(event)] ?? 0, rowOf(event));
 }
 
 /** Groups log numbers by cluster. Logs without one join the only known cluster, or else form their own group. */
-function byCluster(logs: readonly RecordLog[]): readonly (readonly number[])[] {
+function groupLogsByCluster(logs: readonly RecordLog[]): readonly (readonly number[])[] {
   const known = new Set(logs.flatMap(({ cluster }) => cluster ?? []));
   const [only] = known.size === 1 ? known : [];
-  return [...groupedBy(logs.keys(), (number) => logs[number]?.cluster ?? only).values()];
+  return [...groupBy(logs.keys(), (number) => logs[number]?.cluster ?? only).values()];
 }

@@ -1,13 +1,13 @@
 import { userTypeByName } from '../../log/reference/userTypes';
 import type { Certainty } from '../../log/event/who';
 import type { ClusterRecord } from './clusterRecord';
-import type { Gap, Hsm } from './tables/hsms';
-import type { KeyLife, KeyOrigin } from './tables/keys';
-import { hsmsHolding, lastMomentWithHsm } from './tables/presence';
-import type { Place } from './recordLog';
-import type { UserLife } from './tables/users';
-import { creationOf } from './actors';
-import { lossOf } from './lostUsers';
+import type { HsmGap, Hsm } from './tables/hsms';
+import type { KeyEntry, KeyOrigin } from './tables/keys';
+import { findHoldingHsms, lastMomentWithHsm } from './tables/presence';
+import type { EventRef } from './recordLog';
+import type { UserEntry } from './tables/users';
+import { describeCreation } from './actors';
+import { findUserLoss } from './lostUsers';
 
 /*
  * The state of a cluster at one moment. Unknown values are null, times are Unix µs, names are
@@ -28,7 +28,7 @@ export interface UserState {
   /** Applies to `made` and `madeBy`. */
   readonly sure: Certainty;
   /** The event that created it, or else its first appearance. */
-  readonly event: Place | undefined;
+  readonly event: EventRef | undefined;
 }
 
 export interface KeyState {
@@ -40,7 +40,7 @@ export interface KeyState {
   readonly on: readonly string[];
   readonly sure: Certainty;
   /** The event that created it, or else its first appearance. */
-  readonly event: Place | undefined;
+  readonly event: EventRef | undefined;
 }
 
 export interface LoginState {
@@ -66,7 +66,7 @@ export interface QuorumState {
   readonly approvedBy: readonly string[];
 }
 
-export interface GapState extends Pick<Gap, 'isGuessed'> {
+export interface GapState extends Pick<HsmGap, 'isGuessed'> {
   readonly hsm: string;
   readonly rebootCounter: bigint | null;
   readonly first: bigint;
@@ -90,72 +90,76 @@ export interface ClusterState {
 }
 
 /** @param at Unix µs, inclusive */
-export function stateAt(record: ClusterRecord, at: number): ClusterState {
+export function buildClusterState(record: ClusterRecord, at: number): ClusterState {
   if (!(record.first <= at)) {
     return { at, users: [], lostUsers: [], keys: [], logins: [], hsms: [], quorum: [], gaps: [] };
   }
   const { open, last: lastLogins } = record.logins.stateAt(at);
   return {
     at,
-    users: record.users.flatMap((user) => userState(record, user, at, lastLogins)),
-    lostUsers: record.users.filter((user) => lossOf(record, user, at)).map(({ name }) => name),
-    keys: record.keys.candidatesAt(at).flatMap((key) => keyState(record, key, at)),
+    users: record.users.flatMap((user) => buildUserState(record, user, at, lastLogins)),
+    lostUsers: record.users
+      .filter((user) => findUserLoss(record, user, at))
+      .map(({ name }) => name),
+    keys: record.keys.candidatesAt(at).flatMap((key) => buildKeyState(record, key, at)),
     logins: open.map(({ user, userType, since = null, hsm }) => ({
       user,
-      role: roleOf(userType),
+      role: roleOfUserType(userType),
       since,
       hsm,
     })),
-    hsms: record.hsms.filter(({ first }) => first <= at).map((hsm) => hsmState(record, hsm, at)),
+    hsms: record.hsms
+      .filter(({ first }) => first <= at)
+      .map((hsm) => buildHsmState(record, hsm, at)),
     quorum: record.quorums
       .filter(({ time }) => time <= at)
       .map(({ time, event }) => ({
         set: time,
-        by: record.actor(event).name ?? null,
+        by: record.senderOf(event).name ?? null,
         approvedBy: [],
       })),
-    gaps: record.gaps.filter(({ from }) => from <= at).map(gapState),
+    gaps: record.gaps.filter(({ from }) => from <= at).map(toGapState),
   };
 }
 
-export function roleOf(type: string | undefined): string | null {
+export function roleOfUserType(type: string | undefined): string | null {
   return type === undefined ? null : (userTypeByName(type)?.role ?? type);
 }
 
-function userState(
+function buildUserState(
   record: ClusterRecord,
-  user: UserLife,
+  user: UserEntry,
   at: number,
   lastLogins: ReadonlyMap<string, number>,
 ): readonly UserState[] {
-  const held = lastMomentWithHsm(record.hsms, at);
-  const on = hsmsHolding(user, record.hsms, held);
-  if (on === undefined || lossOf(record, user, at) !== undefined) return [];
+  const lastHsmTime = lastMomentWithHsm(record.hsms, at);
+  const on = findHoldingHsms(user, record.hsms, lastHsmTime);
+  if (on === undefined || findUserLoss(record, user, at) !== undefined) return [];
   const isActive = user.activated === undefined || user.activated.time <= at;
-  const { made, madeBy, sure } = creationOf(record, user.made, user.isFirst);
+  const { made, madeBy, sure } = describeCreation(record, user.created, user.isFirst);
   const lastLogin = lastLogins.get(user.name) ?? null;
   return [
     {
       name: user.name,
-      role: roleOf(isActive ? user.type : 'CN_CRYPTO_PRE_OFFICER'),
+      role: roleOfUserType(isActive ? user.type : 'CN_CRYPTO_PRE_OFFICER'),
       made,
       madeBy,
       approvedBy: [],
       // An earlier user may have had the same name.
       lastLogin: lastLogin !== null && lastLogin >= (made ?? -Infinity) ? lastLogin : null,
-      on: held < at ? [] : namesOf(on),
+      on: lastHsmTime < at ? [] : namesOf(on),
       sure,
-      event: (user.made ?? user.appeared)?.event,
+      event: (user.created ?? user.appeared)?.event,
     },
   ];
 }
 
-function keyState(record: ClusterRecord, key: KeyLife, at: number): readonly KeyState[] {
-  const on = hsmsHolding(key, record.hsms, at);
+function buildKeyState(record: ClusterRecord, key: KeyEntry, at: number): readonly KeyState[] {
+  const on = findHoldingHsms(key, record.hsms, at);
   if (on === undefined) return [];
   const { handle, kind = null, origin = null } = key;
-  const { made, madeBy, sure } = creationOf(record, key.made);
-  const event = (key.made ?? key.appeared)?.event;
+  const { made, madeBy, sure } = describeCreation(record, key.created);
+  const event = (key.created ?? key.appeared)?.event;
   return [{ handle: String(handle), kind, origin, made, madeBy, sure, on: namesOf(on), event }];
 }
 
@@ -163,19 +167,27 @@ function namesOf(hsms: readonly Hsm[]): readonly string[] {
   return hsms.map(({ name }) => name);
 }
 
-function hsmState(record: ClusterRecord, hsm: Hsm, at: number): HsmState {
+function buildHsmState(record: ClusterRecord, hsm: Hsm, at: number): HsmState {
   const { name, first, ended, replaces } = hsm;
   return {
     name,
     first,
-    last: hsm.last <= at ? hsm.last : record.lastEventOf(hsm, at),
+    last: hsm.last <= at ? hsm.last : record.lastEventTimeOf(hsm, at),
     restarts: hsm.restarts.filter((time) => time <= at).length,
     ended: ended !== undefined && ended <= at ? ended : null,
     replaces: replaces ?? null,
   };
 }
 
-export function gapState({ hsm, rebootCounter, first, last, from, to, isGuessed }: Gap): GapState {
+export function toGapState({
+  hsm,
+  rebootCounter,
+  first,
+  last,
+  from,
+  to,
+  isGuessed,
+}: HsmGap): GapState {
   const count = last - first + 1n;
   const after = Number.isFinite(from) ? from : null;
   return {

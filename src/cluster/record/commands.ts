@@ -1,30 +1,30 @@
 import { namesSender } from '../../log/event/who';
-import type { Command, Opcode, Verb } from '../../log/reference/opcode';
-import { opcodeByName, opcodes, relativeOf } from '../../log/reference/opcodes';
-import { indexBy } from '../../log/reference/table';
+import type { ReplayCommand, Opcode, Verb } from '../../log/reference/opcode';
+import { opcodeByName, opcodes, opcodeByStem } from '../../log/reference/opcodes';
+import { createLookup } from '../../log/reference/table';
 import { userTypeByName } from '../../log/reference/userTypes';
 import { Has, type Shape, type ShapeFacts } from '../../log/scan/shape';
 import type { EventTable } from '../../log/table/eventTable';
 import type { ExactNumber } from '../../log/text/exactNumber';
 
 /** Newer firmware adds a version suffix to some opcodes: `CN_WRAP_KEY2`, `CN_ENCRYPT_SESSION_V2`. */
-const variant = /(?:_V)?\d+$/;
+const versionSuffix = /(?:_V)?\d+$/;
 
 /** The name that AWS documents: `CN_WRAP_KEY` for `CN_WRAP_KEY2`. */
 export function documentedName(opcode: string): string {
-  const relative = relativeOf(opcode);
+  const relative = opcodeByStem(opcode);
   if (relative !== undefined) return relative.name;
   const endsInLetter = opcode.charCodeAt(opcode.length - 1) > 0x39;
-  return endsInLetter || opcode.startsWith('0x') ? opcode : opcode.replace(variant, '');
+  return endsInLetter || opcode.startsWith('0x') ? opcode : opcode.replace(versionSuffix, '');
 }
 
-const byDocumentedName = indexBy(opcodes, ({ name }) => documentedName(name));
+const byDocumentedName = createLookup(opcodes, ({ name }) => documentedName(name));
 
 function entryOf(opcode: string): Opcode | undefined {
   return byDocumentedName(documentedName(opcode));
 }
 
-export function commandOf({ opcode = '' }: Pick<ShapeFacts, 'opcode'>): Command {
+export function commandOf({ opcode = '' }: Pick<ShapeFacts, 'opcode'>): ReplayCommand {
   return entryOf(opcode)?.command ?? 'other';
 }
 
@@ -43,7 +43,7 @@ export function createdTypeOf(opcode: string): string | undefined {
 }
 
 /** The documented names of the opcodes that have one of these verbs. */
-export function opcodesWith(verbs: readonly Verb[]): readonly string[] {
+export function opcodesWithVerbs(verbs: readonly Verb[]): readonly string[] {
   const names = new Set(opcodes.map(({ name }) => documentedName(name)));
   return [...names].filter((name) => verbs.some((verb) => verb === verbOf(name)));
 }
@@ -54,7 +54,7 @@ export function isWrappingStep(opcode: string): boolean {
 }
 
 /** The service sends these, whatever connection number they have. */
-const ofService: ReadonlySet<Command> = new Set([
+const serviceCommands: ReadonlySet<ReplayCommand> = new Set([
   'backup-begin',
   'backup-end',
   'restore-begin',
@@ -63,7 +63,7 @@ const ofService: ReadonlySet<Command> = new Set([
 ]);
 
 /** Only the HSM that executes a client's commands records these. */
-const executedOnce: ReadonlySet<Command> = new Set([
+const executedOnce: ReadonlySet<ReplayCommand> = new Set([
   'generate-key',
   'import-key',
   'derive-key',
@@ -77,11 +77,11 @@ export interface CommandFacts {
   /** Bits of `Has`. */
   readonly has: number;
   readonly isCertificate: boolean;
-  readonly command: Command;
+  readonly command: ReplayCommand;
   readonly verb: Verb | undefined;
   readonly opcode: string;
   /** Whether no user sends this command. */
-  readonly isOfService: boolean;
+  readonly isSentByService: boolean;
   /** Whether other HSMs record no copy of it. */
   readonly isExecutedOnce: boolean;
   readonly isWrappingStep: boolean;
@@ -96,7 +96,7 @@ export interface CommandFacts {
   readonly namesId: boolean;
 }
 
-export function commandFacts(shape: Shape): CommandFacts {
+export function buildCommandFacts(shape: Shape): CommandFacts {
   const { opcode = '', ended, responseCode, userType, has, isCertificate } = shape.facts;
   const known = opcodeByName(opcode);
   const command = commandOf({ opcode });
@@ -107,7 +107,7 @@ export function commandFacts(shape: Shape): CommandFacts {
     isCertificate,
     command,
     verb: verbOf(opcode),
-    isOfService: ofService.has(command),
+    isSentByService: serviceCommands.has(command),
     isExecutedOnce: executedOnce.has(command),
     isWrappingStep: isWrappingStep(opcode),
     opcode: known?.name ?? opcode,
@@ -124,7 +124,7 @@ export function commandFacts(shape: Shape): CommandFacts {
 const byKeyHandle: ReadonlySet<Verb | undefined> = new Set(['delete', 'share']);
 
 /** The keys that a command most likely ran on. `readOtherKey` gives the alternative, if there is one. */
-export function keysOf(table: EventTable, row: number): readonly ExactNumber[] {
+export function readCommandKeys(table: EventTable, row: number): readonly ExactNumber[] {
   const secret = table.exactHandle(row, 'privateKey');
   const publicKey = table.exactHandle(row, 'publicKey');
   const key = table.exactHandle(row, 'key');
@@ -136,14 +136,14 @@ export function keysOf(table: EventTable, row: number): readonly ExactNumber[] {
 }
 
 /** The less likely key, if `Key Handle` differs from the older key lines. No source says which is meant. */
-export function otherKeyOf(table: EventTable, row: number): ExactNumber | undefined {
+export function readOtherKey(table: EventTable, row: number): ExactNumber | undefined {
   if (table.exactHandle(row, 'key') === 0) return undefined;
-  const keys = keysOf(table, row);
-  return namedKeysOf(table, row).find((handle) => !keys.includes(handle));
+  const keys = readCommandKeys(table, row);
+  return readPrintedKeys(table, row).find((handle) => !keys.includes(handle));
 }
 
 /** Every key handle that an event prints. */
-export function namedKeysOf(table: EventTable, row: number): readonly ExactNumber[] {
+export function readPrintedKeys(table: EventTable, row: number): readonly ExactNumber[] {
   const keys: ExactNumber[] = [];
   table.visitKeys(row, (handle) => {
     if (handle !== 0) keys.push(handle);

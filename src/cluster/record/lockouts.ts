@@ -3,17 +3,17 @@ import { OutcomeCode } from '../../log/event/outcome';
 import { userKey } from '../../log/event/who';
 import { getOrAdd } from '../../log/maps';
 import type { ShapeFacts } from '../../log/scan/shape';
-import type { Command } from '../../log/reference/opcode';
+import type { ReplayCommand } from '../../log/reference/opcode';
 
 /** The response to a wrong password. */
-export const wrongPassword = 163;
+export const wrongPasswordCode = 163;
 
 /** This many wrong passwords in a row lock a user, unless the cluster predates February 2018. */
 export const lockoutThreshold = 5;
 
 interface Attempts {
   /** By HSM, the wrong passwords in a row. */
-  readonly inRow: Map<string, number>;
+  readonly streaks: Map<string, number>;
   /** The failed logins that may have locked the user, and that no later event has confirmed or refuted. */
   locks: number[];
 }
@@ -33,37 +33,37 @@ export class Lockouts {
   private readonly users = new Map<string, Attempts>();
 
   /** Resets the counts, since a login may have succeeded in the gap. */
-  afterGap(hsm: string): void {
-    for (const { inRow } of this.users.values()) inRow.delete(hsm);
+  resetAfterGap(hsm: string): void {
+    for (const { streaks } of this.users.values()) streaks.delete(hsm);
   }
 
-  next(place: number, command: Command, { facts, hsm, user, target }: UserEvent): void {
+  add(ref: number, command: ReplayCommand, { facts, hsm, user, target }: UserEvent): void {
     const name = command === 'login' ? user : (target ?? user);
     if (name === undefined) return;
     if (facts.ended === OutcomeCode.success) {
-      if (this.users.size > 0) this.succeeded(command, userKey(name), hsm);
-    } else if (command === 'login' && facts.responseCode === wrongPassword) {
-      this.refused(place, userKey(name), hsm);
+      if (this.users.size > 0) this.addSuccess(command, userKey(name), hsm);
+    } else if (command === 'login' && facts.responseCode === wrongPasswordCode) {
+      this.addWrongPassword(ref, userKey(name), hsm);
     }
   }
 
-  private succeeded(command: Command, user: string, hsm: string): void {
+  private addSuccess(command: ReplayCommand, user: string, hsm: string): void {
     const attempts = this.users.get(user);
     if (attempts === undefined) return;
     if (command !== 'login' && command !== 'change-password' && command !== 'delete-user') return;
     // Only a new password unlocks a user, so a login without one shows that there was no lockout.
-    if (command === 'login') for (const place of attempts.locks) this.locked.delete(place);
+    if (command === 'login') for (const ref of attempts.locks) this.locked.delete(ref);
     attempts.locks = [];
-    attempts.inRow.delete(hsm);
-    if (attempts.inRow.size === 0) this.users.delete(user);
+    attempts.streaks.delete(hsm);
+    if (attempts.streaks.size === 0) this.users.delete(user);
   }
 
-  refused(place: number, user: string, hsm: string): void {
-    const attempts = getOrAdd(this.users, user, () => ({ inRow: new Map(), locks: [] }));
-    const count = (attempts.inRow.get(hsm) ?? 0) + 1;
-    attempts.inRow.set(hsm, count);
+  addWrongPassword(ref: number, user: string, hsm: string): void {
+    const attempts = getOrAdd(this.users, user, () => ({ streaks: new Map(), locks: [] }));
+    const count = (attempts.streaks.get(hsm) ?? 0) + 1;
+    attempts.streaks.set(hsm, count);
     if (count !== lockoutThreshold) return;
-    attempts.locks.push(place);
-    this.locked.add(place);
+    attempts.locks.push(ref);
+    this.locked.add(ref);
   }
 }

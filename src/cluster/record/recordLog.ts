@@ -21,29 +21,29 @@ export interface RecordLog {
 }
 
 /** An event as one number: its log in the high 21 bits, its row in the low 32. */
-export type Place = number & { readonly brand: 'event reference' };
+export type EventRef = number & { readonly brand: 'event reference' };
 
-export type EventRefs = Float64ArrayOf<Place>;
+export type EventRefs = Float64ArrayOf<EventRef>;
 
 /** Stands for a missing event where only a number can be stored. */
-export const noEvent = NaN as Place;
+export const noEvent = NaN as EventRef;
 
 /** An event and its time, Unix µs. */
 export interface TimedEvent {
-  readonly place: Place;
+  readonly ref: EventRef;
   readonly time: number;
 }
 
-const rowRoom = 2 ** 32;
+const maxRowsPerLog = 2 ** 32;
 
-export function placeOf(log: number, row: number): Place {
-  return (log * rowRoom + row) as Place;
+export function toEventRef(log: number, row: number): EventRef {
+  return (log * maxRowsPerLog + row) as EventRef;
 }
 
-export function logOf(place: Place): number {
-  return Math.floor(place / rowRoom);
+export function logOf(ref: EventRef): number {
+  return Math.floor(ref / maxRowsPerLog);
 }
 
-export function rowOf(place: Place): number {
-  return place >>> 0;
+export function rowOf(ref: EventRef): number {
+  return ref >>> 0;
 }

@@ -1,7 +1,7 @@
-import { nobody, type Certainty, type EventName, type Who } from '../../log/event/who';
+import { noSender, type Certainty, type EventName, type SenderView } from '../../log/event/who';
 import type { ClusterRecords } from './clusterRecords';
-import { hsmOf } from './replay/startEvents';
-import { logOf, rowOf, type Place, type RecordLog } from './recordLog';
+import { hsmOfRow } from './replay/startEvents';
+import { logOf, rowOf, type EventRef, type RecordLog } from './recordLog';
 import { formatHex } from '../../log/text/exactNumber';
 
 export interface SenderLog extends Pick<RecordLog, 'table'> {
@@ -9,13 +9,13 @@ export interface SenderLog extends Pick<RecordLog, 'table'> {
   readonly stream?: string | undefined;
 }
 
-const maxRemembered = 4096;
+const maxCached = 4096;
 
 /** Looks up senders in bulk. Nearby events with the same result share one object. */
 export class SenderLookup {
   /** By login, or by name if there is none. */
-  private readonly recorded = new Map<Place | string, Who>();
-  private readonly inferred = new Map<Place | string, Who>();
+  private readonly recorded = new Map<EventRef | string, SenderView>();
+  private readonly inferred = new Map<EventRef | string, SenderView>();
 
   /** @param logs the logs that the records were built from */
   constructor(
@@ -23,36 +23,37 @@ export class SenderLookup {
     private readonly logs: readonly SenderLog[],
   ) {}
 
-  of(log: number, row: number): Who {
-    const actor = this.records.by(log, row);
-    const who = actor.name === undefined ? nobody : this.who(actor.name, actor.sure, actor.login);
-    const copyOf = this.records.copyOf(log, row);
-    return copyOf === undefined ? who : { ...who, copyOf: this.nameOf(copyOf) };
+  find(log: number, row: number): SenderView {
+    const sender = this.records.senderAt(log, row);
+    const who =
+      sender.name === undefined ? noSender : this.intern(sender.name, sender.sure, sender.login);
+    const copyOf = this.records.originalOf(log, row);
+    return copyOf === undefined ? who : { ...who, copyOf: this.eventNameOf(copyOf) };
   }
 
   /** Like `find`, but much faster because it omits `login` and `copyOf`. */
-  withoutEvidence(log: number, row: number): Who {
-    const { name, sure } = this.records.by(log, row, false);
-    return name === undefined ? nobody : this.who(name, sure, undefined);
+  findWithoutEvidence(log: number, row: number): SenderView {
+    const { name, sure } = this.records.senderAt(log, row, false);
+    return name === undefined ? noSender : this.intern(name, sure, undefined);
   }
 
   /** The HSM of an event, which may be a guess. */
   hsmOf(log: number, row: number): string {
-    return hsmOf(this.records.logAt(log), row);
+    return hsmOfRow(this.records.logAt(log), row);
   }
 
-  private who(name: string, sure: Certainty, login: Place | undefined): Who {
+  private intern(name: string, sure: Certainty, login: EventRef | undefined): SenderView {
     const known = sure === 'inferred' ? this.inferred : this.recorded;
     let who = known.get(login ?? name);
     if (who === undefined) {
-      if (known.size === maxRemembered) known.clear();
-      const event = login === undefined ? undefined : this.nameOf(login);
+      if (known.size === maxCached) known.clear();
+      const event = login === undefined ? undefined : this.eventNameOf(login);
       known.set(login ?? name, (who = { name, sure, login: event, copyOf: undefined }));
     }
     return who;
   }
 
-  private nameOf(event: Place): EventName {
+  private eventNameOf(event: EventRef): EventName {
     const [log, row] = [logOf(event), rowOf(event)];
     const { table, stream } = this.logs[log] ?? {};
     return {

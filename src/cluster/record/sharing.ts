@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type { ClusterRecord } from './clusterRecord';
-import { type Place, rowOf } from './recordLog';
+import { type EventRef, rowOf } from './recordLog';
 
 /** What newer firmware prints about a share. */
 export interface Sharing {
@@ -10,7 +10,7 @@ export interface Sharing {
   readonly users: readonly { readonly id: string; readonly name: string | undefined }[];
 }
 
-export function sharingOf(record: ClusterRecord, event: Place): Sharing {
+export function readSharing(record: ClusterRecord, event: EventRef): Sharing {
   const [table, row] = [record.tableOf(event), rowOf(event)];
   const verb = table.detail(row, 'operation') ?? '';
   const ids = table.detail(row, 'userIds')?.match(/\w+/g) ?? [];
@@ -20,6 +20,6 @@ export function sharingOf(record: ClusterRecord, event: Place): Sharing {
   };
 }
 
-export function unnamedUser(id: string): string {
+export function formatUnnamedUser(id: string): string {
   return l10n.t('user id {0}', id.slice(0, 20));
 }

@@ -1,23 +1,23 @@
 import type { Certainty } from '../../log/event/who';
 import type { ClusterRecord } from './clusterRecord';
-import { gapState, roleOf, type GapState } from './clusterState';
+import { toGapState, roleOfUserType, type GapState } from './clusterState';
 import type { Change } from './tables/presence';
-import type { Place } from './recordLog';
-import { lossOf } from './lostUsers';
+import type { EventRef } from './recordLog';
+import { findUserLoss } from './lostUsers';
 
 /*
  * The changes between two moments, including those later undone. Unknown values are null, times are
  * Unix µs, names are untrusted text.
  */
 
-interface Done {
+interface AttributedChange {
   readonly time: number;
   readonly by: string | null;
   readonly sure: Certainty;
-  readonly event: Place;
+  readonly event: EventRef;
 }
 
-export interface UserChange extends Done {
+export interface UserChange extends AttributedChange {
   /** `appeared`: its creation is not in the log. */
   readonly change: 'made' | 'appeared' | 'activated' | 'password' | 'deleted';
   /** Set for a user who went without a deletion. The public formats have only `deleted` for that. */
@@ -27,7 +27,7 @@ export interface UserChange extends Done {
   readonly approvedBy: readonly string[];
 }
 
-export interface KeyChange extends Done {
+export interface KeyChange extends AttributedChange {
   /** `gone`: a session key that ended with its connection. */
   readonly change: 'made' | 'appeared' | 'deleted' | 'gone';
   readonly handle: string;
@@ -49,7 +49,7 @@ export interface HsmChange {
   readonly replaces: string | null;
 }
 
-export interface QuorumChange extends Done {
+export interface QuorumChange extends AttributedChange {
   readonly approvedBy: readonly string[];
 }
 
@@ -68,12 +68,12 @@ export interface StateChanges {
  * @param from Unix µs, exclusive
  * @param to Unix µs, inclusive
  */
-export function changesBetween(record: ClusterRecord, from: number, to: number): StateChanges {
+export function listStateChanges(record: ClusterRecord, from: number, to: number): StateChanges {
   // The log's first event counts even if it is exactly at `from`.
   const isBetween = (time: number): boolean =>
     (time > from || (time === from && time === record.first)) && time <= to;
-  const done = ({ time, event, isCopy }: Change): Done => {
-    const { name = null, sure } = record.actor(event);
+  const attribute = ({ time, event, isCopy }: Change): AttributedChange => {
+    const { name = null, sure } = record.senderOf(event);
     return { time, by: name, sure: isCopy === true ? 'inferred' : sure, event };
   };
   const between = (change: Change | undefined): readonly Change[] =>
@@ -85,44 +85,53 @@ export function changesBetween(record: ClusterRecord, from: number, to: number):
   const byUnknown = { by: null, sure: 'unknown' } as const;
   const lost = { by: null, sure: 'inferred', isLost: true } as const;
   const users = record.users.flatMap((user) => {
-    const { name, type, made, appeared, activated, passwords, ended } = user;
+    const { name, type, created, appeared, activated, passwords, ended } = user;
     const row = (what: UserChange['change'], change: Change): UserChange => ({
       change: what,
       name,
-      role: roleOf(type),
-      ...done(change),
+      role: roleOfUserType(type),
+      ...attribute(change),
       approvedBy: [],
     });
     return [
-      ...between(made).map((one) => row('made', one)),
+      ...between(created).map((one) => row('made', one)),
       ...between(appeared).map((one) => ({ ...row('appeared', one), ...byUnknown })),
       ...between(activated).map((one) => row('activated', one)),
       ...passwords
         .filter((one) => one !== activated && isBetween(one.time))
         .map((one) => row('password', one)),
       ...between(ended).map((one) => row('deleted', one)),
-      ...between(lossOf(record, user, to)).map((one) => ({ ...row('deleted', one), ...lost })),
+      ...between(findUserLoss(record, user, to)).map((one) => ({
+        ...row('deleted', one),
+        ...lost,
+      })),
     ];
   });
-  const keys = record.keys.flatMap(({ handle, kind = null, made, appeared, ended, wentUnseen }) => {
-    const key = { handle: String(handle), kind };
-    const row = (change: KeyChange['change'], how: Done): KeyChange => ({ change, ...key, ...how });
-    return [
-      ...between(made).map((one) => row('made', done(one))),
-      ...between(appeared).map((one) => row('appeared', { ...one, ...byUnknown })),
-      ...between(ended).map((one) =>
-        wentUnseen
-          ? row('gone', { ...one, by: null, sure: 'inferred' })
-          : row('deleted', done(one)),
-      ),
-    ];
-  });
+  const keys = record.keys.flatMap(
+    ({ handle, kind = null, created, appeared, ended, endedUnlogged }) => {
+      const key = { handle: String(handle), kind };
+      const row = (change: KeyChange['change'], how: AttributedChange): KeyChange => ({
+        change,
+        ...key,
+        ...how,
+      });
+      return [
+        ...between(created).map((one) => row('made', attribute(one))),
+        ...between(appeared).map((one) => row('appeared', { ...one, ...byUnknown })),
+        ...between(ended).map((one) =>
+          endedUnlogged
+            ? row('gone', { ...one, by: null, sure: 'inferred' })
+            : row('deleted', attribute(one)),
+        ),
+      ];
+    },
+  );
   const logins = record.logins.flatMap(
     ({ user, userType, since = null, known, until = Infinity, hsm }): readonly LoginChange[] => {
-      const was = known <= from && until > from;
-      if (was === (known <= to && until > to)) return [];
-      const login = { user, role: roleOf(userType), hsm };
-      return [{ change: was ? 'ended' : 'opened', time: was ? until : since, ...login }];
+      const wasOpen = known <= from && until > from;
+      if (wasOpen === (known <= to && until > to)) return [];
+      const login = { user, role: roleOfUserType(userType), hsm };
+      return [{ change: wasOpen ? 'ended' : 'opened', time: wasOpen ? until : since, ...login }];
     },
   );
   const hsms = record.hsms.flatMap(({ name, first, restarts, ended, replaces = null }) => {
@@ -145,7 +154,7 @@ export function changesBetween(record: ClusterRecord, from: number, to: number):
     hsms: inOrder(hsms),
     quorum: record.quorums
       .filter(({ time }) => isBetween(time))
-      .map((change) => ({ ...done(change), approvedBy: [] })),
-    gaps: record.gaps.filter((gap) => gap.from <= to && gap.to > from).map(gapState),
+      .map((change) => ({ ...attribute(change), approvedBy: [] })),
+    gaps: record.gaps.filter((gap) => gap.from <= to && gap.to > from).map(toGapState),
   };
 }

@@ -2,24 +2,24 @@ import { rowsWithout } from '../../log/ordering/distinctEvents';
 import type { ExactNumber } from '../../log/text/exactNumber';
 import { isSameUser, type Certainty } from '../../log/event/who';
 import type { ClusterRecord } from './clusterRecord';
-import { namedKeysOf } from './commands';
-import { placeOf, type Place } from './recordLog';
-import { hsmOf } from './replay/startEvents';
-import { roleOf } from './clusterState';
-import { creationOf } from './actors';
-import type { KeyLife, KeyOrigin } from './tables/keys';
-import { hsmsHolding, type Life } from './tables/presence';
+import { readPrintedKeys } from './commands';
+import { toEventRef, type EventRef } from './recordLog';
+import { hsmOfRow } from './replay/startEvents';
+import { roleOfUserType } from './clusterState';
+import { describeCreation } from './actors';
+import type { KeyEntry, KeyOrigin } from './tables/keys';
+import { findHoldingHsms, type Lifetime } from './tables/presence';
 
 /** An event in the history of a key or user, counted once across all HSMs. */
-export interface LifeEvent {
-  readonly event: Place;
+export interface HistoryEvent {
+  readonly event: EventRef;
   /** Unix µs; NaN if missing. */
   readonly time: number;
   /** The HSMs that recorded it, starting with the original's. */
   readonly hsms: readonly string[];
 }
 
-export type LifeSubject =
+export type KeyOrUser =
   | { readonly key: ExactNumber; readonly user?: never }
   | { readonly user: string; readonly key?: never };
 
@@ -28,25 +28,29 @@ export type LifeSubject =
  * @param subject undefined for all of `distinct`
  * @param distinct the rows of each log that are not duplicates. Defaults to all.
  */
-export function lifeOf(
+export function listHistoryEvents(
   record: ClusterRecord,
-  subject: LifeSubject | undefined,
+  subject: KeyOrUser | undefined,
   distinct?: readonly Uint32Array[],
-): readonly LifeEvent[] {
-  const found: (LifeEvent & { readonly hsms: string[] })[] = [];
-  const copies = new Map<Place, typeof found>();
+): readonly HistoryEvent[] {
+  const found: (HistoryEvent & { readonly hsms: string[] })[] = [];
+  const copies = new Map<EventRef, typeof found>();
   for (const [number, log] of record.logs.entries()) {
     const { table } = log;
-    const involves = (row: number, { key, user }: LifeSubject): boolean =>
+    const involves = (row: number, { key, user }: KeyOrUser): boolean =>
       user === undefined
-        ? namedKeysOf(table, row).includes(key)
+        ? readPrintedKeys(table, row).includes(key)
         : isSameUser(table.user(row), user) ||
           isSameUser(table.targetUser(row), user) ||
-          isSameUser(record.by(number, row, false).name, user);
+          isSameUser(record.senderAt(number, row, false).name, user);
     for (const row of distinct?.[number] ?? rowsWithout(table.length, [])) {
       if (row >= table.length || (subject && !involves(row, subject))) continue;
-      const one = { event: placeOf(number, row), time: table.time(row), hsms: [hsmOf(log, row)] };
-      const original = record.copyOf(number, row);
+      const one = {
+        event: toEventRef(number, row),
+        time: table.time(row),
+        hsms: [hsmOfRow(log, row)],
+      };
+      const original = record.originalOf(number, row);
       if (original === undefined) found.push(one);
       else copies.set(original, [...(copies.get(original) ?? []), one]);
     }
@@ -64,7 +68,7 @@ export function lifeOf(
  * One lifetime of a key handle or user name; reuse after a deletion starts another. Unknown values
  * are null, times are Unix µs, names are untrusted text.
  */
-export interface SubjectLife {
+export interface LifetimeSummary {
   readonly role: string | null;
   readonly kind: 'token' | 'session' | null;
   readonly origin: KeyOrigin | null;
@@ -81,44 +85,44 @@ export interface SubjectLife {
 }
 
 /** @param keys defaults to all keys that had the handle */
-export function livesOf(
+export function summariseLifetimes(
   record: ClusterRecord,
-  subject: LifeSubject,
-  keys?: Iterable<KeyLife>,
-): readonly SubjectLife[] {
+  subject: KeyOrUser,
+  keys?: Iterable<KeyEntry>,
+): readonly LifetimeSummary[] {
   if (subject.user !== undefined) {
     return record.users
       .filter(({ name }) => isSameUser(name, subject.user))
       .map((user) => ({
-        role: roleOf(user.type),
+        role: roleOfUserType(user.type),
         kind: null,
         origin: null,
-        ...fateOf(record, user, user.isFirst),
+        ...summariseLifetime(record, user, user.isFirst),
       }));
   }
   return Array.from(keys ?? record.keys.withHandle(subject.key), (key) => ({
     role: null,
     kind: key.kind ?? null,
     origin: key.origin ?? null,
-    ...fateOf(record, key, false),
-    ...(key.wentUnseen && { deletedBy: null }),
+    ...summariseLifetime(record, key, false),
+    ...(key.endedUnlogged && { deletedBy: null }),
   }));
 }
 
-function fateOf(
+function summariseLifetime(
   record: ClusterRecord,
-  life: Life,
+  lifetime: Lifetime,
   isFirst: boolean,
-): Omit<SubjectLife, 'role' | 'kind' | 'origin'> {
-  const { made, ended } = life;
-  const { sure, ...making } = creationOf(record, made, isFirst);
+): Omit<LifetimeSummary, 'role' | 'kind' | 'origin'> {
+  const { created, ended } = lifetime;
+  const { sure, ...creation } = describeCreation(record, created, isFirst);
   return {
-    ...making,
+    ...creation,
     madeApprovedBy: [],
     deleted: ended?.time ?? null,
-    deletedBy: ended === undefined ? null : (record.actor(ended.event).name ?? null),
+    deletedBy: ended === undefined ? null : (record.senderOf(ended.event).name ?? null),
     deletedApprovedBy: [],
-    on: (hsmsHolding(life, record.hsms, record.last) ?? []).map(({ name }) => name),
+    on: (findHoldingHsms(lifetime, record.hsms, record.last) ?? []).map(({ name }) => name),
     sure,
   };
 }

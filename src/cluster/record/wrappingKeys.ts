@@ -5,20 +5,20 @@ import { documentedName, type CommandFacts } from './commands';
 import { EventReader } from './replay/eventReader';
 
 /** The two events of an export or import are at most this far apart: in µs, and in rows. */
-const maxDelay = 2_000_000;
-const maxDistance = 128;
+const maxDelayUsecs = 2_000_000;
+const maxDistanceRows = 128;
 
 /**
  * The wrapping key of a successful export or import, if the log shows it. The same session records
  * it in a CN_NIST_AES_WRAP, right after an export and right before an import.
  */
-export function wrappingKeyOf(table: EventTable, row: number): ExactNumber | undefined {
+export function findWrappingKey(table: EventTable, row: number): ExactNumber | undefined {
   const key = moveToWrappingStep(readerAt(table, row))?.key;
   return key === 0 ? undefined : key;
 }
 
 /** The row of the export whose wrapping key an event records, if it is such an event. */
-export function exportOfStep(table: EventTable, row: number): number | undefined {
+export function findExportOfStep(table: EventTable, row: number): number | undefined {
   const event = readerAt(table, row);
   if (!isSuccessfulStep(event.facts) || !moveInSession(event, -1)) return undefined;
   const before = event.row;
@@ -26,7 +26,7 @@ export function exportOfStep(table: EventTable, row: number): number | undefined
 }
 
 /** The row that records the wrapping key of an export or import. */
-export function wrappingStepOf(table: EventTable, row: number): number | undefined {
+export function findWrappingStep(table: EventTable, row: number): number | undefined {
   return moveToWrappingStep(readerAt(table, row))?.row;
 }
 
@@ -63,15 +63,15 @@ function isSuccessfulStep({ ended, isWrappingStep }: CommandFacts): boolean {
  * @returns false if there is none; the reader is then on any row
  */
 function moveInSession(event: EventReader, step: 1 | -1): boolean {
-  const { table, row, session, startKey, time, sequence } = event;
+  const { table, row, session, bootKey, time, sequence } = event;
   if (session === undefined) return false;
   for (const direction of [step, -step]) {
-    for (let distance = 1; distance <= maxDistance; distance++) {
+    for (let distance = 1; distance <= maxDistanceRows; distance++) {
       const other = row + direction * distance;
       if (other < 0 || other >= table.length) break;
       event.moveTo(table, other);
-      if (event.startKey !== startKey) continue;
-      if (Math.abs(event.time - time) > maxDelay) break;
+      if (event.bootKey !== bootKey) continue;
+      if (Math.abs(event.time - time) > maxDelayUsecs) break;
       if (Math.sign(event.sequence - sequence) === -step) break;
       if (event.session === session && event.sequence !== sequence) return true;
     }

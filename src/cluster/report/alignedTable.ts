@@ -5,7 +5,7 @@ import { cutToWidth, padToWidth, textWidth } from '../../log/text/textWidth';
 import { cellText, type RecordRow, type RecordTable } from './recordTable';
 
 /** A column is padded up to this width. */
-const widest = 60;
+const maxWidth = 60;
 
 const gap = '  ';
 
@@ -23,7 +23,7 @@ const essential = new Set([
   'applied',
 ]);
 /** A column is not cut to less than this. */
-const narrowest = 11;
+const minWidth = 11;
 /** The first column names the row, so it is cut only when it is this much wider than any other. */
 const nameLead = 20;
 
@@ -48,7 +48,7 @@ interface TableStyle {
 }
 
 /** Renders a titled plain-text table. An empty table is just its title. */
-export function alignedTable(
+export function formatAlignedTable(
   { title, columns, rows }: RecordTable,
   {
     time,
@@ -61,12 +61,12 @@ export function alignedTable(
   const head = heading(`${title} (${rows.length})`);
   if (rows.length === 0) return `${head}\n`;
   const measured = [...rows, ...alignWith];
-  let all = columnsOf(columns, measured, time);
+  let all = measureColumns(columns, measured, time);
   if (widthOf(all) > room)
-    all = columnsOf(columns, measured, (usecs) => time(usecs).replace(/\.\d+/, ''));
-  const shown = fitting(all, room);
+    all = measureColumns(columns, measured, (usecs) => time(usecs).replace(/\.\d+/, ''));
+  const visible = fitColumns(all, room);
   const line = (cellOf: (column: Column) => string | undefined): string => {
-    const cells = shown.map((column) => {
+    const cells = visible.map((column) => {
       const cell = cellOf(column) ?? '';
       return (
         gap + padToWidth(room < Infinity ? cutToWidth(cell, column.width) : cell, column.width)
@@ -76,7 +76,7 @@ export function alignedTable(
   };
   const lines = rows.map((_, row) => line(({ cells }) => cells[row]));
   const hidden = all
-    .filter((column) => !shown.some(({ key }) => key === column.key))
+    .filter((column) => !visible.some(({ key }) => key === column.key))
     .map((column) => column.title);
   if (hidden.length > 0)
     lines.push(
@@ -85,7 +85,7 @@ export function alignedTable(
   return `${head}\n${line((column) => column.title)}${lines.join('')}`;
 }
 
-function columnsOf(
+function measureColumns(
   columns: RecordTable['columns'],
   rows: readonly RecordRow[],
   time: TableStyle['time'],
@@ -93,12 +93,12 @@ function columnsOf(
   return Object.entries(columns).map(([key, { title, form = 'plain' }]) => {
     const cells = rows.map(({ [key]: value = null, isLost }) => {
       if (key === 'change' && isLost === true) return l10n.t('gone');
-      const shown = form === 'time' && value !== null ? time(Number(value)) : cellText(value, form);
-      if (shown === undefined || shown === '') return '-';
-      return printable(form === 'term' ? termName(shown) : shown, 1024);
+      const text = form === 'time' && value !== null ? time(Number(value)) : cellText(value, form);
+      if (text === undefined || text === '') return '-';
+      return printable(form === 'term' ? termName(text) : text, 1024);
     });
     const width = cells.reduce(
-      (most, cell) => Math.max(most, Math.min(widest, textWidth(cell))),
+      (most, cell) => Math.max(most, Math.min(maxWidth, textWidth(cell))),
       textWidth(title),
     );
     return { key, title, isTime: form === 'time', cells, width };
@@ -113,22 +113,22 @@ function widthOf(columns: readonly Column[]): number {
  * Leaves out empty columns, then others from the right, but not the first two. Then it cuts the widest
  * texts, and at last gives up essential columns too.
  */
-function fitting(all: readonly Column[], room: number): readonly Column[] {
+function fitColumns(all: readonly Column[], room: number): readonly Column[] {
   const isEmpty = ({ cells }: Column): boolean => cells.every((cell) => cell === '-');
   const expendable = all
     .filter((column, at) => isEmpty(column) || (at > 1 && !essential.has(column.key)))
     .sort((one, other) => Number(isEmpty(one)) - Number(isEmpty(other)));
   const spareOf = ({ key, width }: Column): number => width - (key === all[0]?.key ? nameLead : 0);
-  let shown = all;
-  while (widthOf(shown) > room && shown.length > 1) {
-    const [cut] = shown
-      .filter(({ isTime, width }) => !isTime && width > narrowest)
+  let visible = all;
+  while (widthOf(visible) > room && visible.length > 1) {
+    const [cut] = visible
+      .filter(({ isTime, width }) => !isTime && width > minWidth)
       .sort((one, other) => spareOf(other) - spareOf(one));
     const next = expendable.pop();
-    shown =
+    visible =
       next === undefined && cut !== undefined
-        ? shown.with(shown.indexOf(cut), { ...cut, width: cut.width - 1 })
-        : shown.filter((column) => column !== (next ?? shown.at(-1)));
+        ? visible.with(visible.indexOf(cut), { ...cut, width: cut.width - 1 })
+        : visible.filter((column) => column !== (next ?? visible.at(-1)));
   }
-  return shown;
+  return visible;
 }

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { RecordTable } from './recordTable';
 
-export type Columns = RecordTable['columns'];
+export type RecordColumns = RecordTable['columns'];
 
 /** The columns that mean the same in every table, by the key of their value in a row. */
 function commonColumns() {
@@ -40,7 +40,9 @@ function commonColumns() {
 }
 
 /** Common columns, in the given order. */
-export function columns(...keys: readonly (keyof ReturnType<typeof commonColumns>)[]): Columns {
+export function pickColumns(
+  ...keys: readonly (keyof ReturnType<typeof commonColumns>)[]
+): RecordColumns {
   const common = commonColumns();
   return Object.fromEntries(keys.map((key) => [key, common[key]]));
 }

@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
-import { table } from '../../log/reference/table';
+import { freezeRows } from '../../log/reference/table';
 
 /** The parts of a report that answer a requirement. JSON and CSV print these names. */
-export type Topic =
+export type ReportTopic =
   | 'completeness'
   | 'users'
   | 'keys'
@@ -18,13 +18,13 @@ export interface Control {
   readonly asks: string;
   /** How much of that an audit log can show. */
   readonly shows: string;
-  readonly sections: readonly Topic[];
+  readonly sections: readonly ReportTopic[];
 }
 
 const pci = 'PCI DSS 4.0.1';
 
 /** Both sentences are displayed through `l10n.t`. */
-const rows: readonly Control[] = table<Control>([
+const rows: readonly Control[] = freezeRows<Control>([
   {
     standard: pci,
     requirement: '3.7.1 – 3.7.5',
@@ -105,6 +105,6 @@ const rows: readonly Control[] = table<Control>([
 ]);
 
 /** Compliance requirements that the log fully or partly answers. */
-export function controls(): readonly Control[] {
+export function listControls(): readonly Control[] {
   return rows.map((row) => ({ ...row, asks: l10n.t(row.asks), shows: l10n.t(row.shows) }));
 }

@@ -1,13 +1,13 @@
 import * as l10n from '@vscode/l10n';
-import { table } from '../../log/reference/table';
+import { freezeRows } from '../../log/reference/table';
 
-export interface Limit {
+export interface LogLimitation {
   /** What an audit log cannot show. Both members are displayed through `l10n.t`. */
   readonly unknown: string;
   readonly ask: string;
 }
 
-const rows: readonly Limit[] = table<Limit>([
+const rows: readonly LogLimitation[] = freezeRows<LogLimitation>([
   {
     unknown: 'Whether a key signed, encrypted or decrypted anything',
     ask: 'The logs of the applications that use the key',
@@ -51,6 +51,6 @@ const rows: readonly Limit[] = table<Limit>([
   },
 ]);
 
-export function limits(): readonly Limit[] {
+export function listLimitations(): readonly LogLimitation[] {
   return rows.map(({ unknown, ask }) => ({ unknown: l10n.t(unknown), ask: l10n.t(ask) }));
 }

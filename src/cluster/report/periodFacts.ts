@@ -6,28 +6,28 @@ import type { RecordFacts } from '../findings/activity/recordFacts';
 import { byTime, visitInSteps } from '../findings/series';
 import type { Activity } from '../findings/activity/activity';
 import type { Verdict } from '../findings/verdict';
-import { roleOf } from '../record/clusterState';
-import { type Place, rowOf } from '../record/recordLog';
-import { type Hsm, missingEvents } from '../record/tables/hsms';
+import { roleOfUserType } from '../record/clusterState';
+import { type EventRef, rowOf } from '../record/recordLog';
+import { type Hsm, countMissingEvents } from '../record/tables/hsms';
 
 /** The first moment of the period that the logs cover, Unix µs. */
-export function beginOf({ from, first }: RecordFacts): number {
+export function coveredStart({ from, first }: RecordFacts): number {
   return Math.max(from, first);
 }
 
 /** The HSMs that were in the cluster at some time of the period. */
-export function hsmsOf({ record, from, end }: RecordFacts): readonly Hsm[] {
+export function hsmsInPeriod({ record, from, end }: RecordFacts): readonly Hsm[] {
   return record.hsms.filter(({ first, ended = Infinity }) => first <= end && ended >= from);
 }
 
 /** How many events of the audited period are missing, as a sentence. */
-export function missingTotal(facts: RecordFacts): string {
+export function formatMissingTotal(facts: RecordFacts): string {
   if (facts.record.isMixed)
     return l10n.t(
       'Missing events: unknown. They cannot be counted, because the HSMs cannot be told apart.',
     );
   const gaps = facts.gapsBetween(facts.from, facts.end);
-  const count = String(missingEvents(gaps));
+  const count = String(countMissingEvents(gaps));
   return facts.record.hasGuessedHsms && (gaps.length === 0 || gaps.some((gap) => gap.isGuessed))
     ? l10n.t('Skipped sequence numbers: {0}.', count)
     : l10n.t('Missing events: {0}.', count);
@@ -38,10 +38,10 @@ export function missingTotal(facts: RecordFacts): string {
  * until it has a password, and a refused login has whatever type the client claimed.
  */
 export function userRole(facts: RecordFacts, name: string, time: number): string | null {
-  return roleOf(facts.userAt(name, time)?.type);
+  return roleOfUserType(facts.userAt(name, time)?.type);
 }
 
-export interface Access {
+export interface LoginCounts {
   readonly user: string;
   /** For a name that no known user has, the role that the client claimed. */
   readonly role: string | null;
@@ -51,28 +51,28 @@ export interface Access {
 }
 
 /** How often each name logged in or was refused, ordered by name. */
-export function* accessOf({ facts, history }: Verdict): Steps<readonly Access[]> {
-  const names = new Map<string, Access>();
-  const of = (user: string, time: number, event: Place): Access =>
+export function* countLogins({ facts, history }: Verdict): Steps<readonly LoginCounts[]> {
+  const names = new Map<string, LoginCounts>();
+  const countsOf = (user: string, time: number, event: EventRef): LoginCounts =>
     getOrAdd(names, user, () => {
       const claimed = facts.record.tableOf(event).userType(rowOf(event));
-      const role = userRole(facts, user, time) ?? roleOf(claimed);
+      const role = userRole(facts, user, time) ?? roleOfUserType(claimed);
       return { user, role, logins: 0, refused: 0, last: null };
     });
   for (const [user, own] of history.logins) {
-    const logins = own.between(facts.from, Infinity);
-    const { last, places, count } = own;
-    if (logins > 0) Object.assign(of(user, last, places.at(count - 1)), { logins, last });
+    const logins = own.countBetween(facts.from, Infinity);
+    const { last, refs, count } = own;
+    if (logins > 0) Object.assign(countsOf(user, last, refs.at(count - 1)), { logins, last });
   }
   for (const [user, all] of facts.refusedLogins.mixedLogins) {
-    const own = all.filter(({ time }) => facts.isInTime(time));
+    const own = all.filter(({ time }) => facts.isInPeriod(time));
     const last = own.at(-1);
     if (last)
-      Object.assign(of(user, last.time, last.place), { logins: own.length, last: last.time });
+      Object.assign(countsOf(user, last.time, last.ref), { logins: own.length, last: last.time });
   }
   for (const [user, own] of facts.refusedLogins.byUser)
-    yield* visitInSteps(own, ({ place, time }) => {
-      if (facts.isInTime(time)) of(user, time, place).refused++;
+    yield* visitInSteps(own, ({ ref, time }) => {
+      if (facts.isInPeriod(time)) countsOf(user, time, ref).refused++;
     });
   return [...names.values()].sort((one, other) => (one.user < other.user ? -1 : 1));
 }
@@ -81,19 +81,19 @@ export interface BackupEvent {
   readonly change: 'backup' | 'restore';
   readonly time: number;
   readonly hsm: string;
-  readonly event: Place;
+  readonly event: EventRef;
 }
 
 /** The completed backups and restores, in time order. */
-export function backupsOf({ facts, history }: Verdict): readonly BackupEvent[] {
+export function listBackupEvents({ facts, history }: Verdict): readonly BackupEvent[] {
   const listed = (change: BackupEvent['change'], activity: Activity): BackupEvent[] =>
-    Array.from(activity.places.values(), (event, at) => ({
+    Array.from(activity.refs.values(), (event, at) => ({
       change,
       time: activity.timeAt(at),
       hsm: facts.hsmOf(event),
       event,
     }));
   return [...listed('backup', history.backups), ...listed('restore', history.restores)]
-    .filter(({ time }) => facts.isInTime(time))
+    .filter(({ time }) => facts.isInPeriod(time))
     .sort(byTime);
 }

@@ -1,7 +1,7 @@
 import type { CheckpointTest } from '../checkpoints/checkpointTest';
 import type { LoadedRules } from '../findings/rules/rule';
 import type { Verdict } from '../findings/verdict';
-import type { EventRefs, Place } from '../record/recordLog';
+import type { EventRefs, EventRef } from '../record/recordLog';
 
 export interface ReportFile {
   /** As given. Untrusted. */
@@ -65,7 +65,7 @@ export interface EvidenceEvent {
 /** Renders a report. Cited events are streamed one by one because there may be very many. */
 export interface ReportWriter {
   /** The refs of the events to pass to `event`. Their numbers start at 1. */
-  readonly evidence: readonly Place[] | EventRefs;
+  readonly evidence: readonly EventRef[] | EventRefs;
   /** Everything before the events, in chunks. */
   head(): Iterable<string>;
   event(event: EvidenceEvent): string;

@@ -1,11 +1,11 @@
-import { eventWithoutSecrets } from '../../log/event/decodeEvent';
+import { maskEventSecrets } from '../../log/event/decodeEvent';
 import type { Steps } from '../../log/slices';
-import { reportDocument } from './document/reportDocument';
-import { htmlWriter } from './formats/html';
-import { csvWriter, jsonWriter } from './formats/jsonAndCsv';
-import { markdownWriter } from './formats/markdown';
+import { buildReportDocument } from './document/reportDocument';
+import { createHtmlWriter } from './formats/html';
+import { createCsvWriter, createJsonWriter } from './formats/jsonAndCsv';
+import { createMarkdownWriter } from './formats/markdown';
 import type { ReportRequest, ReportWriter } from './report';
-import { reportTables } from './tables/reportTables';
+import { buildReportTables } from './tables/reportTables';
 
 export const reportFormats = ['html', 'md', 'json', 'csv'] as const;
 export type ReportFormat = (typeof reportFormats)[number];
@@ -14,13 +14,18 @@ export type ReportFormat = (typeof reportFormats)[number];
  * People get a document of bounded length, and programs get tables with every row. On large logs a
  * step may exceed 1 ms.
  */
-export function* reportWriter(request: ReportRequest, format: ReportFormat): Steps<ReportWriter> {
+export function* createReportWriter(
+  request: ReportRequest,
+  format: ReportFormat,
+): Steps<ReportWriter> {
   const writer =
     format === 'html' || format === 'md'
-      ? { html: htmlWriter, md: markdownWriter }[format](yield* reportDocument(request))
-      : { json: jsonWriter, csv: csvWriter }[format](yield* reportTables(request));
+      ? { html: createHtmlWriter, md: createMarkdownWriter }[format](
+          yield* buildReportDocument(request),
+        )
+      : { json: createJsonWriter, csv: createCsvWriter }[format](yield* buildReportTables(request));
   return {
     ...writer,
-    event: (one) => writer.event({ ...one, text: eventWithoutSecrets(one.text) }),
+    event: (one) => writer.event({ ...one, text: maskEventSecrets(one.text) }),
   };
 }

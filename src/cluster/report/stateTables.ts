@@ -2,30 +2,33 @@ import * as l10n from '@vscode/l10n';
 import { type InventoryColumn, keyColumns, userColumns } from '../names/inventoryColumns';
 import type { ClusterState, GapState } from '../record/clusterState';
 import type { StateChanges } from '../record/stateChanges';
-import { columns, type Columns } from './columns';
+import { pickColumns, type RecordColumns } from './columns';
 import type { RecordRow, RecordTable } from './recordTable';
 
 /* The names, columns and order of these tables define the JSON output. */
 
-export function stateTables(state: ClusterState): readonly RecordTable[] {
+export function buildStateTables(state: ClusterState): readonly RecordTable[] {
   const set = { title: l10n.t('Set'), form: 'time' } as const;
   return [
-    tableOf(state, 'users', l10n.t('Users'), inVersion(userColumns(), 1)),
-    tableOf(state, 'keys', l10n.t('Keys'), inVersion(keyColumns(), 1)),
-    tableOf(state, 'logins', l10n.t('Open logins'), columns('user', 'role', 'since', 'hsm')),
+    tableOf(state, 'users', l10n.t('Users'), columnsInVersion(userColumns(), 1)),
+    tableOf(state, 'keys', l10n.t('Keys'), columnsInVersion(keyColumns(), 1)),
+    tableOf(state, 'logins', l10n.t('Open logins'), pickColumns('user', 'role', 'since', 'hsm')),
     tableOf(state, 'hsms', l10n.t('HSMs'), hsmColumns()),
-    tableOf(state, 'quorum', l10n.t('Quorum settings'), { set, ...columns('by', 'approvedBy') }),
+    tableOf(state, 'quorum', l10n.t('Quorum settings'), {
+      set,
+      ...pickColumns('by', 'approvedBy'),
+    }),
     tableOf(state, 'gaps', gapsTitle(state.gaps), gapColumns()),
   ];
 }
 
-export function changeTables(changes: StateChanges): readonly RecordTable[] {
+export function buildChangeTables(changes: StateChanges): readonly RecordTable[] {
   const logins = l10n.t('Logins open at only one of the two times');
   return [
     tableOf(changes, 'users', l10n.t('Users'), changeColumns('users')),
     tableOf(changes, 'keys', l10n.t('Keys'), changeColumns('keys')),
-    tableOf(changes, 'logins', logins, columns('time', 'change', 'user', 'role', 'hsm')),
-    tableOf(changes, 'hsms', l10n.t('HSMs'), columns('time', 'change', 'name', 'replaces')),
+    tableOf(changes, 'logins', logins, pickColumns('time', 'change', 'user', 'role', 'hsm')),
+    tableOf(changes, 'hsms', l10n.t('HSMs'), pickColumns('time', 'change', 'name', 'replaces')),
     tableOf(changes, 'quorum', l10n.t('Quorum settings'), changeColumns('quorum')),
     tableOf(changes, 'gaps', gapsTitle(changes.gaps), gapColumns()),
   ];
@@ -46,41 +49,42 @@ function tableOf<Name extends string>(
   lists: Readonly<Record<NoInfer<Name>, readonly object[]>>,
   name: Name,
   title: string,
-  columns: Columns,
+  columns: RecordColumns,
 ): RecordTable {
   return { name, title, columns, rows: lists[name] as readonly RecordRow[] };
 }
 
-export function changeColumns(of: 'users' | 'keys' | 'quorum'): Columns {
-  if (of === 'users') return columns('time', 'change', 'name', 'role', 'by', 'approvedBy', 'sure');
-  if (of === 'keys') return columns('time', 'change', 'handle', 'kind', 'by', 'sure');
-  return columns('time', 'by', 'approvedBy', 'sure');
+export function changeColumns(of: 'users' | 'keys' | 'quorum'): RecordColumns {
+  if (of === 'users')
+    return pickColumns('time', 'change', 'name', 'role', 'by', 'approvedBy', 'sure');
+  if (of === 'keys') return pickColumns('time', 'change', 'handle', 'kind', 'by', 'sure');
+  return pickColumns('time', 'by', 'approvedBy', 'sure');
 }
 
 /** The columns of users or keys that a version of `schemas/state-N` has. */
-export function inVersion(
+export function columnsInVersion(
   all: Readonly<Record<string, InventoryColumn<never>>>,
   wanted: number,
-): Columns {
+): RecordColumns {
   return Object.fromEntries(
     Object.entries(all).filter(([, { version = Infinity }]) => version <= wanted),
   );
 }
 
-export function hsmColumns(): Columns {
+export function hsmColumns(): RecordColumns {
   return {
-    ...columns('name'),
+    ...pickColumns('name'),
     first: { title: l10n.t('First event'), form: 'time' },
     last: { title: l10n.t('Last event'), form: 'time' },
     restarts: { title: l10n.t('Restarts') },
     ended: { title: l10n.t('Ended'), form: 'time' },
-    ...columns('replaces'),
+    ...pickColumns('replaces'),
   };
 }
 
-export function gapColumns(): Columns {
+export function gapColumns(): RecordColumns {
   return {
-    ...columns('hsm', 'rebootCounter'),
+    ...pickColumns('hsm', 'rebootCounter'),
     first: { title: l10n.t('First number'), form: 'hex' },
     last: { title: l10n.t('Last number'), form: 'hex' },
     count: { title: l10n.t('Count') },

@@ -1,12 +1,12 @@
 import * as l10n from '@vscode/l10n';
 import { isGuessedName } from '../../log/event/hsmId';
 import { formatLostUsers, formatNames } from '../findings/phrases';
-import type { Inventory } from '../names/inventory';
-import { inventoryTables, withInferences } from '../names/namedTables';
-import { countedOrNone } from '../../log/text/quantities';
+import type { ClusterInventory } from '../names/inventory';
+import { buildInventoryTables, withInferences } from '../names/namedTables';
+import { pluraliseOrNone } from '../../log/text/quantities';
 import { formatUtc } from '../../log/time/moments';
 import type { LogTimes } from '../../log/time/timeInput';
-import { alignedTable } from './alignedTable';
+import { formatAlignedTable } from './alignedTable';
 import type { RecordTable } from './recordTable';
 
 export function logSpanMessage({ first, last }: LogTimes, time: (usecs: number) => string): string {
@@ -14,45 +14,45 @@ export function logSpanMessage({ first, last }: LogTimes, time: (usecs: number) 
 }
 
 /** `6 users, 1 key, no open logins` */
-function stateOverview(tables: readonly RecordTable[]): string {
+function summariseState(tables: readonly RecordTable[]): string {
   const rowsOf = (name: string) => tables.find((table) => table.name === name)?.rows ?? [];
   const locked = rowsOf('users').flatMap(({ name, locked }) =>
     locked === true ? (name as string) : [],
   );
   const counts = [
-    countedOrNone(rowsOf('users').length, 'no users', '1 user', '{0} users'),
-    countedOrNone(rowsOf('keys').length, 'no keys', '1 key', '{0} keys'),
-    countedOrNone(
+    pluraliseOrNone(rowsOf('users').length, 'no users', '1 user', '{0} users'),
+    pluraliseOrNone(rowsOf('keys').length, 'no keys', '1 key', '{0} keys'),
+    pluraliseOrNone(
       rowsOf('hsms').filter(({ ended }) => ended === null).length,
       'no HSMs',
       '1 HSM',
       '{0} HSMs',
     ),
-    countedOrNone(rowsOf('logins').length, 'no open logins', '1 open login', '{0} open logins'),
+    pluraliseOrNone(rowsOf('logins').length, 'no open logins', '1 open login', '{0} open logins'),
   ];
   return `${counts.join(', ')}.${locked.length > 0 ? ` ${l10n.t('Locked: {0}.', formatNames(locked))}` : ''}`;
 }
 
 /** `3 changes.` */
-export function changesOverview(tables: readonly RecordTable[]): string {
+export function formatChangeCount(tables: readonly RecordTable[]): string {
   const count = tables.reduce(
     (sum, { name, rows }) => sum + (name === 'gaps' ? 0 : rows.length),
     0,
   );
-  return `${countedOrNone(count, 'no changes', '1 change', '{0} changes')}.`;
+  return `${pluraliseOrNone(count, 'no changes', '1 change', '{0} changes')}.`;
 }
 
 /**
  * The header of a cluster state: its time and any caveats.
  * @param tables what the first line counts
  */
-export function stateHead(
-  { at, gaps, hsms, keys, logins, lostUsers }: Inventory,
+export function formatStateHeader(
+  { at, gaps, hsms, keys, logins, lostUsers }: ClusterInventory,
   log: LogTimes | undefined,
   time: (usecs: number) => string,
   tables?: readonly RecordTable[],
 ): string {
-  const lines = [l10n.t('At {0}', time(at)) + (tables ? `: ${stateOverview(tables)}` : '')];
+  const lines = [l10n.t('At {0}', time(at)) + (tables ? `: ${summariseState(tables)}` : '')];
   if (log !== undefined) lines.push(logSpanMessage(log, time));
   if (gaps.some(({ after }) => after === null)) {
     lines.push(
@@ -91,7 +91,7 @@ export function stateHead(
       l10n.t('This is the log of one HSM. A login that ended on another HSM is listed as open.'),
     );
   }
-  if (keys.some(({ kind, made }) => kind === null && made !== null)) {
+  if (keys.some(({ kind, made: created }) => kind === null && created !== null)) {
     lines.push(l10n.t('A key without a kind may be a session key that no longer exists.'));
   }
   if (keys.some(({ isExportUnsure }) => isExportUnsure))
@@ -103,24 +103,30 @@ export function stateHead(
  * Renders a cluster state for the editor.
  * @param other the state to diff against
  */
-export function stateDocument(state: Inventory, log: LogTimes, other?: Inventory): string {
-  const shown = (one: Inventory): readonly RecordTable[] =>
-    inventoryTables(one).map(withInferences);
-  const others = other && shown(other);
-  const tables = shown(state).map((table, index) =>
-    alignedTable(others === undefined ? table : forDiff(table, others[index]), {
+export function renderStateDocument(
+  state: ClusterInventory,
+  log: LogTimes,
+  other?: ClusterInventory,
+): string {
+  const buildTables = (one: ClusterInventory): readonly RecordTable[] =>
+    buildInventoryTables(one).map(withInferences);
+  const others = other && buildTables(other);
+  const tables = buildTables(state).map((table, index) =>
+    formatAlignedTable(others === undefined ? table : prepareDiff(table, others[index]), {
       time: formatUtc,
       alignWith: others?.[index]?.rows,
     }),
   );
-  return [stateHead(state, log, (usecs) => `${formatUtc(usecs)} UTC`), ...tables].join('\n');
+  return [formatStateHeader(state, log, (usecs) => `${formatUtc(usecs)} UTC`), ...tables].join(
+    '\n',
+  );
 }
 
 /**
  * Both sides get the same columns. The last login and the last event would mark every active user and
  * HSM as changed.
  */
-function forDiff(table: RecordTable, other: RecordTable | undefined): RecordTable {
+function prepareDiff(table: RecordTable, other: RecordTable | undefined): RecordTable {
   const lastSeen = table.name === 'hsms' ? 'last' : 'lastLogin';
   const [more, fewer] = [table.columns, other?.columns ?? {}].sort(
     (one, next) => Object.keys(next).length - Object.keys(one).length,

@@ -1,4 +1,4 @@
-import type { LogEvent, Span } from '../../log/event/auditEvent';
+import type { LogEvent, TextSpan } from '../../log/event/auditEvent';
 import type { AuditLog } from '../../log/table/auditLog';
 
 /** A key, user or session that events refer to. */
@@ -12,29 +12,29 @@ export type EventSubject =
 export interface PrintedSubject {
   readonly subject: EventSubject;
   /** The value only, without its label. */
-  readonly span: Span;
+  readonly span: TextSpan;
 }
 
 /** The subject of the field at an offset (UTF-16 code units), on its label or value. */
-export function subjectAt(log: AuditLog, offset: number): PrintedSubject | undefined {
+export function findSubjectAt(log: AuditLog, offset: number): PrintedSubject | undefined {
   const row = log.rowAt(offset);
   if (row === undefined) return undefined;
-  return subjectsOf(log.event(row), row).find(
+  return listSubjects(log.event(row), row).find(
     ({ labelOffset, span }) => offset >= labelOffset && offset <= span.offset + span.length,
   );
 }
 
 /** An event's first subject of a kind, for when the cursor is not on such a field. */
-export function subjectOfKind<Kind extends EventSubject['kind']>(
+export function findSubjectOfKind<Kind extends EventSubject['kind']>(
   log: AuditLog,
   row: number,
   kind: Kind,
 ): Extract<EventSubject, { kind: Kind }> | undefined {
-  const found = subjectsOf(log.event(row), row).find(({ subject }) => subject.kind === kind);
+  const found = listSubjects(log.event(row), row).find(({ subject }) => subject.kind === kind);
   return found?.subject as Extract<EventSubject, { kind: Kind }> | undefined;
 }
 
-function subjectsOf(
+function listSubjects(
   event: LogEvent,
   row: number,
 ): (PrintedSubject & { readonly labelOffset: number })[] {

@@ -1,5 +1,5 @@
 import { OutcomeCode } from '../../log/event/outcome';
-import { connectionOf, partitionOf } from '../../log/event/sessionHandle';
+import { connectionOfSession, partitionOf } from '../../log/event/sessionHandle';
 import { isSameUser } from '../../log/event/who';
 import { EventReader } from '../record/replay/eventReader';
 import { atOnce, type Steps } from '../../log/slices';
@@ -7,18 +7,18 @@ import type { EventTable } from '../../log/table/eventTable';
 import type { ExactNumber } from '../../log/text/exactNumber';
 import { isWidespread } from '../check/findings';
 
-const login = 'CN_LOGIN';
+const loginOpcode = 'CN_LOGIN';
 /** Opcodes that end a login. */
-const ends = ['CN_LOGOUT', 'CN_APP_FINALIZE'];
+const logoutOpcodes = ['CN_LOGOUT', 'CN_APP_FINALIZE'];
 /** Opens a connection. Its number may be reused, but nobody is logged in on it yet. */
-const beginning = 'CN_ENCRYPT_SESSION_V2';
+const connectOpcode = 'CN_ENCRYPT_SESSION_V2';
 
 /**
  * Whether two events are certainly from the same HSM and boot. Required before concluding anything
  * from the pair, such as that one was altered.
  * @param isOneHsm whether one HSM is known to have written both; a file name is only a guess
  */
-export function areOfOneStart(
+export function areOfOneBoot(
   table: EventTable,
   one: number,
   other: number,
@@ -48,24 +48,25 @@ export function areOfOneHsm(table: EventTable, rows: Uint32Array): boolean {
 }
 
 export function* areOfOneHsmInSteps(table: EventTable, rows: Uint32Array): Steps<boolean> {
-  const numbering = new Numbering();
+  const numbering = new NumberingTest();
   if (!(yield* allFit(table, rows, numbering))) return false;
   const { isWhole, isOnePartition, gaps } = numbering;
   if (isWhole && rows.length >= minConsecutive) return true;
-  if (numbering.takesTurns) return true;
+  if (numbering.partitionsAlternate) return true;
   // A filter leaves out logins and logouts, so their order shows nothing.
   if (isOnePartition && isWidespread(gaps, rows.length)) return true;
-  return (isWhole || isOnePartition) && (yield* allFit(table, rows, new Turns(isWhole)));
+  return (isWhole || isOnePartition) && (yield* allFit(table, rows, new LoginOrderTest(isWhole)));
 }
 
 /**
  * Whether the events are consistent with a log name that says one HSM wrote them. Gaps are allowed.
  * @param rows from one boot, sorted by sequence number
  */
-export function* areAsNamed(table: EventTable, rows: Uint32Array): Steps<boolean> {
-  const numbering = new Numbering();
+export function* fitNamedHsm(table: EventTable, rows: Uint32Array): Steps<boolean> {
+  const numbering = new NumberingTest();
   return (
-    (yield* allFit(table, rows, numbering)) && (numbering.isOnePartition || numbering.takesTurns)
+    (yield* allFit(table, rows, numbering)) &&
+    (numbering.isOnePartition || numbering.partitionsAlternate)
   );
 }
 
@@ -93,7 +94,7 @@ function* allFit(table: EventTable, rows: Uint32Array, test: RowTest): Steps<boo
 }
 
 /** Whether each sequence number identifies one event and time does not jump back. */
-class Numbering implements RowTest {
+class NumberingTest implements RowTest {
   /** Whether no number is left out between the first and the last. */
   isWhole = true;
   /** The number of gaps, including one before the first event. */
@@ -102,7 +103,7 @@ class Numbering implements RowTest {
   private partition = 0;
   /** How often the partition changes, and how often it does so from one number to the next. */
   private changes = 0;
-  private turns = 0;
+  private alternations = 0;
   /** The sequence number and time of the last event that has a time. */
   private number: ExactNumber | undefined;
   private latest = -Infinity;
@@ -113,8 +114,8 @@ class Numbering implements RowTest {
   }
 
   /** Whether partitions share one run of numbers, so that a session handle's first byte is not the HSM. */
-  get takesTurns(): boolean {
-    return this.turns >= minConsecutive;
+  get partitionsAlternate(): boolean {
+    return this.alternations >= minConsecutive;
   }
 
   fits({ table, row, sequence, session = 0, time }: EventReader): boolean {
@@ -123,7 +124,7 @@ class Numbering implements RowTest {
     const partition = partitionOf(session) || this.partition;
     if (this.partition !== 0 && partition !== this.partition) {
       this.changes++;
-      if (sequence === this.next) this.turns++;
+      if (sequence === this.next) this.alternations++;
     }
     this.next = sequence + 1;
     this.partition = partition;
@@ -139,10 +140,10 @@ class Numbering implements RowTest {
  * Whether only the last user to log in on a connection ever logs out of it. If the log has gaps,
  * logins must not overlap either, because they could be on different HSMs.
  */
-class Turns implements RowTest {
+class LoginOrderTest implements RowTest {
   private readonly users = new Map<
     ExactNumber,
-    { readonly last: string; readonly isThere: boolean }
+    { readonly last: string; readonly isLoggedIn: boolean }
   >();
 
   constructor(private readonly isWhole: boolean) {}
@@ -150,16 +151,16 @@ class Turns implements RowTest {
   fits(event: EventReader): boolean {
     const { users, isWhole } = this;
     const { opcode, ended } = event.facts;
-    const isEnd = ends.includes(opcode);
-    if (!isEnd && opcode !== login && opcode !== beginning) return true;
+    const isEnd = logoutOpcodes.includes(opcode);
+    if (!isEnd && opcode !== loginOpcode && opcode !== connectOpcode) return true;
     const { session, user } = event;
     if (session === undefined || ended !== OutcomeCode.success) return true;
-    const connection = connectionOf(session);
+    const connection = connectionOfSession(session);
     const before = users.get(connection);
     const isOther = user !== undefined && before !== undefined && !isSameUser(user, before.last);
-    if (opcode === beginning) users.delete(connection);
-    else if (isOther && (isEnd || (!isWhole && before.isThere))) return false;
-    else if (user !== undefined) users.set(connection, { last: user, isThere: !isEnd });
+    if (opcode === connectOpcode) users.delete(connection);
+    else if (isOther && (isEnd || (!isWhole && before.isLoggedIn))) return false;
+    else if (user !== undefined) users.set(connection, { last: user, isLoggedIn: !isEnd });
     return true;
   }
 }

@@ -4,14 +4,14 @@ import { ClusterRecord } from '../record/clusterRecord';
 import type { AuditLog } from '../../log/table/auditLog';
 
 /** Who did what, based on this log alone. For a long log, run `prepareSingleLogRecord` first. */
-export function ownRecord({ table, lookups }: AuditLog): ClusterRecord {
-  return lookups.once('record', () => new ClusterRecord([{ table, name: '' }]));
+export function getSingleLogRecord({ table, lookups }: AuditLog): ClusterRecord {
+  return lookups.cached('record', () => new ClusterRecord([{ table, name: '' }]));
 }
 
 /** Builds the record of `getSingleLogRecord` in steps of about 1 ms. */
-export function* ownRecordSteps({ table, lookups }: AuditLog): Steps<void> {
+export function* prepareSingleLogRecord({ table, lookups }: AuditLog): Steps<void> {
   if (lookups.has('record')) return;
   const { length } = table;
-  const record = yield* ClusterRecord.inSteps([{ table, name: '' }]);
-  if (length === table.length) lookups.once('record', () => record);
+  const record = yield* ClusterRecord.buildInSteps([{ table, name: '' }]);
+  if (length === table.length) lookups.cached('record', () => record);
 }

@@ -1,4 +1,4 @@
-import { ownRecord } from './ownRecord';
+import { getSingleLogRecord } from './ownRecord';
 import type { AuditLog } from '../../log/table/auditLog';
 import { rowOf } from '../record/recordLog';
 
@@ -16,11 +16,14 @@ export interface SequenceGap {
  * does not matter, so newest-first logs work too.
  * @returns undefined if the event has no sequence number or nothing is missing
  */
-export function sequenceGap({ table, lookups }: AuditLog, row: number): SequenceGap | undefined {
+export function findSequenceGap(
+  { table, lookups }: AuditLog,
+  row: number,
+): SequenceGap | undefined {
   const sequence = table.sequence(row);
   if (sequence === undefined || sequence === 0n) return undefined;
-  const starts = lookups.starts();
-  const lower = starts.below(starts.rowsOf(row), sequence);
+  const boots = lookups.boots();
+  const lower = boots.below(boots.rowsOf(row), sequence);
   const before = lower === undefined ? -1n : (table.sequence(lower) ?? -1n);
   const missing = sequence - before - 1n;
   return missing === 0n ? undefined : { previous: lower, missing };
@@ -30,9 +33,9 @@ export function sequenceGap({ table, lookups }: AuditLog, row: number): Sequence
  * The login for an event's session, according to the record. Must be labelled as inferred.
  * @returns the login's row, which is `row` itself for a login; undefined if the user is unknown
  */
-export function loginOfSession(log: AuditLog, row: number): number | undefined {
-  const actor = ownRecord(log).by(0, row);
-  return actor.name === undefined || actor.login === undefined ? undefined : rowOf(actor.login);
+export function findSessionLogin(log: AuditLog, row: number): number | undefined {
+  const sender = getSingleLogRecord(log).senderAt(0, row);
+  return sender.name === undefined || sender.login === undefined ? undefined : rowOf(sender.login);
 }
 
 /** The events of one login on a client connection. */
@@ -48,13 +51,13 @@ export interface Session {
  * between or after logins. Must be labelled as inferred.
  * @returns undefined if the event has no session handle or its HSM cannot be identified
  */
-export function sessionOf(log: AuditLog, row: number): Session | undefined {
-  const record = ownRecord(log);
+export function findSession(log: AuditLog, row: number): Session | undefined {
+  const record = getSingleLogRecord(log);
   const own = record.sessionOf(0, row);
   if (own === undefined) return undefined;
   const rows = Array.from(log.lookups.ofConnection(BigInt(own.connection))).filter((other) => {
     const its = record.sessionOf(0, other);
-    return its?.start === own.start && its.number === own.number;
+    return its?.boot === own.boot && its.number === own.number;
   });
   return { rows, isOver: own.isOver };
 }

@@ -1,15 +1,15 @@
-import type { FieldId, Span } from '../../log/event/auditEvent';
+import type { FieldId, TextSpan } from '../../log/event/auditEvent';
 import { isSameUser } from '../../log/event/who';
 import type { AuditLog } from '../../log/table/auditLog';
-import { Kind } from '../../log/table/eventTable';
+import { RowKind } from '../../log/table/eventTable';
 import {
   lineEnd,
   newFieldLine,
-  readLine,
+  readFieldLine,
   visitLines,
   type FieldLine,
 } from '../../log/text/fieldLine';
-import { LinePlaces } from '../../log/text/linePlaces';
+import { SpanLocator } from '../../log/text/linePlaces';
 import type { EventSubject } from './eventSubject';
 import { parseDecimal, parseHex } from '../../log/text/values';
 
@@ -17,21 +17,21 @@ import { parseDecimal, parseHex } from '../../log/text/values';
  * The span of an event's opcode, or else its first line. Reference lists show this line because the
  * subject's own lines all look the same.
  */
-export function opcodePlace(log: AuditLog, row: number): Span {
-  if (log.table.kind(row) === Kind.certificate) {
+export function findOpcodeSpan(log: AuditLog, row: number): TextSpan {
+  if (log.table.kind(row) === RowKind.certificate) {
     const event = log.event(row);
     const field = event.kind === 'certificate' && event.fields.find(({ id }) => id === 'opCode');
-    return field ? field.valueSpan : firstLine(log, row);
+    return field ? field.valueSpan : firstLineSpan(log, row);
   }
   const text = log.eventText(row);
-  const places = placesIn(log, row, text);
+  const locator = createLocator(log, row, text);
   const plain = plainOpcode(text);
-  if (plain !== undefined) return places.span(plain.valueStart, plain.valueEnd);
-  let found: Span | undefined;
+  if (plain !== undefined) return locator.span(plain.valueStart, plain.valueEnd);
+  let found: TextSpan | undefined;
   visitLines(text, 0, text.length, (field) => {
-    if (field?.label?.id === 'opcode') found ??= places.span(field.valueStart, field.valueEnd);
+    if (field?.label?.id === 'opcode') found ??= locator.span(field.valueStart, field.valueEnd);
   });
-  return found ?? firstLine(log, row);
+  return found ?? firstLineSpan(log, row);
 }
 
 /** A longer Time line may hold other fields, as in text copied from a web page. */
@@ -43,36 +43,40 @@ function plainOpcode(event: string): FieldLine | undefined {
   const at = event.indexOf(opcodeLine);
   if (at < 0 || lineEnd(event, 0) > longTimeLine) return undefined;
   const line = newFieldLine();
-  if (!readLine(event, at + 1, lineEnd(event, at + 1), line)) return undefined;
+  if (!readFieldLine(event, at + 1, lineEnd(event, at + 1), line)) return undefined;
   return line.label?.id === 'opcode' ? line : undefined;
 }
 
 /** The spans of all values that name a subject. Six times faster than decoding the event. */
-export function subjectPlaces(log: AuditLog, row: number, subject: EventSubject): readonly Span[] {
-  if (log.table.kind(row) === Kind.certificate) {
+export function findSubjectSpans(
+  log: AuditLog,
+  row: number,
+  subject: EventSubject,
+): readonly TextSpan[] {
+  if (log.table.kind(row) === RowKind.certificate) {
     const event = log.event(row);
     if (event.kind !== 'certificate' || subject.kind !== 'key') return [];
     if (event.objectHandle !== subject.handle) return [];
     return event.fields.filter(({ id }) => id === 'objectHandle').map(({ valueSpan }) => valueSpan);
   }
-  const spans: Span[] = [];
+  const spans: TextSpan[] = [];
   const text = log.eventText(row);
-  const places = placesIn(log, row, text);
+  const locator = createLocator(log, row, text);
   visitLines(text, 0, text.length, (field) => {
     const label = field?.label;
     if (field === undefined || label === undefined || !fieldsOf[subject.kind].includes(label.id))
       return;
     const value = text.slice(field.valueStart, field.valueEnd);
-    if (names(subject, value)) spans.push(places.span(field.valueStart, field.valueEnd));
+    if (namesSubject(subject, value)) spans.push(locator.span(field.valueStart, field.valueEnd));
   });
   return spans;
 }
 
-export function firstLine(log: AuditLog, row: number): Span {
+export function firstLineSpan(log: AuditLog, row: number): TextSpan {
   const text = log.eventText(row);
   const end = lineEnd(text, 0);
-  const places = placesIn(log, row, text);
-  return places.span(0, text[end - 1] === '\r' ? end - 1 : end);
+  const locator = createLocator(log, row, text);
+  return locator.span(0, text[end - 1] === '\r' ? end - 1 : end);
 }
 
 const fieldsOf: Readonly<Record<EventSubject['kind'], readonly FieldId[]>> = {
@@ -81,7 +85,7 @@ const fieldsOf: Readonly<Record<EventSubject['kind'], readonly FieldId[]>> = {
   session: ['sessionHandle'],
 };
 
-function names(subject: EventSubject, value: string): boolean {
+function namesSubject(subject: EventSubject, value: string): boolean {
   switch (subject.kind) {
     case 'key':
       return parseDecimal(value) === subject.handle;
@@ -93,6 +97,6 @@ function names(subject: EventSubject, value: string): boolean {
 }
 
 /** @param text the event's text */
-function placesIn(log: AuditLog, row: number, text: string): LinePlaces {
-  return new LinePlaces(text, 0, log.eventPlace(row));
+function createLocator(log: AuditLog, row: number, text: string): SpanLocator {
+  return new SpanLocator(text, 0, log.eventPosition(row));
 }

@@ -2,8 +2,8 @@ import { OutcomeCode } from '../../log/event/outcome';
 import { isSameUser } from '../../log/event/who';
 import type { AuditLog } from '../../log/table/auditLog';
 import { opcodeByName } from '../../log/reference/opcodes';
-import { opcodesWith } from '../record/commands';
-import { loginOfSession, sessionOf } from './relations';
+import { opcodesWithVerbs } from '../record/commands';
+import { findSessionLogin, findSession } from './relations';
 import type { EventSubject } from './eventSubject';
 import { partitionPoint } from '../../log/ordering/binarySearch';
 
@@ -11,21 +11,21 @@ import { partitionPoint } from '../../log/ordering/binarySearch';
  * The events about a subject, in log order. A session's events are inferred; if that fails, returns
  * only the event itself.
  */
-export function rowsOf(log: AuditLog, subject: EventSubject): readonly number[] {
+export function findSubjectRows(log: AuditLog, subject: EventSubject): readonly number[] {
   switch (subject.kind) {
     case 'key':
       return Array.from(log.lookups.onKey(subject.handle));
     case 'user':
       return Array.from(log.lookups.ofUser(subject.name));
     case 'session':
-      return sessionOf(log, subject.row)?.rows ?? [subject.row];
+      return findSession(log, subject.row)?.rows ?? [subject.row];
   }
 }
 
 /** Opcodes that create a key, other than by import. */
-const making = opcodesWith(['create']);
+const creatingOpcodes = opcodesWithVerbs(['create']);
 /** Receives a key that was created on another HSM in the cluster. */
-const copyingIn = 'CN_INSERT_MASKED_OBJECT_USER';
+const insertOpcode = 'CN_INSERT_MASKED_OBJECT_USER';
 
 /**
  * How an event introduces a subject:
@@ -39,7 +39,7 @@ export type OriginKind = 'made' | 'copied' | 'named';
 export const originKinds: readonly OriginKind[] = ['made', 'copied', 'named'];
 
 /** The event that a subject comes from. */
-export interface Origin {
+export interface SubjectOrigin {
   readonly kind: OriginKind;
   readonly row: number;
 }
@@ -49,32 +49,32 @@ export interface Origin {
  * @param asOf Unix µs. A deleted name or handle can be reused, so the last creation up to this time
  * wins. Falls back to the first.
  */
-export function originOf(
+export function findSubjectOrigin(
   log: AuditLog,
   subject: EventSubject,
   asOf = -Infinity,
-): Origin | undefined {
+): SubjectOrigin | undefined {
   const creation = (
     kind: OriginKind,
     rows: Uint32Array,
     creates: (opcode: string | undefined) => boolean,
-  ): Origin | undefined => {
+  ): SubjectOrigin | undefined => {
     const { table } = log;
-    const made = Array.from(rows).filter(
-      (row) => table.ended(row) !== OutcomeCode.failure && creates(table.opcode(row)),
+    const creations = Array.from(rows).filter(
+      (row) => table.outcome(row) !== OutcomeCode.failure && creates(table.opcode(row)),
     );
     // A log may begin with its newest event.
-    const before = made
+    const before = creations
       .filter((row) => table.time(row) <= asOf)
       .sort((one, other) => table.time(one) - table.time(other));
-    return origin(kind, before.at(-1) ?? made[0]);
+    return origin(kind, before.at(-1) ?? creations[0]);
   };
   switch (subject.kind) {
     case 'key': {
       const rows = log.lookups.onKey(subject.handle);
       return (
-        creation('made', rows, makesKey) ??
-        creation('copied', rows, (opcode) => opcode === copyingIn)
+        creation('made', rows, createsKey) ??
+        creation('copied', rows, (opcode) => opcode === insertOpcode)
       );
     }
     case 'user': {
@@ -85,19 +85,19 @@ export function originOf(
       return creation('made', affected, createsUser) ?? origin('named', rows[0]);
     }
     case 'session':
-      return origin('made', loginOfSession(log, subject.row));
+      return origin('made', findSessionLogin(log, subject.row));
   }
 }
 
-function origin(kind: OriginKind, row: number | undefined): Origin | undefined {
+function origin(kind: OriginKind, row: number | undefined): SubjectOrigin | undefined {
   return row === undefined ? undefined : { kind, row };
 }
 
-function makesKey(opcode: string | undefined): boolean {
+function createsKey(opcode: string | undefined): boolean {
   if (opcode === undefined) return false;
   // A certificate object has a handle, too.
   if (opcode === 'CreateObject') return true;
-  return making.includes(opcode) || opcodeByName(opcode)?.category === 'key import';
+  return creatingOpcodes.includes(opcode) || opcodeByName(opcode)?.category === 'key import';
 }
 
 function createsUser(opcode: string | undefined): boolean {

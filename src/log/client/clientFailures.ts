@@ -1,18 +1,25 @@
 import * as l10n from '@vscode/l10n';
-import { ErrorChains, type Tally } from './errorChains';
+import { ErrorChains, type ErrorSink } from './errorChains';
 import {
-  isFailure,
-  maxQuoted,
-  placed,
+  hasFailureRole,
+  maxQuotedLines,
+  decodeLazyLine,
   type ErrorReport,
-  type PlacedLine,
-  type SeenLine,
+  type NumberedLine,
+  type LazyLine,
 } from './errorReport';
-import { Weight } from './evidence';
-import { givesCause, reach } from './failureCauses';
+import { CauseWeight } from './evidence';
+import { givesCause, maxCauseLines } from './failureCauses';
 import type { ClientPiece } from './indexing/clientPiece';
 import { addRowsOfKinds } from './indexing/pieceColumns';
-import { failureKey, isBareAnswer, isReturn, roleOf, sameness, type Role } from './lineRoles';
+import {
+  failureKey,
+  isBareAnswer,
+  isReturnCodeLine,
+  lineRoleOf,
+  errorIdOf,
+  type LineRole,
+} from './lineRoles';
 import { processOf, type ClientLine } from './lines/clientLine';
 import { explanationOf } from './lines/describeClientLine';
 import { isSameSource } from './lines/lineSource';
@@ -20,21 +27,21 @@ import { isSameSource } from './lines/lineSource';
 /** All occurrences of one failure. */
 export interface ClientFailure {
   /** The most specific line of its first occurrence. */
-  readonly first: PlacedLine;
-  readonly last: Pick<PlacedLine, 'at'> & Pick<ClientLine, 'time'>;
+  readonly first: NumberedLine;
+  readonly last: Pick<NumberedLine, 'at'> & Pick<ClientLine, 'time'>;
   readonly count: number;
   /** The call that failed as a result, if a later line reports it. */
-  readonly result?: PlacedLine | undefined;
+  readonly result?: NumberedLine | undefined;
   /**
    * Its other lines: what a tool prints around it, the log message above an exception, the frame that names the HSM.
    */
-  readonly related: readonly PlacedLine[];
+  readonly related: readonly NumberedLine[];
   /** After repeated connection attempts, the line that reports success. */
-  readonly connected?: PlacedLine | undefined;
+  readonly connected?: NumberedLine | undefined;
 }
 
 /** Bounds memory by limiting distinct unknown failures and tracked threads. */
-const most = 900;
+const maxTracked = 900;
 /** Searching a piece for this many threads takes as long as looking up each of its rows. */
 const fewThreads = 16;
 /**
@@ -43,19 +50,19 @@ const fewThreads = 16;
  */
 const maxRetryPauseMs = 600_000;
 
-interface Counted {
-  first: PlacedLine;
-  readonly related: (PlacedLine & { readonly key: string })[];
+interface CountedFailure {
+  first: NumberedLine;
+  readonly related: (NumberedLine & { readonly key: string })[];
   readonly last: { at: number; time: number };
   count: number;
-  result?: PlacedLine | undefined;
-  connected?: PlacedLine | undefined;
+  result?: NumberedLine | undefined;
+  connected?: NumberedLine | undefined;
 }
 
 /** Attempts of one process to connect to one HSM. */
 interface Attempts {
   /** The first attempt, which is counted only once a retry follows. */
-  uncounted: SeenLine | undefined;
+  uncounted: LazyLine | undefined;
   /** The time of the latest attempt, Unix ms; NaN if it has none. */
   time: number;
 }
@@ -63,7 +70,7 @@ interface Attempts {
 interface FailedLine {
   readonly sample: ClientLine;
   readonly time: number;
-  readonly failure: Counted;
+  readonly failure: CountedFailure;
   /** Its row in the current piece; -1 if it is in an earlier one. */
   row: number;
   readonly index: number;
@@ -77,20 +84,20 @@ interface FailedLine {
  * process and thread counts as one failure.
  */
 export class ClientFailures {
-  private readonly found = new Map<string, Counted>();
+  private readonly found = new Map<string, CountedFailure>();
   /** Each thread's last failure. Between pieces, only if no line of the thread has followed. */
-  private readonly above = new Map<number, FailedLine>();
+  private readonly lastByThread = new Map<number, FailedLine>();
   /** Pending attempts, by process and HSM. */
-  private readonly tries = new Map<string, Attempts>();
+  private readonly attempts = new Map<string, Attempts>();
   /** The HSM that each thread is connecting to. */
-  private readonly tried = new Map<number, string | undefined>();
+  private readonly hsmByThread = new Map<number, string | undefined>();
   /** The last key into `tries`, since building one takes longer than counting an attempt. */
   private attempt = { process: NaN, hsm: undefined as string | undefined, key: '' };
 
   private readonly chains: ErrorChains;
   private latest: FailedLine | undefined;
   /** The value of `latest` when each line was read. Its report is counted later, once the next one begins. */
-  private readonly before = new WeakMap<SeenLine, FailedLine>();
+  private readonly before = new WeakMap<LazyLine, FailedLine>();
   /** The number of rows in earlier pieces. */
   private rowsBefore = 0;
   private others = 0;
@@ -100,19 +107,22 @@ export class ClientFailures {
    * @param join receives the rows of each error, numbered across all pieces, and its lead row
    */
   constructor(
-    isAllOurs = false,
-    private readonly join?: Tally['join'],
+    isAllAboutHsm = false,
+    private readonly join?: ErrorSink['join'],
   ) {
-    this.chains = new ErrorChains({ count: (report) => this.countReport(report), join }, isAllOurs);
+    this.chains = new ErrorChains(
+      { count: (report) => this.countReport(report), join },
+      isAllAboutHsm,
+    );
   }
 
   /** @param wanted by row; 0 skips the row */
   addPiece(piece: ClientPiece, wanted?: Uint8Array): void {
-    this.addRows(piece, piece.samples.map(roleOf), wanted);
+    this.addRows(piece, piece.samples.map(lineRoleOf), wanted);
     this.forgetFollowed(piece.columns.threads);
     // Decode the lines that are kept, or they would hold their piece in memory.
-    for (const { uncounted } of this.tries.values())
-      if (uncounted?.piece !== undefined) placed(uncounted);
+    for (const { uncounted } of this.attempts.values())
+      if (uncounted?.piece !== undefined) decodeLazyLine(uncounted);
     this.chains.endPiece();
     this.rowsBefore += piece.length;
   }
@@ -138,7 +148,7 @@ export class ClientFailures {
 
   private addRows(
     piece: ClientPiece,
-    roles: readonly (Role | undefined)[],
+    roles: readonly (LineRole | undefined)[],
     wanted: Uint8Array | undefined,
   ): void {
     const { kinds, threads, times } = piece.columns;
@@ -157,16 +167,16 @@ export class ClientFailures {
       const index = this.rowsBefore + row;
       const seen = { line: sample, role, piece, row, index, at, time, thread };
       if (role.is === 'connecting') {
-        this.connecting(seen, role.key);
-        setRecent(this.tried, thread, sample.hsm);
+        this.addAttempt(seen, role.key);
+        setRecent(this.hsmByThread, thread, sample.hsm);
       } else if (role.is === 'connected') {
-        this.connected(sample.hsm ?? this.tried.get(thread), seen);
+        this.addConnection(sample.hsm ?? this.hsmByThread.get(thread), seen);
       } else if (sample.thread === undefined) {
         this.chains.add(seen);
-        if (this.latest && index - this.latest.lead <= reach.connection)
+        if (this.latest && index - this.latest.lead <= maxCauseLines.connection)
           this.before.set(seen, this.latest);
       } else {
-        const above = this.above.get(thread);
+        const above = this.lastByThread.get(thread);
         const isNext = above !== undefined && nextRow(threads, thread, above.row) === row;
         this.addRecord(seen, isNext ? above : undefined, piece.form.isNewestFirst);
       }
@@ -177,19 +187,19 @@ export class ClientFailures {
   private follow(piece: ClientPiece, from: number, to: number): void {
     for (let row = from; row < to && this.chains.isFollowing; row++) {
       const time = piece.columns.times[row] ?? NaN;
-      const place = { index: this.rowsBefore + row, at: piece.lineNumber(row) - 1, time };
-      this.chains.follow(piece, row, place);
+      const position = { index: this.rowsBefore + row, at: piece.lineNumber(row) - 1, time };
+      this.chains.follow(piece, row, position);
     }
   }
 
   private countReport(report: ErrorReport): void {
-    const { first, lead, lines, listed, rows, isOurs } = report;
+    const { first, lead, lines, listed, rows, isAboutHsm } = report;
     const start = [lead, first].find(
-      (seen) => isOurs && followsFrom(this.before.get(seen), lead, seen),
+      (seen) => isAboutHsm && followsFrom(this.before.get(seen), lead, seen),
     );
     const above = start && this.before.get(start);
     if (above !== undefined || rows.length > 1) this.join?.(above?.lead ?? lead.index, rows);
-    if (!isOurs) {
+    if (!isAboutHsm) {
       this.others++;
       return;
     }
@@ -197,61 +207,64 @@ export class ClientFailures {
     for (const seen of lines) if (above !== undefined || seen !== lead) this.quote(seen, failure);
     for (const { line, at } of listed) {
       const { related } = failure;
-      if (related.length < maxQuoted && !related.some(({ key }) => key === line.message))
+      if (related.length < maxQuotedLines && !related.some(({ key }) => key === line.message))
         related.push({ line, at, key: line.message });
     }
   }
 
   /** Counts a report that follows from no earlier failure, under its lead line and the call that failed. */
-  private countLead({ lead, lines, call }: ErrorReport): Counted {
+  private countLead({ lead, lines, call }: ErrorReport): CountedFailure {
     const { line: sample, index, time, thread } = lead;
     if (sample.function === undefined && sample.codes.length > 0)
       lead.call = call ?? lines.find(({ line }) => line.function !== undefined)?.line.function;
     const key = lead.call
       ? failureKey({ ...sample, function: lead.call, isSample: false })
       : lead.role.key;
-    const failure = this.failure(lead, key);
+    const failure = this.countFailure(lead, key);
     if (index > (this.latest?.index ?? -1))
       this.latest = { sample, time, failure, row: -1, index, thread, lead: index };
     return failure;
   }
 
   /** Adds a line to `related`: any line of the first occurrence, and only new failures of later ones. */
-  private quote(seen: SeenLine, { count, related }: Counted): void {
+  private quote(seen: LazyLine, { count, related }: CountedFailure): void {
     const { key } = seen.role;
-    const isNew = isFailure(seen) && !related.some((one) => one.key === key);
-    const isHeading = seen.role.weight === Weight.frame && seen.role.is !== 'trace';
+    const isNew = hasFailureRole(seen) && !related.some((one) => one.key === key);
+    const isHeading = seen.role.weight === CauseWeight.frame && seen.role.is !== 'trace';
     if (isBareAnswer(seen.line) || isHeading || (count > 1 && !isNew)) return;
-    if (related.length < maxQuoted) related.push({ ...placed(seen), key });
-    else if (isNew) this.failure(seen, key);
+    if (related.length < maxQuotedLines) related.push({ ...decodeLazyLine(seen), key });
+    else if (isNew) this.countFailure(seen, key);
   }
 
   /** Forgets the failures that are not the last line of their thread in a piece. */
   private forgetFollowed(threads: Float64Array): void {
-    const { above } = this;
-    if (above.size <= fewThreads) {
-      for (const [thread, { row }] of above)
-        if (nextRow(threads, thread, row) < threads.length) above.delete(thread);
+    const { lastByThread } = this;
+    if (lastByThread.size <= fewThreads) {
+      for (const [thread, { row }] of lastByThread)
+        if (nextRow(threads, thread, row) < threads.length) lastByThread.delete(thread);
     } else {
       threads.forEach(
-        (thread, row) => row > (above.get(thread)?.row ?? row) && above.delete(thread),
+        (thread, row) =>
+          row > (lastByThread.get(thread)?.row ?? row) && lastByThread.delete(thread),
       );
     }
-    if (above.size > most) {
-      const oldest = [...above].sort(([, one], [, other]) => one.row - other.row).slice(0, -most);
-      for (const [thread] of oldest) above.delete(thread);
+    if (lastByThread.size > maxTracked) {
+      const oldest = [...lastByThread]
+        .sort(([, one], [, other]) => one.row - other.row)
+        .slice(0, -maxTracked);
+      for (const [thread] of oldest) lastByThread.delete(thread);
     }
-    for (const failed of above.values()) failed.row = -1;
+    for (const failed of lastByThread.values()) failed.row = -1;
   }
 
   /** @param above the previous line of the thread, if it was a failure */
-  private addRecord(seen: SeenLine, above: FailedLine | undefined, isNewestFirst: boolean): void {
+  private addRecord(seen: LazyLine, above: FailedLine | undefined, isNewestFirst: boolean): void {
     const { line: sample, role, time, row, index, thread } = seen;
-    const isJoined = above !== undefined && this.addTo(above, seen);
+    const isJoined = above !== undefined && this.tryJoin(above, seen);
     const joined = isJoined ? above : followsFrom(this.latest, seen) ? this.latest : undefined;
-    const failure = joined?.failure ?? this.failure(seen, role.key);
+    const failure = joined?.failure ?? this.countFailure(seen, role.key);
     this.latest = { sample, time, failure, row, index, thread, lead: joined?.lead ?? index };
-    this.above.set(thread, this.latest);
+    this.lastByThread.set(thread, this.latest);
     if (joined !== undefined) {
       if (!isJoined) this.quote(seen, failure);
       this.join?.(joined.lead, [index]);
@@ -259,21 +272,21 @@ export class ClientFailures {
       isNewestFirst &&
       above &&
       above.lead === above.index &&
-      isReturn(above.sample) &&
-      !isReturn(sample)
+      isReturnCodeLine(above.sample) &&
+      !isReturnCodeLine(sample)
     ) {
       failure.result ??= above.failure.first;
       if (--above.failure.count === 0) this.found.delete(failureKey(above.sample));
       this.join?.(index, [above.index]);
-      this.above.delete(thread);
+      this.lastByThread.delete(thread);
     }
   }
 
   /** Joins a line to the failure above if it is its return code or a repetition. @returns whether it did */
-  private addTo(above: FailedLine, seen: SeenLine): boolean {
+  private tryJoin(above: FailedLine, seen: LazyLine): boolean {
     const { line, time, role } = seen;
-    if (isReturn(line) && !isReturn(above.sample)) {
-      above.failure.result ??= placed(seen);
+    if (isReturnCodeLine(line) && !isReturnCodeLine(above.sample)) {
+      above.failure.result ??= decodeLazyLine(seen);
       return true;
     }
     // An error is logged twice when it passes from one module to another.
@@ -281,42 +294,46 @@ export class ClientFailures {
     return isRelogged && above.failure === this.found.get(role.key);
   }
 
-  private failure(seen: SeenLine, key: string): Counted {
+  private countFailure(seen: LazyLine, key: string): CountedFailure {
     const { line: sample } = seen;
     const known = this.found.get(key);
-    if (known !== undefined || this.found.size < most || explanationOf(sample) !== undefined) {
+    if (
+      known !== undefined ||
+      this.found.size < maxTracked ||
+      explanationOf(sample) !== undefined
+    ) {
       return this.count(key, seen);
     }
-    const { kind, level, time, printedTime } = placed(seen).line;
+    const { kind, level, time, printedTime } = decodeLazyLine(seen).line;
     const message = l10n.t('Other failures, too many to list');
     const other = { kind, level, time, printedTime, message, codes: [], lines: 1 };
     return this.count('other', { ...seen, line: other, call: undefined });
   }
 
-  private count(key: string, seen: SeenLine): Counted {
+  private count(key: string, seen: LazyLine): CountedFailure {
     const known = this.found.get(key);
     if (known !== undefined) {
       known.count++;
       // Reports of different sources may close out of order.
-      if (seen.at < known.first.at) known.first = placed(seen);
+      if (seen.at < known.first.at) known.first = decodeLazyLine(seen);
       if (seen.at < known.last.at) return known;
       known.last.at = seen.at;
       known.last.time = seen.time;
       return known;
     }
     const last = { at: seen.at, time: seen.time };
-    const made = { first: placed(seen), last, related: [], count: 1 };
-    this.found.set(key, made);
-    return made;
+    const created = { first: decodeLazyLine(seen), last, related: [], count: 1 };
+    this.found.set(key, created);
+    return created;
   }
 
   /** One attempt is normal at startup, so it counts only once a retry follows. */
-  private connecting(seen: SeenLine, key: string): void {
+  private addAttempt(seen: LazyLine, key: string): void {
     const { time, thread } = seen;
     const attempt = this.attemptKey(thread, seen.line.hsm);
-    const before = this.tries.get(attempt);
+    const before = this.attempts.get(attempt);
     if (before === undefined || Math.abs(time - before.time) > maxRetryPauseMs) {
-      setRecent(this.tries, attempt, { uncounted: seen, time });
+      setRecent(this.attempts, attempt, { uncounted: seen, time });
       return;
     }
     if (before.uncounted !== undefined) this.count(key, before.uncounted);
@@ -332,10 +349,10 @@ export class ClientFailures {
     return this.attempt.key;
   }
 
-  private connected(hsm: string | undefined, seen: SeenLine): void {
-    if (!this.tries.delete(this.attemptKey(seen.thread, hsm))) return;
+  private addConnection(hsm: string | undefined, seen: LazyLine): void {
+    if (!this.attempts.delete(this.attemptKey(seen.thread, hsm))) return;
     const failure = this.found.get(`connecting ${hsm}`);
-    if (failure !== undefined) failure.connected ??= placed(seen);
+    if (failure !== undefined) failure.connected ??= decodeLazyLine(seen);
   }
 }
 
@@ -343,7 +360,7 @@ export class ClientFailures {
  * Whether a line is a consequence of the failure above it, or only passes on what the SDK has just logged.
  * @param start the first line of its report
  */
-function followsFrom(above: FailedLine | undefined, seen: SeenLine, start = seen): boolean {
+function followsFrom(above: FailedLine | undefined, seen: LazyLine, start = seen): boolean {
   if (above === undefined || (seen.line.thread !== undefined && !seen.role.isGuess)) return false;
   if (!isSameSource(above.thread, seen.thread)) return false;
   const [{ line, role }, { sample, failure }] = [seen, above];
@@ -352,12 +369,12 @@ function followsFrom(above: FailedLine | undefined, seen: SeenLine, start = seen
     givesCause({ cause, result: failure.result?.line, lines: start.index - above.lead, ms }, line)
   )
     return true;
-  const isNext = start.index - above.index <= reach.call && !(Math.abs(ms) > 1000);
+  const isNext = start.index - above.index <= maxCauseLines.call && !(Math.abs(ms) > 1000);
   if (!isNext || line.thread !== undefined || sample.thread === undefined) return false;
   if ((line.function ?? sample.function) !== (sample.function ?? line.function)) return false;
   // A vague line adds nothing after a call that has failed.
-  if (isReturn(sample) && role.weight === Weight.vague) return true;
-  return [sample, cause].some((one) => sameness(one) === sameness(line));
+  if (isReturnCodeLine(sample) && role.weight === CauseWeight.vague) return true;
+  return [sample, cause].some((one) => errorIdOf(one) === errorIdOf(line));
 }
 
 /** The next row of a thread, or the number of rows. */
@@ -369,7 +386,7 @@ function nextRow(threads: Float64Array, thread: number, after: number): number {
 
 /** Sets a value, evicting the oldest entry if the map is full. */
 function setRecent<Key, Value>(map: Map<Key, Value>, key: Key, value: Value): void {
-  if (map.size === most) map.delete(key);
+  if (map.size === maxTracked) map.delete(key);
   map.set(key, value);
-  if (map.size > most) map.delete(map.keys().next().value as Key);
+  if (map.size > maxTracked) map.delete(map.keys().next().value as Key);
 }

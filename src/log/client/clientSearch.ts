@@ -14,12 +14,12 @@ import type { ClientLine } from './lines/clientLine';
 import type { ClientRows } from './clientRows';
 import { explanationOf } from './lines/describeClientLine';
 import { anyDigit, type LinePattern } from './indexing/linePattern';
-import { exactOf } from '../text/exactNumber';
+import { toExactNumber } from '../text/exactNumber';
 
 type HsmAt = (address: string) => string | undefined;
 
 /** One result for all rows of a kind, or a test to run per row. */
-type Answer = boolean | ((row: number) => boolean);
+type KindMatch = boolean | ((row: number) => boolean);
 
 /** A few milliseconds if every row's text is read. */
 const rowsPerStep = 1024;
@@ -28,7 +28,7 @@ const rowsPerStep = 1024;
  * Returns 1 for each row that matches all terms. Fields that client lines lack never match.
  * @param hsmAt resolves an address to an HSM id
  */
-export function* matchingClientRows(
+export function* matchClientRows(
   log: ClientRows,
   terms: Search['terms'],
   hsmAt?: HsmAt,
@@ -39,7 +39,7 @@ export function* matchingClientRows(
   for (const { wanted, isNot } of terms.toSorted(
     (a, b) => readsText(a.wanted) - readsText(b.wanted),
   )) {
-    const answers = samples.map(kindTest(wanted, log, hsmAt));
+    const answers = samples.map(buildKindTest(wanted, log, hsmAt));
     const test = (from: number, to: number): void => {
       for (let row = from; row < to; row++) {
         if (found[row] === 0) continue;
@@ -52,17 +52,17 @@ export function* matchingClientRows(
   return found;
 }
 
-function kindTest(
+function buildKindTest(
   wanted: TermCondition,
   log: ClientRows,
   hsmAt: HsmAt | undefined,
-): (sample: ClientLine, kind: number) => Answer {
+): (sample: ClientLine, kind: number) => KindMatch {
   // The lines of a pattern have the same address and codes.
   const lineOf = (row: number): ClientLine =>
     (wanted.kind === 'key' ? undefined : log.pattern(row)?.sample) ?? log.line(row);
   const byLine =
     (test: (line: ClientLine) => boolean) =>
-    (sample: ClientLine, kind: number): Answer =>
+    (sample: ClientLine, kind: number): KindMatch =>
       log.isMixed(kind) ? (row) => test(lineOf(row)) : test(sample);
   switch (wanted.kind) {
     case 'word': {
@@ -70,11 +70,11 @@ function kindTest(
       const contains = fragmentTest(word);
       const inText = hasWildcard(word)
         ? (row: number) => contains(log.text(row))
-        : textTest(log, word.text.toLowerCase(), (text) => text.toLowerCase());
+        : buildTextTest(log, word.text.toLowerCase(), (text) => text.toLowerCase());
       return (sample) => contains(explanationOf(sample)?.fact.name ?? '') || inText;
     }
     case 'text': {
-      const inText = textTest(log, wanted.text, (text) => text);
+      const inText = buildTextTest(log, wanted.text, (text) => text);
       return () => inText;
     }
     case 'is':
@@ -85,14 +85,15 @@ function kindTest(
       const isLabelled = labelledTest(wanted.labelled ?? []);
       const test = ({ key, time = NaN }: ClientLine): boolean =>
         key !== undefined &&
-        (wanted.numbers.includes(BigInt(key)) || isLabelled(exactOf(BigInt(key)), time * 1000));
+        (wanted.numbers.includes(BigInt(key)) ||
+          isLabelled(toExactNumber(BigInt(key)), time * 1000));
       if (wanted.labels === undefined) return byLine(test);
       // The lines of a kind differ in their times.
       return (sample, kind) =>
         (sample.key !== undefined || log.isMixed(kind)) && ((row) => test(log.line(row)));
     }
     case 'hsm': {
-      const isNamed = addressTest(wanted.values, hsmAt);
+      const isNamed = buildAddressTest(wanted.values, hsmAt);
       return byLine(({ hsm }) => hsm !== undefined && isNamed(hsm));
     }
     case 'response': {
@@ -119,7 +120,7 @@ function kindTest(
 }
 
 /** Reads a row's text only if its pattern cannot decide the match. */
-function textTest(log: ClientRows, wanted: string, fold: (text: string) => string): Answer {
+function buildTextTest(log: ClientRows, wanted: string, fold: (text: string) => string): KindMatch {
   const escaped = wanted.slice(0, 256).replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
   const possible = new RegExp(escaped.replace(/[\da-f]/g, `[$&${anyDigit}]`));
   const answers = new Map<LinePattern, boolean | 'open'>();
@@ -139,7 +140,7 @@ function textTest(log: ClientRows, wanted: string, fold: (text: string) => strin
 }
 
 /** An address must match as a whole: 10.0.1.1 is not 10.0.1.10. */
-function addressTest(values: readonly TypedValue[], hsmAt: HsmAt | undefined): TextTest {
+function buildAddressTest(values: readonly TypedValue[], hsmAt: HsmAt | undefined): TextTest {
   const isAddress = wholeNameTest(values);
   const isId = hsmTest(values);
   return (address) => {

@@ -1,26 +1,26 @@
 import * as l10n from '@vscode/l10n';
 import { findNodeAtLocation, parseTree, type Node } from 'jsonc-parser';
 import { printable } from '../text/printable';
-import { hsmAt, type ListedHsm } from './links/hsmAddress';
+import { findHsmByAddress, type ListedHsm } from './links/hsmAddress';
 
 /** A string in a configuration file, and where it is. */
-export interface Setting {
+export interface ClientSetting {
   readonly value: string;
   readonly offset: number;
   readonly length: number;
 }
 
 export interface ConfiguredCluster {
-  readonly id: Setting | undefined;
+  readonly id: ClientSetting | undefined;
   /** The IP addresses that are enabled. */
-  readonly addresses: readonly Setting[];
+  readonly addresses: readonly ClientSetting[];
 }
 
 /** The settings of a `cloudhsm-*.cfg` file that its schema cannot check. */
 export interface ClientConfiguration {
   readonly clusters: readonly ConfiguredCluster[];
   /** Undefined if the client logs to the terminal. */
-  readonly logFile: Setting | undefined;
+  readonly logFile: ClientSetting | undefined;
 }
 
 /** A cluster as `DescribeClusters` lists it. */
@@ -30,14 +30,14 @@ export interface ListedCluster {
 }
 
 export interface SettingWarning {
-  readonly setting: Setting;
+  readonly setting: ClientSetting;
   readonly message: string;
 }
 
 const ipAddress = /^(?:[\d.]+|[\da-f]*:[\da-f:]+)$/i;
 
 /** Tolerates syntax errors, since the file may be mid-edit. */
-export function readConfiguration(text: string): ClientConfiguration {
+export function parseClientConfiguration(text: string): ClientConfiguration {
   const root = parseTree(text);
   const clusters = (nodeAt(root, 'clusters')?.children ?? []).map((entry) => ({
     id: settingAt(entry, 'cluster', 'cluster_id'),
@@ -54,7 +54,7 @@ function nodeAt(parent: Node | undefined, ...path: string[]): Node | undefined {
   return parent && findNodeAtLocation(parent, path);
 }
 
-function settingAt(parent: Node | undefined, ...path: string[]): Setting | undefined {
+function settingAt(parent: Node | undefined, ...path: string[]): ClientSetting | undefined {
   const node = nodeAt(parent, ...path);
   return node?.type === 'string'
     ? { value: node.value as string, offset: node.offset, length: node.length }
@@ -62,13 +62,13 @@ function settingAt(parent: Node | undefined, ...path: string[]): Setting | undef
 }
 
 /** Warns about addresses that match no HSM in the cluster. A cluster without an id is identified by its addresses. */
-export function addressWarnings(
+export function checkAddresses(
   { id, addresses }: ConfiguredCluster,
   listed: readonly ListedCluster[],
 ): readonly SettingWarning[] {
   const clusters = listed.filter((cluster) =>
     id === undefined
-      ? addresses.some(({ value }) => hsmAt(value, cluster.hsms) !== undefined)
+      ? addresses.some(({ value }) => findHsmByAddress(value, cluster.hsms) !== undefined)
       : cluster.id === id.value,
   );
   if (id !== undefined && clusters.length === 0) {
@@ -81,7 +81,7 @@ export function addressWarnings(
   const hsms = clusters.flatMap((cluster) => cluster.hsms);
   const names = [...new Set(clusters.map((cluster) => printable(cluster.id)))].join(', ');
   return addresses
-    .filter(({ value }) => hsmAt(value, hsms) === undefined)
+    .filter(({ value }) => findHsmByAddress(value, hsms) === undefined)
     .map((setting) => ({
       setting,
       message:

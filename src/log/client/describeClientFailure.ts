@@ -3,35 +3,35 @@ import type { Description } from '../reference/description';
 import { printable } from '../text/printable';
 import { formatInteger } from '../text/quantities';
 import type { ClientFailure } from './clientFailures';
-import type { PlacedLine } from './errorReport';
+import type { NumberedLine } from './errorReport';
 import { isBareAnswer } from './lineRoles';
 import { answerText } from './lines/cliAnswers';
 import type { ClientLine } from './lines/clientLine';
-import { ownText } from './lines/errorForms';
-import { afterTime } from './lines/headerTime';
+import { textWithoutSource } from './lines/errorForms';
+import { stripHeaderTime } from './lines/headerTime';
 import type { ClientFact } from './reference/clientMessage';
-import { messageStart } from './reference/messages';
+import { findMessageStart } from './reference/messages';
 import {
   chooseExplanation,
   codeFacts,
-  codeName,
+  formatCodeName,
   describeExplained,
   isConnecting,
-  unexplained,
+  describeUnexplained,
 } from './lines/describeClientLine';
 
 /** Formats Unix ms as ISO 8601 in some time zone. */
-export type IsoTime = (ms: number) => string;
+export type IsoFormatter = (ms: number) => string;
 
 /**
  * What failed, in a few words: `10.0.1.10: connecting since 08:35, 412 attempts`.
  * @param iso chooses the time zone; by default, times are as printed
  */
-export function failureTitle(failure: ClientFailure, iso?: IsoTime): string {
+export function formatFailureTitle(failure: ClientFailure, iso?: IsoFormatter): string {
   const { first, connected, result } = failure;
   if (isConnecting(first.line)) {
     const hsm = printable(first.line.hsm ?? '');
-    const since = clock(first, failure, iso);
+    const since = formatTime(first, failure, iso);
     const count = formatInteger(failure.count);
     return connected === undefined
       ? l10n.t('{0}: connecting since {1}, {2} attempts', hsm, since, count)
@@ -40,10 +40,10 @@ export function failureTitle(failure: ClientFailure, iso?: IsoTime): string {
           hsm,
           since,
           count,
-          clock(connected, failure, iso),
+          formatTime(connected, failure, iso),
         );
   }
-  const message = failureWords(first.line);
+  const message = extractFailureText(first.line);
   const call = (result ?? first).line;
   const isNamed = call.function !== undefined && !message.includes(call.function);
   return isNamed ? `${printable(call.function)}: ${message}` : message;
@@ -59,31 +59,33 @@ const leadLength = 60;
 const reasonField = /(?<=\b(?:err|error|reason|cause)(?:": ?|=))"/;
 
 /** The part of a line that says what failed. */
-export function failureWords(line: ClientLine): string {
+export function extractFailureText(line: ClientLine): string {
   const { kind, message, codes } = line;
   if (isBareAnswer(line)) return l10n.t('The CloudHSM CLI answered with an error');
-  if (kind === 'record' && message.length <= maxTitleLength) return wholeWords(message.trim(), 0);
-  const text = (answerText(message) ?? afterTime(message)).trim();
+  if (kind === 'record' && message.length <= maxTitleLength) return cutAtWords(message.trim(), 0);
+  const text = (answerText(message) ?? stripHeaderTime(message)).trim();
   // A tool may print a result as a number alone.
-  if (text === '' && codes[0] !== undefined) return codeName(codes[0]);
+  if (text === '' && codes[0] !== undefined) return formatCodeName(codes[0]);
   const short =
     text.length > usualLength ? text.replace(/\b(?:[a-z]\w{0,32}\.){2,9}(?=[A-Z])/g, '') : text;
   const known = Math.max(
-    messageStart(short),
+    findMessageStart(short),
     short.search(/\bCKR_/),
     short.search(/\w+Exception: /) + leadLength,
     short.search(reasonField),
   );
   const excess = short.length - usualLength;
   const from = excess > usualLength ? Math.min(known - leadLength, excess + 1) : 0;
-  const words = wholeWords(short, from);
+  const excerpt = cutAtWords(short, from);
   // OpenSSL and Python print a code without its name.
   const name = codes.find(({ set }) => set === 'pkcs11')?.name;
-  return name === undefined || words.includes(name) ? words : `${words} (${printable(name, 64)})`;
+  return name === undefined || excerpt.includes(name)
+    ? excerpt
+    : `${excerpt} (${printable(name, 64)})`;
 }
 
 /** The part of a text from about `from` that fits a title. Only a very long word is cut. */
-function wholeWords(text: string, from: number): string {
+function cutAtWords(text: string, from: number): string {
   const skipped = from > 0 ? text.slice(from - 1, from + leadLength).indexOf(' ') : 0;
   const rest = from > 0 ? `…${text.slice(from + Math.max(0, skipped))}` : text;
   const end = rest.length > maxTitleLength ? rest.lastIndexOf(' ', maxTitleLength) : -1;
@@ -104,13 +106,13 @@ export function failureFact(failure: ClientFailure): ClientFact | undefined {
 export function relatedFacts({ first, related }: ClientFailure): Description['facts'] {
   const quoted = [first.line.message];
   return related.flatMap(({ line, at }) => {
-    const words = afterTime(ownText(line))
+    const excerpt = stripHeaderTime(textWithoutSource(line))
       .trim()
       .replace(/^Caused by: /, '');
-    if (quoted.some((one) => one.includes(words))) return [];
-    quoted.push(words);
+    if (quoted.some((one) => one.includes(excerpt))) return [];
+    quoted.push(excerpt);
     return [
-      [at < first.at ? l10n.t('Before it') : l10n.t('After it'), failureWords(line)] as const,
+      [at < first.at ? l10n.t('Before it') : l10n.t('After it'), extractFailureText(line)] as const,
     ];
   });
 }
@@ -120,23 +122,23 @@ export function otherErrorsSentence(count: number): string {
 }
 
 /** `3 times since 08:35`; undefined for a single occurrence or if the title has the count. */
-export function failureCount(failure: ClientFailure, iso?: IsoTime): string | undefined {
+export function formatFailureCount(failure: ClientFailure, iso?: IsoFormatter): string | undefined {
   const { count, first } = failure;
   if (isConnecting(failure.first.line) || count === 1) return undefined;
   return first.line.printedTime === undefined
     ? l10n.t('{0} times', formatInteger(count))
-    : l10n.t('{0} times since {1}', formatInteger(count), clock(first, failure, iso));
+    : l10n.t('{0} times since {1}', formatInteger(count), formatTime(first, failure, iso));
 }
 
 /** A failure, with what it means, what usually causes it and what to do. */
-export function describeClientFailure(failure: ClientFailure, iso?: IsoTime): Description {
+export function describeClientFailure(failure: ClientFailure, iso?: IsoFormatter): Description {
   const { result } = failure;
   const { explained: line, explanation } = explainFailure(failure);
   const isSilent = explanation === undefined && line.codes.length === 0;
   const known = isSilent ? undefined : describeExplained(line, explanation);
-  const { title, sentences, facts, ...links } = known ?? unexplained(line, failure.related);
-  const count = failureCount(failure, iso);
-  const name = failureTitle(failure, iso);
+  const { title, sentences, facts, ...links } = known ?? describeUnexplained(line, failure.related);
+  const count = formatFailureCount(failure, iso);
+  const name = formatFailureTitle(failure, iso);
   const isCode = line.codes.length > 0 && explanation?.kind !== 'message';
   return {
     title: count === undefined ? name : l10n.t('{0} ({1})', name, count),
@@ -151,17 +153,17 @@ export function describeClientFailure(failure: ClientFailure, iso?: IsoTime): De
 }
 
 /** The time of day, with the date if the failure spans several days. */
-function clock(
-  { line }: PlacedLine,
+function formatTime(
+  { line }: NumberedLine,
   { first, last, connected }: ClientFailure,
-  iso?: IsoTime,
+  iso?: IsoFormatter,
 ): string {
-  const shown = ({ time, printedTime = '' }: PlacedLine['line']): string =>
+  const format = ({ time, printedTime = '' }: NumberedLine['line']): string =>
     iso === undefined || time === undefined ? printedTime : iso(time);
-  const midnight = Date.parse(shown(first.line).replace(/T[\d:.]+/, 'T00:00'));
+  const midnight = Date.parse(format(first.line).replace(/T[\d:.]+/, 'T00:00'));
   const isOneDay = [last, connected?.line ?? last].every(
     ({ time = NaN }) => time >= midnight && time < midnight + 86_400_000,
   );
-  const time = shown(line);
+  const time = format(line);
   return isOneDay ? time.slice(11, 16) : time.slice(0, 16).replace('T', ' ');
 }

@@ -12,10 +12,10 @@ import { responseByText } from '../reference/responses';
 import { formatHex } from '../text/exactNumber';
 import type { Phrase } from '../text/phrase';
 import type { ClientLog } from './clientLog';
-import { failureWords } from './describeClientFailure';
-import { explainRow, maxDistance } from './errorRows';
+import { extractFailureText } from './describeClientFailure';
+import { explainRow, maxErrorRows } from './errorRows';
 import type { ClientCode, ClientLine } from './lines/clientLine';
-import { chooseExplanation, codeMeaning, markFacts } from './lines/describeClientLine';
+import { chooseExplanation, codeMeaning, messageCodeFacts } from './lines/describeClientLine';
 
 /**
  * The hover of a row in a client log: the error that it belongs to, or else its own message and codes.
@@ -31,7 +31,7 @@ export function describeClientRow(
   if (description === undefined) return undefined;
   const { explained, explanation } = chooseExplanation(line, cause);
   const mainCode = explanation?.kind === 'code' ? explanation.code : undefined;
-  const value = mainCode && explanation ? explanation.fact.name : failureWords(explained);
+  const value = mainCode && explanation ? explanation.fact.name : extractFailureText(explained);
   const causeRow = findMessage(log, lead, (cause ?? line).message);
   const origin =
     causeRow === row || (lead === row && cause === undefined)
@@ -40,7 +40,7 @@ export function describeClientRow(
   const codes = [...new Set([...explained.codes, ...line.codes])]
     .filter((code) => code !== mainCode)
     .map(codePhrase);
-  const marks = markFacts(explained).map(([mark, meaning]) =>
+  const marks = messageCodeFacts(explained).map(([mark, meaning]) =>
     prose('{0}: {1}.', inCode(mark), meaning),
   );
   if (explanation === undefined) {
@@ -66,17 +66,17 @@ export function describeClientRow(
 
 /** Links to the line that gives the cause, and quotes it unless the title does. */
 function causePhrase(cause: ClientLine, titleValue: string, line: number | undefined): Phrase {
-  const words = failureWords(cause);
+  const text = extractFailureText(cause);
   const where =
     line === undefined ? l10n.t('another line') : [{ text: l10n.t('line {0}', line + 1), line }];
-  return words.endsWith(titleValue)
+  return text.endsWith(titleValue)
     ? prose('The cause is on {0}.', where)
-    : prose('The cause is on {0}: {1}', where, inCode(words, 256));
+    : prose('The cause is on {0}: {1}', where, inCode(text, 256));
 }
 
 /** The nearest row with a message, from a row upwards. */
 function findMessage(log: ClientLog, from: number, message: string): number | undefined {
-  for (let row = from; row >= Math.max(0, from - maxDistance); row--)
+  for (let row = from; row >= Math.max(0, from - maxErrorRows); row--)
     if (log.line(row).message === message) return row;
   return undefined;
 }

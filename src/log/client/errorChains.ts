@@ -1,11 +1,11 @@
 /** Groups error lines into reports, for lines that have no thread id of the SDK to group them by. */
-import { claim, ErrorReport, type LinePlace, type SeenLine } from './errorReport';
+import { markAsHsmFailure, ErrorReport, type LinePosition, type LazyLine } from './errorReport';
 import type { ClientPiece } from './indexing/clientPiece';
 import { lineShape } from './lines/errorForms';
-import { sourceOf } from './lines/lineSource';
+import { sourceKeyOfThread } from './lines/lineSource';
 
 /** Receives the finished reports of all sources. */
-export interface Tally {
+export interface ErrorSink {
   count(report: ErrorReport): void;
   /** Given if the rows of each error are wanted, which takes longer. */
   readonly join: ((lead: number, rows: readonly number[]) => void) | undefined;
@@ -28,40 +28,40 @@ export class ErrorChains {
 
   /** @param isAllAboutHsm whether every error is a failure */
   constructor(
-    private readonly tally: Tally,
-    private readonly isAllOurs: boolean,
+    private readonly sink: ErrorSink,
+    private readonly isAllAboutHsm: boolean,
   ) {}
 
   get isFollowing(): boolean {
     return this.following.size > 0;
   }
 
-  add(seen: SeenLine): void {
-    const source = (this.source = sourceOf(seen.thread) || this.source);
+  add(seen: LazyLine): void {
+    const source = (this.source = sourceKeyOfThread(seen.thread) || this.source);
     let report = this.reports.get(source);
-    if (report?.takes(seen) !== true) {
+    if (report?.tryAdd(seen) !== true) {
       // Only Python prints its frames above the error.
       if (seen.role.is === 'trace' && !seen.line.message.includes('File "')) return;
       this.close(source);
       if (this.reports.size === maxSources) this.close(this.reports.keys().next().value ?? 0);
       this.reports.set(source, (report = new ErrorReport(seen)));
     }
-    if (report.isOutput || this.tally.join !== undefined) this.following.set(source, report);
+    if (report.isOutput || this.sink.join !== undefined) this.following.set(source, report);
     else this.following.delete(source);
   }
 
   /** Adds a row that has no role. It is decoded only if a report needs that. */
-  follow(piece: ClientPiece, row: number, place: LinePlace): void {
+  follow(piece: ClientPiece, row: number, position: LinePosition): void {
     for (const [source, report] of this.following)
-      if (!report.isOpenAt(place.index)) this.following.delete(source);
+      if (!report.isOpenAt(position.index)) this.following.delete(source);
     // The SDK writes among the lines of a tool.
     if (piece.sample(row).kind === 'record') return;
     const source = (this.source !== 0 && piece.namedSource(row)) || this.source;
     const report = this.following.get(source);
     if (report === undefined) return;
     const shape =
-      !report.isOutput && piece.isIndented(row) ? 'frame' : lineShape(piece.withWords(row));
-    report.follow(place, shape, () => piece.line(row));
+      !report.isOutput && piece.isIndented(row) ? 'frame' : lineShape(piece.sampleWithText(row));
+    report.follow(position, shape, () => piece.line(row));
     if (shape === 'command' && report.isOutput) this.close(source, true);
   }
 
@@ -82,9 +82,9 @@ export class ErrorChains {
     this.reports.delete(source);
     this.following.delete(source);
     if (report.isHarmless) return;
-    report.isOurs ||=
-      this.isAllOurs || (isLast && report.isOutput && Number.isNaN(report.lead.time));
-    if (report.isOurs) claim(report.lead);
-    this.tally.count(report);
+    report.isAboutHsm ||=
+      this.isAllAboutHsm || (isLast && report.isOutput && Number.isNaN(report.lead.time));
+    if (report.isAboutHsm) markAsHsmFailure(report.lead);
+    this.sink.count(report);
   }
 }

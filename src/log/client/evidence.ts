@@ -1,9 +1,9 @@
 /** Weighs the lines of a failure, to find the one that best gives its cause. */
 import type { ClientLine } from './lines/clientLine';
-import { isFailed, type Explanation } from './lines/describeClientLine';
+import { isErrorCode, type Explanation } from './lines/describeClientLine';
 
 /** How much a line says about the cause, from least to most. See `ClientFact.evidence` for some of the names. */
-export const Weight = {
+export const CauseWeight = {
   frame: 0,
   attempt: 1,
   unknown: 2,
@@ -21,16 +21,16 @@ export const Weight = {
 } as const;
 
 /** @returns undefined if nothing is known about the line */
-export function weightOf(
+export function weighEvidence(
   { codes }: ClientLine,
   explanation: Explanation | undefined,
 ): number | undefined {
   const { evidence, explains, name = '' } = explanation?.fact ?? {};
-  if (evidence !== undefined) return Weight[evidence];
-  const failed = codes.filter(isFailed);
-  if (failed.some(({ set }) => set === 'hsm')) return Weight.response;
-  if (explains === 'call') return Weight.reason;
-  if (failed.length > 0 || name.startsWith('CKR_')) return Weight.code;
+  if (evidence !== undefined) return CauseWeight[evidence];
+  const failed = codes.filter(isErrorCode);
+  if (failed.some(({ set }) => set === 'hsm')) return CauseWeight.response;
+  if (explains === 'call') return CauseWeight.reason;
+  if (failed.length > 0 || name.startsWith('CKR_')) return CauseWeight.code;
   if (explanation?.kind !== 'message') return undefined;
-  return explanation.fact.tells === 'common' ? Weight.symptom : Weight.message;
+  return explanation.fact.tells === 'common' ? CauseWeight.symptom : CauseWeight.message;
 }

@@ -1,18 +1,24 @@
 import type { Outcome } from '../event/outcome';
-import { Weight, weightOf } from './evidence';
+import { CauseWeight, weighEvidence } from './evidence';
 import { answerText } from './lines/cliAnswers';
-import { perSample, type ClientLine } from './lines/clientLine';
+import { memoizeByLine, type ClientLine } from './lines/clientLine';
 import {
   explanationOf,
-  isFailed,
+  isErrorCode,
   isFailedRecord,
   reportsFailure,
 } from './lines/describeClientLine';
-import { formOfLine, isError, isToolOutput, namesHsm, ownText } from './lines/errorForms';
-import { afterTime } from './lines/headerTime';
+import {
+  errorFormOf,
+  beginsError,
+  isToolOutput,
+  namesHsm,
+  textWithoutSource,
+} from './lines/errorForms';
+import { stripHeaderTime } from './lines/headerTime';
 
 /** What a line reports, and the key under which that is counted. */
-export interface Role {
+export interface LineRole {
   /**
    * `error`: of an application, without a word of the HSM. `trace`: a line below an error that has such a word;
    * its key is the PKCS #11 function that it names, or empty. `traceback` and `caution` are headings.
@@ -32,10 +38,10 @@ export interface Role {
   readonly isGuess: boolean;
 }
 
-const noError: Role = {
+const noError: LineRole = {
   is: 'error',
   key: '',
-  weight: Weight.frame,
+  weight: CauseWeight.frame,
   isException: false,
   isCause: false,
   isOutput: false,
@@ -43,42 +49,45 @@ const noError: Role = {
   isGuess: false,
 };
 
-export const roleOf = perSample((line): Role | undefined => {
+export const lineRoleOf = memoizeByLine((line): LineRole | undefined => {
   const explanation = explanationOf(line);
   const tells = explanation?.kind === 'message' ? (explanation.fact.tells ?? 'failure') : undefined;
   if (tells === 'connecting' || tells === 'connected')
     return { ...noError, is: tells, key: `connecting ${line.hsm}` };
   if (isFailure(line, tells)) return errorRole(line, 'failure');
-  const form = formOfLine(line);
+  const form = errorFormOf(line);
   if (form === undefined || tells === 'news') return undefined;
   // Python's sentence between two tracebacks is no error of its own.
   if (line.message.includes(pythonCause)) return { ...noError, isCause: true };
-  if (isError(line)) return errorRole(line, 'error');
+  if (beginsError(line)) return errorRole(line, 'error');
   if (form === 'traceback' || form === 'caution') return { ...noError, is: form };
   return namesHsm(line) ? { ...noError, is: 'trace', key: callInFrame(line) ?? '' } : undefined;
 });
 
-function errorRole(line: ClientLine, is: 'failure' | 'error'): Role {
+function errorRole(line: ClientLine, is: 'failure' | 'error'): LineRole {
   const isOwn = line.thread === undefined;
-  const text = isOwn ? afterTime(ownText(line)) : '';
+  const text = isOwn ? stripHeaderTime(textWithoutSource(line)) : '';
   const isOutput = isOwn && isToolOutput(line);
   // Next to a failure, a tool's line may give the cause without naming the HSM.
-  const known = weightOf(line, explanationOf(isOutput && is === 'error' ? asOurs(line) : line));
+  const known = weighEvidence(
+    line,
+    explanationOf(isOutput && is === 'error' ? asHsmFailure(line) : line),
+  );
   const isWarning = isOutput && known === undefined && /^\s*warning: /i.test(text);
-  const unknown = is === 'failure' ? Weight.named : Weight.unknown;
+  const unknown = is === 'failure' ? CauseWeight.named : CauseWeight.unknown;
   return {
     is,
     key: is === 'failure' ? failureKey(line) : '',
-    weight: isWarning || isBareAnswer(line) ? Weight.attempt : (known ?? unknown),
+    weight: isWarning || isBareAnswer(line) ? CauseWeight.attempt : (known ?? unknown),
     isException: line.kind !== 'record' && exceptionStart.test(text),
     isCause: isOwn && causeMarks.some((mark) => line.message.includes(mark)),
     isOutput,
     isWarning,
-    isGuess: isGuess(line),
+    isGuess: guessesCause(line),
   };
 }
 
-export function isGuess(line: ClientLine): boolean {
+export function guessesCause(line: ClientLine): boolean {
   return explanationOf(line)?.fact.guessesAt !== undefined;
 }
 
@@ -92,27 +101,28 @@ const pythonCause = 'above exception';
 export const causeMarks = ['Caused by: ', 'Wrapped by: ', 'Suppressed: ', '---> ', pythonCause];
 
 /** An `error` that turns out to be a failure of the client. */
-export const asOurs = perSample((line): ClientLine => ({ ...line, isOurs: true }));
+export const asHsmFailure = memoizeByLine((line): ClientLine => ({ ...line, isAboutHsm: true }));
 
 /** For an `error`, the key that it has as a failure. */
 export function errorKey(line: ClientLine): string | undefined {
-  return roleOf(line)?.is === 'error' ? failureKey(asOurs(line)) : undefined;
+  return lineRoleOf(line)?.is === 'error' ? failureKey(asHsmFailure(line)) : undefined;
 }
 
 /** As Java, Python, Node.js and .NET print it. */
 const exceptionStart = /^\s*(?:[\w.$]{0,200}(?:Exception|Error)|pkcs11\.exceptions\.\w+)(?::|$)/;
 
 /** A key that is equal for all lines about the same error, whichever call or HSM they name. */
-export const sameness = perSample(
+export const errorIdOf = memoizeByLine(
   (line) =>
-    explanationOf(line)?.fact.name ?? String(line.codes.find(isFailed)?.code ?? failureKey(line)),
+    explanationOf(line)?.fact.name ??
+    String(line.codes.find(isErrorCode)?.code ?? failureKey(line)),
 );
 
 /** The name of a line's error code, which is quick to find, or else its `errorIdOf` if it is a failure. */
-export function failureIn(line: ClientLine): string | undefined {
-  const name = line.codes.find(isFailed)?.name;
+export function findErrorId(line: ClientLine): string | undefined {
+  const name = line.codes.find(isErrorCode)?.name;
   if (name !== undefined && reportsFailure(line)) return name;
-  return roleOf(line)?.is === 'failure' ? sameness(line) : undefined;
+  return lineRoleOf(line)?.is === 'failure' ? errorIdOf(line) : undefined;
 }
 
 /** Whether a line has the `error_code` of a failed answer without its text. */
@@ -122,9 +132,9 @@ export function isBareAnswer({ kind, message }: ClientLine): boolean {
 
 /** `success` needs explicit evidence: a code of 0 or an established connection. */
 export function clientOutcome(line: ClientLine): Outcome {
-  const role = roleOf(line)?.is;
+  const role = lineRoleOf(line)?.is;
   if (role === 'failure') return role;
-  if (line.codes.some(isFailed)) return 'unknown';
+  if (line.codes.some(isErrorCode)) return 'unknown';
   return role === 'connected' || line.codes.length > 0 ? 'success' : 'unknown';
 }
 
@@ -135,7 +145,7 @@ function isFailure(line: ClientLine, tells: string | undefined): boolean {
 }
 
 /** Whether a line only reports a call's return code. */
-export function isReturn({ codes, function: name, thread }: ClientLine): boolean {
+export function isReturnCodeLine({ codes, function: name, thread }: ClientLine): boolean {
   return thread !== undefined && name !== undefined && codes.length > 0;
 }
 
@@ -145,7 +155,7 @@ export function failureKey(line: ClientLine): string {
   const explanation = explanationOf(line);
   if (explanation?.kind === 'message') return `${explanation.fact.name} ${line.hsm}`;
   if (explanation !== undefined) return `${explanation.fact.name} ${line.function}`;
-  const text = answerText(line.message) ?? fromException(afterTime(line.message));
+  const text = answerText(line.message) ?? fromException(stripHeaderTime(line.message));
   return `${line.module} ${text.slice(0, 1024).replace(varying, '#')}`;
 }
 

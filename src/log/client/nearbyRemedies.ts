@@ -1,12 +1,12 @@
-import { givesCause, reach } from './failureCauses';
+import { givesCause, maxCauseLines } from './failureCauses';
 import type { ClientPiece } from './indexing/clientPiece';
 import { addRowsOfKinds } from './indexing/pieceColumns';
-import { isGuess, isReturn, roleOf } from './lineRoles';
-import { perSample, type ClientLine } from './lines/clientLine';
-import { remedyBelow } from './lines/describeClientLine';
+import { guessesCause, isReturnCodeLine, lineRoleOf } from './lineRoles';
+import { memoizeByLine, type ClientLine } from './lines/clientLine';
+import { remedyGivenCause } from './lines/describeClientLine';
 import { isSameSource } from './lines/lineSource';
 
-interface Failed {
+interface RecentFailure {
   readonly cause: ClientLine;
   result: ClientLine | undefined;
   /** The row of its last line in the current piece; negative if that is in an earlier one. */
@@ -16,12 +16,12 @@ interface Failed {
 }
 
 /** Cached by cause, then by line, because formatting a remedy takes longer than printing a line. */
-const remedies = perSample((cause) => perSample((line) => remedyBelow(line, cause)));
+const remedies = memoizeByLine((cause) => memoizeByLine((line) => remedyGivenCause(line, cause)));
 
 /** `findRemedyFromCause` for a log that is streamed, without decoding its lines. */
 export class NearbyRemedies {
   /** The latest failures, oldest first. */
-  private readonly recent: Failed[] = [];
+  private readonly recent: RecentFailure[] = [];
   /** The thread keys of the last rows before the current piece. */
   private threadsBefore: readonly number[] = [];
 
@@ -29,22 +29,22 @@ export class NearbyRemedies {
   next(piece: ClientPiece): ReadonlyMap<number, string> {
     const { recent } = this;
     const { kinds, threads, times } = piece.columns;
-    const guesses = piece.samples.map(isGuess);
+    const guesses = piece.samples.map(guessesCause);
     const isFailure = Uint8Array.from(piece.samples, (line) =>
-      Number(roleOf(line)?.is === 'failure'),
+      Number(lineRoleOf(line)?.is === 'failure'),
     );
     const rows: number[] = [];
-    const from = guesses.includes(true) ? 0 : Math.max(0, piece.length - reach.connection);
+    const from = guesses.includes(true) ? 0 : Math.max(0, piece.length - maxCauseLines.connection);
     addRowsOfKinds(rows, kinds, isFailure, from);
     const found = new Map<number, string>();
     for (const row of rows) {
       const line = piece.sample(row);
       const time = times[row] ?? NaN;
       const thread = threads[row] ?? 0;
-      while (row - (recent[0]?.row ?? row) > reach.connection) recent.shift();
-      const own = isReturn(line) ? this.errorInThread(threads, row) : undefined;
+      while (row - (recent[0]?.row ?? row) > maxCauseLines.connection) recent.shift();
+      const own = isReturnCodeLine(line) ? this.findErrorInThread(threads, row) : undefined;
       if (guesses[kinds[row] ?? 0] === true) {
-        const gives = ({ cause, result, ...above }: Failed): boolean =>
+        const gives = ({ cause, result, ...above }: RecentFailure): boolean =>
           isSameSource(thread, above.thread) &&
           givesCause({ cause, result, lines: row - above.row, ms: time - above.time }, line);
         const cause = (own ?? recent.findLast(gives))?.cause;
@@ -55,17 +55,19 @@ export class NearbyRemedies {
       else [own.result, own.row] = [line, row];
     }
     for (const failed of recent) failed.row -= piece.length;
-    const last = threads.subarray(-reach.connection);
-    this.threadsBefore = [...this.threadsBefore, ...last].slice(-reach.connection);
+    const last = threads.subarray(-maxCauseLines.connection);
+    this.threadsBefore = [...this.threadsBefore, ...last].slice(-maxCauseLines.connection);
     return found;
   }
 
   /** The previous line of a row's thread, if it is an error without a return code. */
-  private errorInThread(threads: Float64Array, row: number): Failed | undefined {
-    for (let above = row - 1; above >= row - reach.connection; above--) {
+  private findErrorInThread(threads: Float64Array, row: number): RecentFailure | undefined {
+    for (let above = row - 1; above >= row - maxCauseLines.connection; above--) {
       if ((above < 0 ? this.threadsBefore.at(above) : threads[above]) !== threads[row]) continue;
       const failed = this.recent.findLast((one) => one.row === above);
-      return failed && failed.result === undefined && !isReturn(failed.cause) ? failed : undefined;
+      return failed && failed.result === undefined && !isReturnCodeLine(failed.cause)
+        ? failed
+        : undefined;
     }
     return undefined;
   }

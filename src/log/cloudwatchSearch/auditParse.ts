@@ -1,5 +1,5 @@
 import type { FieldId } from '../event/auditEvent';
-import { type Label, labels, type ValueForm } from '../text/labels';
+import { type FieldLabel, fieldLabels, type ValueForm } from '../text/labels';
 
 /** The field names match the columns of the CSV export. */
 const parsed: readonly (readonly [name: string, field: FieldId])[] = [
@@ -34,30 +34,33 @@ const values: Readonly<Record<ValueForm, (name: string) => string>> = {
 };
 
 /** Sets `failure` only if the code or verdict indicates one. */
-const failure = line(labelFor('response'), `(?<failure>0*[1-9]\\d*|${optionalCode}HSM Error)`);
+const failure = parseCommand(
+  labelFor('response'),
+  `(?<failure>0*[1-9]\\d*|${optionalCode}HSM Error)`,
+);
 
 /**
  * Logs Insights commands that parse an audit event, as the start of a query. Lines are matched by
  * label, regardless of order and spacing, so both format generations and future additions work. A
  * field is absent if the event lacks its line.
  */
-export const auditParse: string = [
+export const auditParseCommands: string = [
   ...parsed.map(([name, field]) => {
     const label = labelFor(field);
-    return line(label, values[label.form](name));
+    return parseCommand(label, values[label.form](name));
   }),
   failure,
 ].join('\n| ');
 
 /** Anchors on the preceding newline. No parsed field is on an event's first line. */
-function line({ text }: Label, value: string): string {
+function parseCommand({ text }: FieldLabel, value: string): string {
   // A slash would end the expression.
   const label = text.replaceAll(/[()]/g, '\\$&').replaceAll('/', '.');
   return `parse @message /\\n${blanks}${label}${blanks}:${blanks}${value}/`;
 }
 
-function labelFor(field: FieldId): Label {
-  const label = labels.find(({ id }) => id === field);
+function labelFor(field: FieldId): FieldLabel {
+  const label = fieldLabels.find(({ id }) => id === field);
   if (label === undefined) throw new Error(`no label for ${field}`);
   return label;
 }

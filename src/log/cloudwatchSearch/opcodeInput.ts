@@ -13,8 +13,8 @@ export const opcodeNames = [...opcodes, ...certificateOperations].map(({ name })
  * Normalises a typed opcode (`LOGIN`, `cn_login`, `13`, `0xd`, `Opcode : CN_LOGIN (0xd)`) to its
  * printed name. Unknown names are kept, because newer firmware may print them.
  */
-export function opcodeName(word: string): string {
-  const { name, code } = partsOf(word);
+export function normaliseOpcode(word: string): string {
+  const { name, code } = parseOpcode(word);
   if (name === undefined) return opcodeByCode(code)?.name ?? word;
   const upper = name.toUpperCase().replace(/[\s-]+/g, '_');
   const names = [upper, `CN_${upper}`];
@@ -24,13 +24,13 @@ export function opcodeName(word: string): string {
 /** The one printed name that a value of `opcode:` matches; undefined for a fragment of a name. */
 export function wholeOpcodeName({ text, isQuoted }: TypedValue): string | undefined {
   if (isQuoted) return text;
-  const name = opcodeName(text);
+  const name = normaliseOpcode(text);
   return opcodeNames.includes(name) ? name : undefined;
 }
 
 /** An error message if the typed opcode cannot be searched for. */
 export function invalidOpcodeMessage(word: string): string | undefined {
-  const { name, code } = partsOf(word);
+  const { name, code } = parseOpcode(word);
   if (name === undefined) {
     if (opcodeByCode(code) !== undefined) return undefined;
     return l10n.t(
@@ -39,7 +39,7 @@ export function invalidOpcodeMessage(word: string): string | undefined {
       formatHex(code),
     );
   }
-  return opcodeDisagrees({ name: opcodeName(word), code })
+  return opcodeDisagrees({ name: normaliseOpcode(word), code })
     ? l10n.t(
         '{0} has the number of another opcode. Give the name or the number alone.',
         quoted(word),
@@ -53,7 +53,7 @@ export function unknownOpcodeMessage(name: string): string | undefined {
   return l10n.t(
     'No opcode {0} is known here; it is searched for as it is written. The nearest name is {1}.',
     quoted(name),
-    nearestName(name),
+    findNearestName(name),
   );
 }
 
@@ -61,7 +61,7 @@ type OpcodeParts =
   | { readonly name: string; readonly code: bigint | undefined }
   | { readonly name: undefined; readonly code: bigint };
 
-function partsOf(word: string): OpcodeParts {
+function parseOpcode(word: string): OpcodeParts {
   const typed = word.replace(/^[\s"'“”]+|[\s"'“”]+$/g, '').replace(/^opcode\s*:\s*/i, '');
   const [, name = '', bracketed, alone] =
     /^(?:(.*?)\s*\((0x[\da-f]{1,16}|\d{1,19})\)|(0x[\da-f]{1,16}|\d{1,19}))$/i.exec(typed) ?? [];
@@ -71,7 +71,7 @@ function partsOf(word: string): OpcodeParts {
 }
 
 /** The known name with the smallest edit distance relative to its length. */
-function nearestName(name: string): string {
+function findNearestName(name: string): string {
   const bare = (one: string): string => one.toUpperCase().replace(/^CN_/, '');
   const rated = opcodeNames.map((one) => ({
     one,

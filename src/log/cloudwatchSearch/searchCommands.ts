@@ -4,8 +4,8 @@ import { sessionBits } from '../event/sessionHandle';
 import { opcodeByCode } from '../reference/opcodes';
 import type { Term, TermCondition } from '../search/search';
 import type { TypedValue } from '../search/searchTokens';
-import { partsOf } from '../search/valueMatching';
-import { auditParse } from './auditParse';
+import { splitAtWildcards } from '../search/valueMatching';
+import { auditParseCommands } from './auditParse';
 import { opcodeNames, wholeOpcodeName } from './opcodeInput';
 
 /** Only a certificate event is a JSON object, so a user name cannot pose as one of its members. */
@@ -24,24 +24,24 @@ export type SearchCommands =
  * Translates terms to Logs Insights commands that leave the same events. A query sees one event at
  * a time, so it cannot infer who sent a command: `user:` leaves the events that name the user.
  */
-export function searchCommands(terms: readonly Term[]): SearchCommands {
-  const onLogins = isOfLogins(terms);
+export function translateToInsights(terms: readonly Term[]): SearchCommands {
+  const onLogins = findsOnlyLogins(terms);
   const filters: string[] = [];
   const untranslated: Term[] = [];
   for (const term of terms) {
     const { isNot, wanted } = term;
     const needsSender = wanted.kind === 'by' || (wanted.kind === 'user' && isNot);
-    const any = needsSender && !onLogins ? undefined : alternatives(wanted)?.join(' or ');
+    const any = needsSender && !onLogins ? undefined : translateCondition(wanted)?.join(' or ');
     if (any === undefined) untranslated.push(term);
     else filters.push(isNot ? `filter not (${any})` : `filter ${any}`);
   }
   if (untranslated.length > 0) return { untranslated };
   const isEvent = 'filter ispresent(opcode) or ispresent(certificateOperation)';
-  return { commands: [auditParse, certificateParse, isEvent, ...filters].join('\n| ') };
+  return { commands: [auditParseCommands, certificateParse, isEvent, ...filters].join('\n| ') };
 }
 
 /** Whether the terms find only logins, which always name their sender. */
-export function isOfLogins(terms: readonly Term[]): boolean {
+export function findsOnlyLogins(terms: readonly Term[]): boolean {
   return terms.some(
     ({ isNot, wanted }) =>
       !isNot &&
@@ -51,12 +51,12 @@ export function isOfLogins(terms: readonly Term[]): boolean {
 }
 
 /** The conditions of which one must hold. Each is defined for an absent field too, so it can be negated. */
-function alternatives(wanted: TermCondition): readonly string[] | undefined {
+function translateCondition(wanted: TermCondition): readonly string[] | undefined {
   switch (wanted.kind) {
     case 'text':
-      return [`@message like /${literal(wanted.text)}/`];
+      return [`@message like /${escapeRegex(wanted.text)}/`];
     case 'is':
-      return wanted.outcomes.map((outcome) => ended[outcome]);
+      return wanted.outcomes.map((outcome) => outcomeFilters[outcome]);
     case 'user':
       return isOneOf(['userName', 'targetUserName'], wanted.values.map(expression), '(?i)');
     case 'by':
@@ -89,7 +89,7 @@ function alternatives(wanted: TermCondition): readonly string[] | undefined {
     case 'hsm':
       return wanted.values.map((value) =>
         value.isQuoted
-          ? `@logStream like /^${literal(value.text)}$/`
+          ? `@logStream like /^${escapeRegex(value.text)}$/`
           : `@logStream like /(?i)^(hsm-)?${expression(value)}/`,
       );
     // A word is also looked for in descriptions, which the log does not have.
@@ -102,14 +102,14 @@ function alternatives(wanted: TermCondition): readonly string[] | undefined {
 const certificateIs = (comparison: '=' | '!='): string =>
   `(ispresent(certificateResponse) and certificateResponse ${comparison} "OK")`;
 
-const ended: Readonly<Record<Outcome, string>> = {
+const outcomeFilters: Readonly<Record<Outcome, string>> = {
   success: `(ispresent(responseText) and not ispresent(failure)) or ${certificateIs('=')}`,
   failure: `ispresent(failure) or ${certificateIs('!=')}`,
   unknown: '(not ispresent(responseText) and not ispresent(certificateResponse))',
 };
 
 function isOperation(names: readonly string[] | undefined): readonly string[] | undefined {
-  return names && isOneOf(['opcode', 'certificateOperation'], names.map(literal));
+  return names && isOneOf(['opcode', 'certificateOperation'], names.map(escapeRegex));
 }
 
 /** Undefined if a value is a fragment of a name or an unknown number. */
@@ -144,7 +144,7 @@ function isOneOf(
 }
 
 /** A regular expression for exactly this text, without a slash, a brace or a control character. */
-function literal(text: string): string {
+function escapeRegex(text: string): string {
   return text.replace(
     /[^\w \u00a0-\uffff-]/g,
     (character) => `\\x${character.charCodeAt(0).toString(16).padStart(2, '0')}`,
@@ -153,8 +153,8 @@ function literal(text: string): string {
 
 /** A regular expression for a value with its wildcards. */
 function expression(value: TypedValue): string {
-  return partsOf(value)
-    .map(literal)
+  return splitAtWildcards(value)
+    .map(escapeRegex)
     .join(String.raw`[\s\S]*`);
 }
 

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { Outcome } from '../event/outcome';
 import { userKey } from '../event/who';
-import { matchingRows } from '../search/matchingRows';
+import { findMatchingRows } from '../search/matchingRows';
 import type { Search, TermCondition } from '../search/search';
 import { parseSearch } from '../search/parseSearch';
 import { clockOfNow } from '../search/searchTimes';
@@ -24,12 +24,12 @@ export interface SearchQuery {
 }
 
 /** The `filter` of a query from a search without relative times; none for an empty one. */
-export function withFilter(search: string): Pick<SearchQuery, 'filter'> {
+export function toQueryFilter(search: string): Pick<SearchQuery, 'filter'> {
   return search === '' ? {} : { filter: parseSearch(search, clockOfNow(0)) };
 }
 
 /** In characters. Source: CloudWatch Logs API Reference, FilterLogEvents. */
-export const maxPatternLength = 1024;
+export const maxFilterPatternLength = 1024;
 
 /**
  * Builds a filter pattern that narrows a query on the server. It may match too much, which
@@ -41,7 +41,7 @@ export const maxPatternLength = 1024;
  * in the 2022 guide, `ERROR` finds `ERRORCODE`. Labels are omitted because spacing and line order
  * vary with the firmware.
  */
-export function queryPattern({ filter, text, pattern, where }: SearchQuery): string {
+export function buildFilterPattern({ filter, text, pattern, where }: SearchQuery): string {
   if (pattern !== undefined) return pattern;
   const kinds = [
     ...termsOf(filter),
@@ -53,9 +53,9 @@ export function queryPattern({ filter, text, pattern, where }: SearchQuery): str
       terms.length > 0 && !terms.some((one) => one === undefined),
   );
   const single = expressible.flatMap((terms) => (terms.length === 1 ? terms : [])).join(' ');
-  if (single !== '' && single.length <= maxPatternLength) return single;
+  if (single !== '' && single.length <= maxFilterPatternLength) return single;
   const several = expressible.map((terms) => terms.map((one) => `?${one}`).join(' '));
-  return several.find((one) => one.length <= maxPatternLength) ?? '';
+  return several.find((one) => one.length <= maxFilterPatternLength) ?? '';
 }
 
 /** The terms for each criterion. A matching event contains at least one from each list. */
@@ -111,7 +111,7 @@ export function patternTerm(value: string): string | undefined {
  * @param messageOf returns an event's full text
  * @param streamOf returns its log stream
  */
-export function matching<Message>(
+export function filterByQuery<Message>(
   query: SearchQuery,
   events: readonly Message[],
   messageOf: (event: Message) => string,
@@ -135,25 +135,25 @@ export function matching<Message>(
       to: Math.min(...searches.map(({ time }) => time.to)),
     },
   };
-  const rows = matchingRows(search, {
+  const rows = findMatchingRows(search, {
     table: log.table,
     textOf: (row) => log.eventText(row),
     streamOf: (row) => {
-      const event = found[joined.textOf(row)];
+      const event = found[joined.textIndexOf(row)];
       return event === undefined ? undefined : streamOf?.(event);
     },
   });
-  const shown = new Set(rows.map((row) => joined.textOf(row)));
-  return found.filter((_, at) => shown.has(at));
+  const matched = new Set(rows.map((row) => joined.textIndexOf(row)));
+  return found.filter((_, at) => matched.has(at));
 }
 
 /** A printable summary: `is:failed user:bob, text "DES"`. */
 export function formatSearchQuery({ filter, text, pattern, where }: SearchQuery): string {
-  const words = [
+  const parts = [
     filter === undefined ? '' : printable(filter.text, 200),
     where === undefined ? '' : printable(where.text, 60),
     text === undefined ? '' : l10n.t('text {0}', quoted(text, 32)),
     pattern === undefined ? '' : l10n.t('pattern {0}', printable(pattern, 60)),
   ].filter((part) => part !== '');
-  return words.length === 0 ? l10n.t('all events') : words.join(', ');
+  return parts.length === 0 ? l10n.t('all events') : parts.join(', ');
 }

@@ -15,7 +15,7 @@ import { insightsText } from './text/insightsText';
 import { namedEvents } from './lines/namedEvents';
 import { packedText } from './text/packedText';
 import { prefixedJson } from './lines/prefixedJson';
-import { ByteText, joined } from './records/byteText';
+import { ByteText, appendBytes } from './records/byteText';
 import { refusedFiles } from './refusedFiles';
 import { LineFeeds, withLineFeeds } from './text/bareReturns';
 import { withSpaces } from '../text/blanks';
@@ -56,62 +56,62 @@ export const headLength = 1 << 16;
  */
 export function detectContainer(head: string, hasMore = false): Container | undefined {
   const text = withLineFeeds(head);
-  const looked = new ContainerHead(text);
-  const found = containers.find((container) => container.recognises(looked));
+  const containerHead = new ContainerHead(text);
+  const found = containers.find((container) => container.recognises(containerHead));
   // If the first JSON record is damaged, wait for the next one.
-  const isDamaged = looked.isJson && found?.isText === true && found !== certificateText;
+  const isDamaged = containerHead.isJson && found?.isText === true && found !== certificateText;
   const mayBeText = found === rawText || found === certificateText;
   // The tail of one event plus the next one's time looks like changed lines until more arrives.
   const isShort = found === changedLines && countLineEnds(text, 0, text.length) < minLines;
   const isTooEarly =
-    hasMore && (isDamaged || isShort || (mayBeText && mayGetColumns(text, looked.isJson)));
+    hasMore && (isDamaged || isShort || (mayBeText && mayGetColumns(text, containerHead.isJson)));
   return isTooEarly ? undefined : found;
 }
 
 /** The container of a text whose events cannot be read in place, such as JSON or CSV. */
-export function wrappingContainer(text: string): Container | undefined {
+export function detectWrappingContainer(text: string): Container | undefined {
   const container = detectContainer(withSpaces(text.slice(0, headLength)));
   return container?.isText === false ? container : undefined;
 }
 
 /** The fallback container: events may still appear anywhere in the text. */
 export function fallbackContainer(head: string): Container {
-  const looked = new ContainerHead(head);
-  if (bareRows.recognises(looked)) return bareRows;
-  return looked.isJson ? json : rawText;
+  const containerHead = new ContainerHead(head);
+  if (bareRows.recognises(containerHead)) return bareRows;
+  return containerHead.isJson ? json : rawText;
 }
 
 /** Creates an unwrapper that also handles nested containers. */
-export function unwrapperOf(
+export function createUnwrapper(
   container: Container,
   sink: ContainerSink,
   options: UnwrapOptions,
   depth = 0,
 ): Unwrapper {
   const inside: ReaderOptions['inside'] = (ownSink, own) =>
-    new DetectingUnwrapper((found) => unwrapperOf(found, ownSink, own, depth + 1));
+    new DetectingUnwrapper((found) => createUnwrapper(found, ownSink, own, depth + 1));
   return new LineFeeds(container.unwrap(sink, { ...options, depth, inside }));
 }
 
 /** Buffers input until its container is detected, then unwraps it. */
 class DetectingUnwrapper implements Unwrapper {
   private head: Uint8Array = new Uint8Array(0);
-  private to: Unwrapper | undefined;
+  private inner: Unwrapper | undefined;
 
   constructor(private readonly unwrap: (container: Container) => Unwrapper) {}
 
   push(bytes: Uint8Array): void {
-    if (this.to !== undefined) {
-      this.to.push(bytes);
+    if (this.inner !== undefined) {
+      this.inner.push(bytes);
       return;
     }
-    this.head = joined(this.head, bytes);
+    this.head = appendBytes(this.head, bytes);
     this.begin(this.head.length < headLength);
   }
 
   end(): void {
-    if (this.to === undefined) this.begin(false);
-    this.to?.end();
+    if (this.inner === undefined) this.begin(false);
+    this.inner?.end();
   }
 
   private begin(hasMore: boolean): void {
@@ -119,7 +119,7 @@ class DetectingUnwrapper implements Unwrapper {
     const container =
       detectContainer(text, hasMore) ?? (hasMore ? undefined : fallbackContainer(text));
     if (container === undefined) return;
-    this.to = this.unwrap(container);
-    this.to.push(this.head);
+    this.inner = this.unwrap(container);
+    this.inner.push(this.head);
   }
 }

@@ -20,14 +20,14 @@ function isAzure({ text, isJson }: ContainerHead): boolean {
 
 /** Unsupported formats, parts of which may look like events. */
 export const refusedFiles: readonly Container[] = [
-  refusal('tar', ({ text }) => text.startsWith('ustar', 257)),
-  refusal('parquet', ({ text }) => text.startsWith('PAR1')),
-  refusal('azure', isAzure),
-  refusal('python', ({ text }) => /^\[*\{'/.test(text) && /': '(?:\\n)?Time ?:/.test(text)),
+  createRefusal('tar', ({ text }) => text.startsWith('ustar', 257)),
+  createRefusal('parquet', ({ text }) => text.startsWith('PAR1')),
+  createRefusal('azure', isAzure),
+  createRefusal('python', ({ text }) => /^\[*\{'/.test(text) && /': '(?:\\n)?Time ?:/.test(text)),
 ];
 
 /** A container that reads nothing and reports the whole file as `damage`. */
-function refusal(damage: Damage, recognises: Container['recognises']): Container {
+function createRefusal(damage: Damage, recognises: Container['recognises']): Container {
   return {
     name: 'refused',
     isText: false,
@@ -50,20 +50,20 @@ const workbook =
   /^PK.{28}(?:\[Content_Types\]|_rels\/|docProps\/|xl\/|mimetype.{0,64}\.spreadsheet)/s;
 
 /** Tokens unique to audit events. In a text without events, they indicate reformatted lines. */
-const wordsOfEvents =
+const eventTokens =
   /usecs\W{1,4}\d{13}|\bCN_[A-Z_]{3,40}\W{1,3}0x|HSM (?:Return|Error)\b|\bMGMT_\w{3,20}_LOG\b/gi;
 const minWords = 4;
 /** Events without a `Time` line are still readable. */
-const ownLine = /^[ \t]*Opcode[ \t]*:/m;
+const opcodeLine = /^[ \t]*Opcode[ \t]*:/m;
 
-const ownTable = /^Time \(.{1,40}\) +Outcome +Opcode /m;
+const decodeTableHeader = /^Time \(.{1,40}\) +Outcome +Opcode /m;
 
 /** Detects an unsupported format that may hold a log, in a file that matched no container. */
-export function unsupportedFormat(head: Uint8Array): Damage | undefined {
+export function detectUnsupportedFormat(head: Uint8Array): Damage | undefined {
   const text = new TextDecoder('latin1').decode(head);
   if (workbook.test(text)) return 'workbook';
   if (archives.some((magic) => text.startsWith(magic))) return 'archive';
-  if (ownTable.test(text)) return 'table';
-  const words = text.match(wordsOfEvents)?.length ?? 0;
-  return words < minWords || ownLine.test(text) ? undefined : 'lines';
+  if (decodeTableHeader.test(text)) return 'table';
+  const words = text.match(eventTokens)?.length ?? 0;
+  return words < minWords || opcodeLine.test(text) ? undefined : 'lines';
 }

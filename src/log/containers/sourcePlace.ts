@@ -1,5 +1,5 @@
 /** A range of the original file. */
-export interface SourcePlace {
+export interface SourceLocation {
   /** In bytes, from 0. */
   readonly offset: number;
   /** In bytes. */
@@ -9,9 +9,9 @@ export interface SourcePlace {
 }
 
 /** Maps a buffer range to its location in the file, unless the input was unpacked or re-encoded. */
-export type PlaceOf = (start: number, end: number) => SourcePlace | undefined;
+export type Locate = (start: number, end: number) => SourceLocation | undefined;
 
 /** The location of a note. Compressed data has no line numbers. */
-export interface NotePlace extends Omit<SourcePlace, 'line'> {
+export interface NoteLocation extends Omit<SourceLocation, 'line'> {
   readonly line?: number | undefined;
 }

@@ -2,12 +2,12 @@
 const clusterId = /cluster-[0-9a-zA-Z]{8,20}/;
 
 /** Finds a cluster id in the name of a log group, stream, file or folder. */
-export function clusterIn(name: string | undefined): string | undefined {
+export function findClusterId(name: string | undefined): string | undefined {
   return name === undefined ? undefined : clusterId.exec(name)?.[0];
 }
 
 /** The last part of a Windows or POSIX path. It names an HSM whose id is unknown. */
-export function nameInPath(path: string): string {
+export function lastPathPart(path: string): string {
   // A stream name in an export can be of any length.
   const parts = path.slice(-1024).split(/[/\\]/);
   return parts.findLast((part) => part !== '') ?? '';
@@ -19,5 +19,5 @@ const clusterFolder = /^cluster-[0-9a-zA-Z]{11,20}$/;
 /** Finds the cluster id in a path, preferring the part nearest the file. */
 export function clusterInPath(path: string): string | undefined {
   const [file, ...folders] = path.split(/[/\\]/).reverse();
-  return clusterIn(file) ?? folders.find((folder) => clusterFolder.test(folder));
+  return findClusterId(file) ?? folders.find((folder) => clusterFolder.test(folder));
 }

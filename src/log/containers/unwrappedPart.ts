@@ -4,11 +4,11 @@ import { AuditLog } from '../table/auditLog';
 import { EventTable } from '../table/eventTable';
 import type { LogSeries } from '../table/indexLog';
 import { JoinedTexts } from '../table/joinedLog';
-import type { EventPlace, LogPart } from '../table/logPart';
-import type { Origin } from './fields/recordOrigin';
+import type { EventLocation, LogPart } from '../table/logPart';
+import type { RecordOrigin } from './fields/recordOrigin';
 import type { Unwrapped } from './notes/readResult';
 import { utf8Length } from './records/byteText';
-import { placeIn } from './records/eventRun';
+import { readRunLocation } from './records/eventRun';
 
 /** A value that applies from text `firsts[n]` on. */
 class NameRuns {
@@ -27,7 +27,7 @@ class NameRuns {
 }
 
 /** Indexes events that were taken out of a container, as one text with blank lines between them. */
-export function unwrappedPart({ events, ...others }: Unwrapped, series?: LogSeries): LogPart {
+export function indexUnwrapped({ events, ...others }: Unwrapped, series?: LogSeries): LogPart {
   const texts = new JoinedTexts(
     events.map((one) => ('message' in one ? one.message : one)),
     series,
@@ -36,10 +36,10 @@ export function unwrappedPart({ events, ...others }: Unwrapped, series?: LogSeri
   const streams = new NameRuns();
   const clusters = new NameRuns();
   const guesses = new Set<string | undefined>();
-  const name = (first: number, { stream, isGuess, cluster }: Origin) => {
-    if (isGuess && !guesses.has(stream)) guesses.add(detached(stream));
+  const name = (first: number, { stream, isGuess, cluster }: RecordOrigin) => {
+    if (isGuess && !guesses.has(stream)) guesses.add(copyString(stream));
     streams.add(first, stream);
-    if (cluster !== clusters.names.at(-1) || first === 0) clusters.add(first, detached(cluster));
+    if (cluster !== clusters.names.at(-1) || first === 0) clusters.add(first, copyString(cluster));
   };
   let size = others.bytes;
   let index = 0;
@@ -56,17 +56,18 @@ export function unwrappedPart({ events, ...others }: Unwrapped, series?: LogSeri
       index += one.starts.length;
     }
   }
-  const streamAt = (row: number) => streams.at(streams.names.length > 1 ? texts.textOf(row) : 0);
+  const streamAt = (row: number) =>
+    streams.at(streams.names.length > 1 ? texts.textIndexOf(row) : 0);
   const hasStreams = streams.names.some((stream) => stream !== undefined);
   const log = hasStreams ? enterStreams(texts.log, streamAt) : texts.log;
   const firstRecord = events[0]?.record ?? 0;
   const isOnlyNumbered =
     clusters.names.length === 1 && places.every((value) => value === 0) && texts.isOneToOne;
-  const placeOf = isOnlyNumbered
+  const locationOf = isOnlyNumbered
     ? numberRecords(firstRecord, clusters.at(0))
-    : placesOf(texts, places, clusters, firstRecord);
+    : createLocator(texts, places, clusters, firstRecord);
   const rowAfter = (offset: number): number =>
-    lastNotAbove(log.length, (row) => placeOf(row).offset ?? -1, offset) + 1;
+    lastNotAbove(log.length, (row) => locationOf(row).offset ?? -1, offset) + 1;
   const strayTexts = others.foreign.map(({ place, text, ...origin }) => ({
     ...origin,
     before: place === undefined ? log.length : rowAfter(place.offset),
@@ -79,7 +80,7 @@ export function unwrappedPart({ events, ...others }: Unwrapped, series?: LogSeri
   return {
     log,
     bytes: texts.bytes,
-    placeOf,
+    locationOf,
     isInPlace: false,
     guesses,
     clusters: named,
@@ -89,21 +90,21 @@ export function unwrappedPart({ events, ...others }: Unwrapped, series?: LogSeri
 }
 
 /** A function of its own, so that the result holds on to nothing else of the records. */
-function placesOf(
+function createLocator(
   texts: JoinedTexts,
   places: Float64Array,
   clusters: NameRuns,
   firstRecord: number,
-): (row: number) => EventPlace {
+): (row: number) => EventLocation {
   return (row) => {
-    const text = texts.textOf(row);
-    const { offset, length, line } = placeIn(places, text) ?? {};
+    const text = texts.textIndexOf(row);
+    const { offset, length, line } = readRunLocation(places, text) ?? {};
     return { offset, length, line, record: firstRecord + text, cluster: clusters.at(text) };
   };
 }
 
 /** Compressed records have only numbers, so nothing needs to be kept for each. */
-function numberRecords(first: number, cluster: string | undefined): (row: number) => EventPlace {
+function numberRecords(first: number, cluster: string | undefined): (row: number) => EventLocation {
   return (row) => ({ record: first + row, cluster });
 }
 
@@ -125,9 +126,9 @@ export function enterStreams(
       const stream = streamAt(table.length + at);
       const numbers = getOrAdd(known, stream, () => []);
       const start = starts[at] ?? 0;
-      starts[at] = numbers[start] ??= vocabulary.numberOfStart({
-        stream: detached(stream),
-        counter: vocabulary.start(start)?.counter,
+      starts[at] = numbers[start] ??= vocabulary.numberOfBoot({
+        stream: copyString(stream),
+        counter: vocabulary.boot(start)?.counter,
       });
     }
     const named = vocabulary.hasWideNumbers ? piece.widened() : piece;
@@ -138,6 +139,6 @@ export function enterStreams(
 }
 
 /** The name in a record is a sliced string, which keeps its whole parent in memory. */
-function detached(name: string | undefined): string | undefined {
+function copyString(name: string | undefined): string | undefined {
   return structuredClone(name);
 }

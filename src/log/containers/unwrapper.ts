@@ -1,8 +1,8 @@
 import type * as Yaml from 'js-yaml';
 import type { Damage } from './notes/describeDamage';
 import type { PageClaims } from './notes/pages';
-import type { EventRun, EventRecord } from './records/eventRun';
-import type { NotePlace } from './sourcePlace';
+import type { RecordRun, EventRecord } from './records/eventRun';
+import type { NoteLocation } from './sourcePlace';
 
 /** Reports input that is not an event. Nothing is skipped silently. */
 export type ContainerNote =
@@ -12,7 +12,7 @@ export type ContainerNote =
    */
   | {
       readonly kind: 'foreign';
-      readonly place: NotePlace | undefined;
+      readonly place: NoteLocation | undefined;
       readonly bytes: number;
       readonly text: string;
       readonly stream?: string;
@@ -20,14 +20,14 @@ export type ContainerNote =
   /** Total whitespace and brackets between events. */
   | { readonly kind: 'blank'; readonly bytes: number }
   /** A control record, such as CONTROL_MESSAGE. */
-  | { readonly kind: 'skipped'; readonly place: NotePlace | undefined; readonly what: string }
+  | { readonly kind: 'skipped'; readonly place: NoteLocation | undefined; readonly what: string }
   /**
    * An unreadable part; reading resumes after it if possible. `lost` counts the bytes that yielded
    * neither an event nor foreign text.
    */
   | {
       readonly kind: 'damaged';
-      readonly place: NotePlace | undefined;
+      readonly place: NoteLocation | undefined;
       readonly damage: Damage;
       readonly lost?: number;
     };
@@ -36,7 +36,7 @@ export type ContainerNote =
 export interface ContainerSink {
   event(record: EventRecord): void;
   /** A sink without this method receives the events of a run one by one. */
-  run?(run: EventRun): void;
+  run?(run: RecordRun): void;
   note(note: ContainerNote): void;
   /** Called at the end of each API response. */
   page?(claims: PageClaims): void;

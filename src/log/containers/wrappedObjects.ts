@@ -5,22 +5,28 @@
 import { countLineEnds } from '../text/linePlaces';
 import { terminalCodes } from '../text/printable';
 import { isHeader } from './csv/columns';
-import { csvRows, type Separator, separators } from './csv/csvRecord';
-import { valueEnd } from './json/jsonCutter';
-import { leafText, type Members, membersOf, parsed, valuesAt } from './json/parsedJson';
-import { withoutPrefixes } from './lines/prefixedJson';
+import { parseCsvRows, type Separator, separators } from './csv/csvRecord';
+import { findJsonValueEnd } from './json/jsonCutter';
+import {
+  leafText,
+  type JsonMembers,
+  asJsonMembers,
+  tryParseJson,
+  valuesAt,
+} from './json/parsedJson';
+import { stripLinePrefixes } from './lines/prefixedJson';
 import { withLineFeeds } from './text/bareReturns';
 
-export interface Wanted {
+export interface ObjectFilter {
   /** Text that shows these objects in any wrapping, or the header of their table. */
   readonly mark: RegExp;
   /** Whether an object is wanted. If not, its members are searched. */
-  is(members: Members): boolean;
+  is(members: JsonMembers): boolean;
 }
 
-export interface Contents {
+export interface UnwrappedObjects {
   /** The wanted objects, and the text between them. What was inside strings comes last. */
-  readonly parts: readonly (Members | string)[];
+  readonly parts: readonly (JsonMembers | string)[];
   /** The other text alone. */
   readonly rest: string;
   /** The lines that hold only other text, from 1. None if the text is cut off. */
@@ -33,7 +39,7 @@ export interface Contents {
 interface Piece {
   readonly text: string;
   readonly value?: unknown;
-  readonly damage?: Contents['damage'];
+  readonly damage?: UnwrappedObjects['damage'];
 }
 
 /** Limits for strings in strings, and for objects in objects. */
@@ -41,17 +47,21 @@ const maxWrappings = 5;
 const maxDepth = 32;
 
 /** Finds objects behind colours and prefixes, in CSV, and under any key of JSON or JSON in strings. */
-export function unwrapObjects(given: string, wanted: Wanted, wrappings = 0): Contents {
-  const pieces = piecesOf(withLineFeeds(given.replace(terminalCodes, '')), wanted.mark);
+export function unwrapObjects(
+  given: string,
+  wanted: ObjectFilter,
+  wrappings = 0,
+): UnwrappedObjects {
+  const pieces = splitPieces(withLineFeeds(given.replace(terminalCodes, '')), wanted.mark);
   /** The lines of the strings under each name. A collector writes one record for each line. */
   const strings = new Map<string, string>();
-  const search = (value: unknown, name: string, depth: number): readonly Members[] => {
+  const search = (value: unknown, name: string, depth: number): readonly JsonMembers[] => {
     if (typeof value === 'string')
       strings.set(name, (strings.get(name) ?? '') + (value.endsWith('\n') ? value : `${value}\n`));
     if (typeof value !== 'object' || value === null || depth > maxDepth) return [];
     const rows = athenaRows(value);
     if (rows !== undefined) return search(rows, name, depth + 1);
-    const members = recordOf(value);
+    const members = toRecord(value);
     if (members !== undefined && wanted.is(members)) return [members];
     return Object.entries(members ?? value).flatMap(([own, inner]) =>
       search(inner, members ? own : name, depth + 1),
@@ -63,7 +73,7 @@ export function unwrapObjects(given: string, wanted: Wanted, wrappings = 0): Con
   const isWrapped = (text: string): boolean => wrappings < maxWrappings && wanted.mark.test(text);
   const hasWrapped = [...texts.values()].some(isWrapped);
 
-  const parts: (Members | string)[] = [];
+  const parts: (JsonMembers | string)[] = [];
   const otherLines = new Set<number>();
   let line = 1;
   let takenLine = 0;
@@ -94,14 +104,14 @@ export function unwrapObjects(given: string, wanted: Wanted, wrappings = 0): Con
   return { parts, rest, otherLines: damage === 'cut' ? [] : [...otherLines], damage };
 }
 
-function piecesOf(text: string, mark: RegExp): readonly Piece[] {
-  const value = parsed(text);
+function splitPieces(text: string, mark: RegExp): readonly Piece[] {
+  const value = tryParseJson(text);
   if (value !== undefined) return [{ text, value }];
   const rows = tablePieces(text, mark);
   if (rows !== undefined) return rows;
   const pieces = [...jsonPieces(text, mark)];
   const isLeft = pieces.some((one) => one.value === undefined && mark.test(one.text));
-  return isLeft ? [...jsonPieces(withoutPrefixes(text.split('\n')), mark)] : pieces;
+  return isLeft ? [...jsonPieces(stripLinePrefixes(text.split('\n')), mark)] : pieces;
 }
 
 /** The start of an object, of a list of objects or strings, or of a string with an escape. */
@@ -111,14 +121,15 @@ const valueStart = /\{\s*(?:"|$)|\[\s*["[{]|(?<=^|[\s=:])"(?=[^"\\]*\\["nr])/g;
 function* jsonPieces(text: string, mark: RegExp): Iterable<Piece> {
   // A terminal breaks long lines anywhere, and a web page or an email indents with no-break spaces.
   const flat = text.replace(/[\n\u00a0]/g, ' ');
-  const mended = (json: string): string =>
+  const repair = (json: string): string =>
     json.replace(/[\r\n]+[ \u00a0]*\u00a0|[\r\n]+/g, '').replace(/":\u00a0/g, '":');
   const starts = new RegExp(valueStart);
   let from = 0;
   for (let start; (start = starts.exec(flat)?.index) !== undefined;) {
-    const end = valueEnd(flat, start, true, () => undefined);
+    const end = findJsonValueEnd(flat, start, true, () => undefined);
     const json = text.slice(start, typeof end === 'number' ? end : end?.at);
-    const value = typeof end === 'number' ? (parsed(json) ?? parsed(mended(json))) : undefined;
+    const value =
+      typeof end === 'number' ? (tryParseJson(json) ?? tryParseJson(repair(json))) : undefined;
     starts.lastIndex = start + (value === undefined ? 1 : json.length);
     if (value !== undefined) {
       yield* [{ text: text.slice(from, start) }, { text: json, value }];
@@ -143,53 +154,53 @@ function tablePieces(text: string, mark: RegExp): readonly Piece[] | undefined {
     cells.every((cell) => !/["'=]|\d{4}/.test(cell)) &&
     (isHeader(cells) || cells.some((cell) => mark.test(cell)));
   const hasHeader = (one: Separator): boolean =>
-    [...csvRows(head, one)].slice(0, maxTitleRows).some(({ cells }) => isNames(cells));
+    [...parseCsvRows(head, one)].slice(0, maxTitleRows).some(({ cells }) => isNames(cells));
   const [json, before = ','] = /(?:^|([,;\t]))"[^"]*""[\w-]+"" ?:/m.exec(head) ?? [];
   const all = [...separators, '|' as const];
   const separator = all.find(hasHeader) ?? all.find((one) => json && one === before);
   if (separator === undefined) return undefined;
   let names: readonly string[] = [];
-  return Array.from(csvRows(text, separator), ({ cells, text: row, lost }): Piece => {
+  return Array.from(parseCsvRows(text, separator), ({ cells, text: row, lost }): Piece => {
     if (isNames(cells)) names = cells;
     const isCut = lost === 'cut' || (cells.length < names.length && !wholeRow.test(row));
     // Nothing escapes a bar in a value, which moves the cells after it.
     const isMoved = separator === '|' && cells.length > names.length && names.length > 0;
-    const value = names === cells || isCut || isMoved ? {} : named(names, cells);
+    const value = names === cells || isCut || isMoved ? {} : nameCells(names, cells);
     return { text: row, value, damage: isCut ? 'cut' : lost || isMoved ? 'broken' : undefined };
   });
 }
 
-function named(names: readonly string[], cells: readonly string[]): Members {
+function nameCells(names: readonly string[], cells: readonly string[]): JsonMembers {
   return Object.fromEntries(cells.map((cell, at) => [names[at] ?? at, cell]));
 }
 
 /** The rows of `aws athena get-query-results` as objects, if the first has the names. */
-function athenaRows(list: object): readonly Members[] | undefined {
-  if (!Array.isArray(list) || !Array.isArray(membersOf(list[0])?.Data)) return undefined;
+function athenaRows(list: object): readonly JsonMembers[] | undefined {
+  if (!Array.isArray(list) || !Array.isArray(asJsonMembers(list[0])?.Data)) return undefined;
   const [names = [], ...rows] = list.map((row) =>
-    valuesAt(row, 'Data').map((cell) => leafText(membersOf(cell)?.VarCharValue) ?? ''),
+    valuesAt(row, 'Data').map((cell) => leafText(asJsonMembers(cell)?.VarCharValue) ?? ''),
   );
-  return /^\w[\w,]*$/.test(names.join()) ? rows.map((cells) => named(names, cells)) : undefined;
+  return /^\w[\w,]*$/.test(names.join()) ? rows.map((cells) => nameCells(names, cells)) : undefined;
 }
 
 /** An object or a list of fields as one record, with dotted names nested; undefined for other lists. */
-function recordOf(value: object): Members | undefined {
+function toRecord(value: object): JsonMembers | undefined {
   const entries = Array.isArray(value) ? fieldsOf(value) : Object.entries(value);
   if (entries === undefined) return undefined;
   if (!entries.some(([name]) => name.includes('.')))
-    return membersOf(value) ?? Object.fromEntries(entries);
+    return asJsonMembers(value) ?? Object.fromEntries(entries);
   const record = Object.create(null) as Record<string, unknown>;
-  const made = new Set<unknown>();
+  const created = new Set<unknown>();
   for (const [name, leaf] of entries) {
     // Splunk ends the name of a list with `{}`, and Logs Insights numbers its items.
     const [first = '', ...steps] = name.replaceAll('{}', '').split('.', maxDepth);
     let holder = record;
     let key = first;
     for (const step of steps) {
-      if (!made.has(holder[key])) made.add((holder[key] = Object.create(null)));
+      if (!created.has(holder[key])) created.add((holder[key] = Object.create(null)));
       [holder, key] = [holder[key] as typeof record, step];
     }
-    if (!made.has(holder[key])) holder[key] = leaf;
+    if (!created.has(holder[key])) holder[key] = leaf;
   }
   return record;
 }
@@ -198,7 +209,7 @@ function recordOf(value: object): Members | undefined {
 function fieldsOf(list: readonly unknown[]): readonly (readonly [string, unknown])[] | undefined {
   const fields = new Map<string, unknown>();
   for (const item of list) {
-    const { field, ...rest } = membersOf(item) ?? {};
+    const { field, ...rest } = asJsonMembers(item) ?? {};
     const [only, other] = Object.entries(rest);
     if (only === undefined || other !== undefined) return undefined;
     fields.set(typeof field === 'string' ? field : only[0], only[1]);

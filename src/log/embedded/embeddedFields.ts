@@ -8,11 +8,11 @@ import { opcodeByName } from '../reference/opcodes';
 import { responseByText } from '../reference/responses';
 import { userTypeByName } from '../reference/userTypes';
 import { blankClass } from '../text/blanks';
-import { type Label, labelPattern, labels } from '../text/labels';
-import { segments } from '../text/segments';
+import { type FieldLabel, labelPattern, fieldLabels } from '../text/labels';
+import { splitSegments } from '../text/segments';
 import { eventClue, eventReach } from './eventClue';
 import { findEventEnd } from './eventEnd';
-import { type Extent, joinParts, type MappedText } from './mappedText';
+import { type TextExtent, joinParts, type MappedText } from './mappedText';
 import { restoreLines, restoreObject, restoreOrder } from './unchangedLines';
 import { stripColourCodes, unescapeEnclosed } from './unescapedText';
 
@@ -22,7 +22,7 @@ interface EmbeddedEvent extends MappedText {
 }
 
 /** A field, and its extent in the piece. */
-export interface EmbeddedField extends Extent {
+export interface EmbeddedField extends TextExtent {
   readonly field: AuditField | CertificateField;
   readonly valueStart: number;
   readonly event: LogEvent;
@@ -34,7 +34,7 @@ const slash = String.raw`\\{0,7}/`;
 /** A Time line up to `usecs`. That is longer than a user name, so a name cannot fake the start of an event. */
 const time = String.raw`Time${blanks}:${blanks}\d\d${slash}\d\d${slash}\d\d\s[\d:.]{10,15},?\s*usecs`;
 const certificate = String.raw`\{(?<!User Name.{0,32})(?=[^{]{0,${maxPrefixLength}}?(?:"|u0022)(?:object_handle|op_code))`;
-const label = String.raw`(?<=^|[^A-Za-z]|\\n)(?:${labelPattern(labels, blankClass)})${blanks}:`;
+const label = String.raw`(?<=^|[^A-Za-z]|\\n)(?:${labelPattern(fieldLabels, blankClass)})${blanks}:`;
 const eventStart = new RegExp(`${time}|${certificate}`, 'g');
 /** An excerpt can start at any label. */
 const excerptStart = new RegExp(`${time}|${certificate}|${label}`, 'g');
@@ -45,7 +45,7 @@ export function findFieldAt(piece: string, at: number): EmbeddedField | undefine
 }
 
 /** The fields and known names that touch an extent. The piece should go `eventReach` beyond it. */
-export function findFields(piece: string, wanted: Extent): readonly EmbeddedField[] {
+export function findFields(piece: string, wanted: TextExtent): readonly EmbeddedField[] {
   const plain = restoreOrder(stripColourCodes({ text: piece, locate: (extent) => extent }), wanted);
   const searched = plain.text === piece ? wanted : { start: 0, end: plain.text.length };
   const fields: EmbeddedField[] = [];
@@ -68,7 +68,7 @@ export function findFields(piece: string, wanted: Extent): readonly EmbeddedFiel
   return fields;
 }
 
-function* findEvents(piece: string, wanted: Extent): Generator<EmbeddedEvent> {
+function* findEvents(piece: string, wanted: TextExtent): Generator<EmbeddedEvent> {
   let end = 0;
   let covered = lastEventStart(piece, wanted.start);
   for (let start = covered; (start = nextMatch(excerptStart, piece, start)) <= wanted.end;) {
@@ -99,7 +99,7 @@ function lastEventStart(piece: string, at: number, from = Math.max(0, at - 512))
 }
 
 /** Reads the event, or the single field, with which an extent starts. */
-function readEvent(piece: string, { start, end }: Extent): EmbeddedEvent | undefined {
+function readEvent(piece: string, { start, end }: TextExtent): EmbeddedEvent | undefined {
   const rest = joinParts({ text: piece, locate: (extent) => extent }, [
     { start, end: Math.min(end, start + eventReach) },
   ]);
@@ -110,7 +110,7 @@ function readEvent(piece: string, { start, end }: Extent): EmbeddedEvent | undef
   const { text: lines, locate } = inner.text.startsWith('{')
     ? restoreObject(inner)
     : restoreLines(inner, prefix ?? '');
-  const [segment] = segments(lines);
+  const [segment] = splitSegments(lines);
   if (segment === undefined || segment.kind === 'between') return undefined;
   const all = decodeEvent(lines, segment);
   if (all.kind === 'certificate' && all.opCode === undefined) return undefined;
@@ -134,7 +134,7 @@ const loneValue =
   /(?<=^|\W|\\[nrt])([A-Z]+_\w+)(?: ?\((?:0x[\da-f]+|\d+)\))?|(?<=")\d+:HSM (?:Return|Error):[^"\\\n]*(?=")|(?<=[,;\t])\d+:HSM (?:Return|Error):[^",;\t\r\n]*/g;
 
 /** Values without a label: in a sentence or a query, or where each field has a member or a column. */
-function* findLoneValues(piece: string, between: Extent): Generator<EmbeddedEvent> {
+function* findLoneValues(piece: string, between: TextExtent): Generator<EmbeddedEvent> {
   if (between.start >= between.end) return;
   loneValue.lastIndex = between.start;
   for (const { 0: value, 1: name, index: start } of piece.matchAll(loneValue)) {
@@ -151,7 +151,7 @@ function* findLoneValues(piece: string, between: Extent): Generator<EmbeddedEven
   }
 }
 
-function labelOfName(name: string): Label['text'] | undefined {
+function labelOfName(name: string): FieldLabel['text'] | undefined {
   if (opcodeByName(name) !== undefined) return 'Opcode';
   if (commandTypeByName(name) !== undefined) return 'Command Type(hex)';
   if (userTypeByName(name) !== undefined) return 'User Type';

@@ -1,7 +1,7 @@
 import { lastAtOrBefore } from '../ordering/binarySearch';
 
 /** Offsets in a text. The end is exclusive. */
-export interface Extent {
+export interface TextExtent {
   readonly start: number;
   readonly end: number;
 }
@@ -10,11 +10,11 @@ export interface Extent {
 export interface MappedText {
   readonly text: string;
   /** Converts an extent of `text` to one of the piece. */
-  readonly locate: (extent: Extent) => Extent;
+  readonly locate: (extent: TextExtent) => TextExtent;
 }
 
 /** An extent that is kept, or replaced by `text`. */
-export interface MappedPart extends Extent {
+export interface MappedPart extends TextExtent {
   readonly text?: string;
 }
 
@@ -26,7 +26,7 @@ export function joinParts(outer: MappedText, parts: readonly MappedPart[]): Mapp
     starts.push(text.length);
     text += part.text ?? outer.text.slice(part.start, part.end);
   }
-  const characterAt = (offset: number): Extent => {
+  const characterAt = (offset: number): TextExtent => {
     const index = lastAtOrBefore(starts, offset);
     const part = parts[index];
     if (part?.text !== undefined) return part;

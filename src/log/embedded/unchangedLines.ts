@@ -1,18 +1,18 @@
 /** Undoes what a tool did to the lines of one event, as `containers/lines/` does for a whole log. */
-import { isRestOf, lineChangeOf } from '../containers/lines/lineChange';
-import { labelPlace, RepeatedPrefix } from '../containers/lines/repeatedPrefix';
+import { continuesLine, detectLineChange } from '../containers/lines/lineChange';
+import { findLabelInLine, RepeatedPrefix } from '../containers/lines/repeatedPrefix';
 import { withSpaces } from '../text/blanks';
 import { lineEnd, trimBlanks } from '../text/fieldLine';
-import { type Extent, joinParts, type MappedPart, type MappedText } from './mappedText';
+import { type TextExtent, joinParts, type MappedPart, type MappedText } from './mappedText';
 
 /** An event's first lines are within so many characters of any field. */
 const maxDistance = 1024;
 
 /** Puts the lines back in order if `tac` has reversed those near an extent. */
-export function restoreOrder(piece: MappedText, { start, end }: Extent): MappedText {
+export function restoreOrder(piece: MappedText, { start, end }: TextExtent): MappedText {
   const near = piece.text.slice(Math.max(0, start - maxDistance), end + maxDistance);
   const mayBeReversed = /(?:Sequence|Version) No.{0,64}\r?\n.*Time/.test(near);
-  if (!mayBeReversed || lineChangeOf(`${piece.text}\n`)?.isReversed !== true) return piece;
+  if (!mayBeReversed || detectLineChange(`${piece.text}\n`)?.isReversed !== true) return piece;
   return joinLines(piece, [...splitLines(piece.text)].reverse());
 }
 
@@ -44,18 +44,18 @@ export function restoreLines(rest: MappedText, prefix: string): MappedText {
   const firstLine = text.slice(0, lineEnd(text, 0));
   const mark = suffixOfLine(firstLine);
   const words = wordsOfPrefix(prefix);
-  const placeOf = (line: string) => {
-    const place = labelPlace(line);
+  const findOwnLabel = (line: string) => {
+    const place = findLabelInLine(line);
     if (place === undefined || place.at === 0) return place;
     const ownWords = wordsOfPrefix(line.slice(0, place.at));
     return ownWords.every((word) => words.includes(word)) ? place : undefined;
   };
-  const repeated = new RepeatedPrefix(placeOf);
+  const repeated = new RepeatedPrefix(findOwnLabel);
   if (prefix !== '') repeated.read(withSpaces(prefix) + firstLine);
-  const lines: Extent[] = [];
+  const lines: TextExtent[] = [];
   for (const { start, end } of splitLines(text)) {
     const line = text.slice(start, trimBlanks(text, start, end));
-    const label = placeOf(line);
+    const label = findOwnLabel(line);
     const own = label?.at === 0 ? { at: 0, source: '' } : repeated.read(line);
     const startsAgain = start > 0 && label !== undefined && text.startsWith(label.label);
     if (startsAgain || !prefix.includes(own.source ?? '')) break;
@@ -63,7 +63,7 @@ export function restoreLines(rest: MappedText, prefix: string): MappedText {
       // In syslog, other programs write between the lines of an event.
       const hasOtherHeader =
         own.at === 0 && words.length > 1 && line.startsWith(prefix.slice(0, 6));
-      if (hasOtherHeader && labelPlace(line) === undefined) continue;
+      if (hasOtherHeader && findLabelInLine(line) === undefined) continue;
       break;
     }
     const isQuoted = (start === 0 ? prefix : line.slice(0, own.at)) === '"';
@@ -91,16 +91,16 @@ function joinWrappedLines(rest: MappedText, prefix: string): MappedText {
   if (!/^Time(?!.*usecs:\d{16}).{0,64}\r?\n/.test(rest.text)) return rest;
   const [paragraph = ''] = rest.text.split(/\n(?:\s*\n|--|```|~~~|.*Time\s*:)/, 1);
   const lines = (prefix + paragraph).split(/\r?\n/);
-  const lastField = lines.findLastIndex((line) => labelPlace(line) !== undefined);
-  const change = lineChangeOf(lines.slice(0, Math.max(2, lastField + 1)).join('\n'));
+  const lastField = lines.findLastIndex((line) => findLabelInLine(line) !== undefined);
+  const change = detectLineChange(lines.slice(0, Math.max(2, lastField + 1)).join('\n'));
   if (change === undefined) return rest;
   return joinLines(rest, [...splitLines(paragraph)], (index) => {
-    if (!isRestOf(lines[index] ?? '', lines[index + 1] ?? '', change)) return '\n';
+    if (!continuesLine(lines[index] ?? '', lines[index + 1] ?? '', change)) return '\n';
     return change.isWrapped && lines[index]?.endsWith(' ') !== true ? ' ' : '';
   });
 }
 
-function* splitLines(text: string): Generator<Extent> {
+function* splitLines(text: string): Generator<TextExtent> {
   for (let start = 0, end; start < text.length; start = end + 1) {
     end = lineEnd(text, start);
     yield { start, end: text[end - 1] === '\r' ? end - 1 : end };
@@ -109,7 +109,7 @@ function* splitLines(text: string): Generator<Extent> {
 
 function joinLines(
   outer: MappedText,
-  lines: readonly Extent[],
+  lines: readonly TextExtent[],
   separatorAfter: (index: number) => string = () => '\n',
 ): MappedText {
   const parts: MappedPart[] = [];

@@ -3,10 +3,10 @@
  * (labelled lines) and certificate storage events (JSON objects). Values are not interpreted here;
  * see `cluster/describe/`.
  */
-import type { Label } from '../text/labels';
+import type { FieldLabel } from '../text/labels';
 
 /** A text range. Zero-based and in UTF-16 code units, as in VS Code. */
-export interface Span {
+export interface TextSpan {
   readonly offset: number;
   readonly length: number;
   readonly line: number;
@@ -20,10 +20,10 @@ interface FieldBase {
   readonly id: FieldId;
   /** As printed, without the colon: `Sequence No`. */
   readonly label: string;
-  readonly labelSpan: Span;
+  readonly labelSpan: TextSpan;
   /** As printed, without surrounding blanks. Passwords after an unknown label are masked. */
   readonly value: string;
-  readonly valueSpan: Span;
+  readonly valueSpan: TextSpan;
 }
 
 /** `12/19/17 21:01:17.140812, usecs:1513717277140812`. */
@@ -31,12 +31,12 @@ export interface TimeField extends FieldBase {
   readonly form: 'time';
   /** The date text, `12/19/17 21:01:17.140812`. */
   readonly text: string;
-  readonly textSpan: Span;
+  readonly textSpan: TextSpan;
   /** The date text as Unix µs (UTC, years 2000 to 2099); undefined if it is invalid. */
   readonly textUsecs: bigint | undefined;
   /** Unix µs. Takes precedence over the date text. */
   readonly usecs: bigint | undefined;
-  readonly usecsSpan: Span | undefined;
+  readonly usecsSpan: TextSpan | undefined;
 }
 
 /** `0x1d` or `131079`; 64 bits are kept. */
@@ -50,22 +50,22 @@ export interface NumberField extends FieldBase {
 export interface NamedField extends FieldBase {
   readonly form: 'named';
   readonly name: string;
-  readonly nameSpan: Span;
+  readonly nameSpan: TextSpan;
   /** Undefined when no code in parentheses follows the name. */
   readonly code: bigint | undefined;
-  readonly codeSpan: Span | undefined;
+  readonly codeSpan: TextSpan | undefined;
 }
 
 /** `0:HSM Return: SUCCESS` or `163:HSM Error: RET_USER_LOGIN_FAILURE`. */
 export interface ResponseField extends FieldBase {
   readonly form: 'response';
   readonly code: bigint | undefined;
-  readonly codeSpan: Span | undefined;
+  readonly codeSpan: TextSpan | undefined;
   /** `return` for `HSM Return:`, `error` for `HSM Error:`. */
   readonly verdict: 'return' | 'error' | undefined;
   /** What follows the verdict: `SUCCESS`. */
   readonly text: string;
-  readonly textSpan: Span;
+  readonly textSpan: TextSpan;
 }
 
 /** Any other value: a user name, an unknown label's value. Hostile text. */
@@ -79,14 +79,14 @@ export type AuditField = TimeField | NumberField | NamedField | ResponseField | 
 export interface AuditEvent {
   readonly kind: 'audit';
   /** Excludes the final line break. */
-  readonly span: Span;
+  readonly span: TextSpan;
   /** In printed order, including duplicates. */
   readonly fields: readonly AuditField[];
   /** Lines inside the event that have no label. */
   readonly unparsed: readonly UnparsedLine[];
 }
 
-export interface UnparsedLine extends Span {
+export interface UnparsedLine extends TextSpan {
   /** Trimmed, with passwords masked. Hostile text. */
   readonly text: string;
 }
@@ -96,16 +96,16 @@ export interface CertificateField {
   readonly id: 'objectHandle' | 'opCode' | 'response' | 'attributes' | 'timestamp' | 'unknown';
   /** The key as printed, without its quotes. */
   readonly label: string;
-  readonly labelSpan: Span;
+  readonly labelSpan: TextSpan;
   /** The value as printed, with its quotes or brackets. */
   readonly value: string;
-  readonly valueSpan: Span;
+  readonly valueSpan: TextSpan;
 }
 
 /** A PKCS #11 certificate storage event, from the stream named after the cluster. */
 export interface CertificateEvent {
   readonly kind: 'certificate';
-  readonly span: Span;
+  readonly span: TextSpan;
   readonly fields: readonly CertificateField[];
   /** May exceed 2^53. Printed as `null` on failure; undefined if absent or not an integer. */
   readonly objectHandle: bigint | null | undefined;
@@ -130,7 +130,7 @@ interface FieldOfForm {
 }
 
 /** The field type for each id. */
-type FieldForms = { readonly [Row in Label as Row['id']]: FieldOfForm[Row['form']] } & {
+type FieldForms = { readonly [Row in FieldLabel as Row['id']]: FieldOfForm[Row['form']] } & {
   readonly unknown: TextField;
 };
 

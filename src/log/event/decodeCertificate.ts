@@ -1,7 +1,7 @@
 import { parseTree, type Node, type ParseError } from 'jsonc-parser';
 import type { CertificateEvent, CertificateField } from './auditEvent';
 import { contentStart } from '../text/fieldLine';
-import type { LinePlaces } from '../text/linePlaces';
+import type { SpanLocator } from '../text/linePlaces';
 import { parseDecimal } from '../text/values';
 import type { Segment } from '../text/segments';
 
@@ -20,7 +20,7 @@ const fieldIds: ReadonlyMap<string, CertificateField['id']> = new Map([
 export function decodeCertificate(
   text: string,
   { start: first, end }: Pick<Segment, 'start' | 'end'>,
-  places: LinePlaces,
+  spans: SpanLocator,
 ): CertificateEvent {
   const start = contentStart(text, first, end); // skips a tool's prefix
   const json = text.slice(start, end);
@@ -38,9 +38,9 @@ export function decodeCertificate(
     fields.push({
       id,
       label,
-      labelSpan: places.span(start + key.offset + 1, start + key.offset + key.length - 1),
+      labelSpan: spans.span(start + key.offset + 1, start + key.offset + key.length - 1),
       value: printed(value),
-      valueSpan: places.span(start + value.offset, start + value.offset + value.length),
+      valueSpan: spans.span(start + value.offset, start + value.offset + value.length),
     });
   }
   const number = (id: CertificateField['id']): bigint | undefined => {
@@ -54,7 +54,7 @@ export function decodeCertificate(
   const attributes = members.get('attributes');
   return {
     kind: 'certificate',
-    span: places.span(first, end),
+    span: spans.span(first, end),
     fields,
     objectHandle: members.get('objectHandle')?.type === 'null' ? null : number('objectHandle'),
     opCode: string('opCode'),

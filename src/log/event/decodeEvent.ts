@@ -1,8 +1,15 @@
-import type { AuditEvent, AuditField, FieldId, LogEvent, Span, UnparsedLine } from './auditEvent';
+import type {
+  AuditEvent,
+  AuditField,
+  FieldId,
+  LogEvent,
+  TextSpan,
+  UnparsedLine,
+} from './auditEvent';
 import { decodeCertificate } from './decodeCertificate';
-import { valueOf, visitLines, type FieldLine } from '../text/fieldLine';
-import { LinePlaces, type TextPlace } from '../text/linePlaces';
-import { announcer, withoutSecrets } from '../text/secrets';
+import { fieldLineValue, visitLines, type FieldLine } from '../text/fieldLine';
+import { SpanLocator, type TextPosition } from '../text/linePlaces';
+import { nextMaskContext, maskSecrets } from '../text/secrets';
 import type { Segment } from '../text/segments';
 import {
   parseDecimal,
@@ -22,72 +29,72 @@ import {
 export function decodeEvent(
   text: string,
   segment: Segment,
-  place: TextPlace = { offset: segment.start, line: 0, column: 0 },
+  place: TextPosition = { offset: segment.start, line: 0, column: 0 },
 ): LogEvent {
-  const places = new LinePlaces(text, segment.start, place);
+  const spans = new SpanLocator(text, segment.start, place);
   return segment.kind === 'certificate'
-    ? decodeCertificate(text, segment, places)
-    : decodeAudit(text, segment, places);
+    ? decodeCertificate(text, segment, spans)
+    : decodeAudit(text, segment, spans);
 }
 
 function decodeAudit(
   text: string,
   { start, end }: Pick<Segment, 'start' | 'end'>,
-  places: LinePlaces,
+  spans: SpanLocator,
 ): AuditEvent {
   const fields: AuditField[] = [];
   const unparsed: UnparsedLine[] = [];
   let above: string | undefined;
   visitLines(text, start, end, (field, from, to) => {
     const announced = above;
-    above = field?.label === undefined ? announcer(text.slice(from, to), above) : undefined;
-    const value = field && shownValue(text, from, field, announced);
+    above = field?.label === undefined ? nextMaskContext(text.slice(from, to), above) : undefined;
+    const value = field && maskValue(text, from, field, announced);
     if (field !== undefined && value !== undefined) {
-      fields.push(decodeField(text, field, value, places));
+      fields.push(decodeField(text, field, value, spans));
       return;
     }
-    const words = withoutSecrets(text.slice(from, to), announced).trim();
-    if (words !== '') unparsed.push({ ...places.span(from, to), text: words });
+    const content = maskSecrets(text.slice(from, to), announced).trim();
+    if (content !== '') unparsed.push({ ...spans.span(from, to), text: content });
   });
-  return { kind: 'audit', span: places.span(start, end), fields, unparsed };
+  return { kind: 'audit', span: spans.span(start, end), fields, unparsed };
 }
 
 /** Undefined if the colon is within a password, as in `--pin bob:…`: that line has no label. */
-function shownValue(
+function maskValue(
   text: string,
   from: number,
   line: FieldLine,
   above?: string,
 ): string | undefined {
-  if (line.label !== undefined) return valueOf(text, line);
+  if (line.label !== undefined) return fieldLineValue(text, line);
   const label = text.slice(line.labelStart, line.valueStart);
-  const shown = withoutSecrets(text.slice(from, line.valueEnd), above).trimStart();
-  return shown.startsWith(label) ? shown.slice(label.length) : undefined;
+  const masked = maskSecrets(text.slice(from, line.valueEnd), above).trimStart();
+  return masked.startsWith(label) ? masked.slice(label.length) : undefined;
 }
 
 /** An event's text for display, masked like the decoded event. */
-export function eventWithoutSecrets(text: string): string {
-  let shown = '';
+export function maskEventSecrets(text: string): string {
+  let masked = '';
   let at = 0;
   let above: string | undefined;
   visitLines(text, 0, text.length, (field, from, to) => {
     if (field?.label !== undefined) return;
-    shown += text.slice(at, from) + withoutSecrets(text.slice(from, to), above);
-    above = announcer(text.slice(from, to), above);
+    masked += text.slice(at, from) + maskSecrets(text.slice(from, to), above);
+    above = nextMaskContext(text.slice(from, to), above);
     at = to;
   });
-  return shown + text.slice(at);
+  return masked + text.slice(at);
 }
 
 /** Each case repeats the common members, because spreading them is eight times slower. */
-function decodeField(text: string, line: FieldLine, value: string, places: LinePlaces): AuditField {
+function decodeField(text: string, line: FieldLine, value: string, spans: SpanLocator): AuditField {
   const { labelStart, labelEnd, valueStart, valueEnd } = line;
   const id: FieldId = line.label?.id ?? 'unknown';
   const label = line.label?.text ?? text.slice(labelStart, labelEnd);
-  const labelSpan = places.span(labelStart, labelEnd);
-  const valueSpan = places.span(valueStart, valueEnd);
-  const within = (from: number, to: number): Span =>
-    places.span(valueStart + from, valueStart + to);
+  const labelSpan = spans.span(labelStart, labelEnd);
+  const valueSpan = spans.span(valueStart, valueEnd);
+  const within = (from: number, to: number): TextSpan =>
+    spans.span(valueStart + from, valueStart + to);
   switch (line.label?.form) {
     case 'hex':
     case 'decimal': {

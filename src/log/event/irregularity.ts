@@ -34,7 +34,7 @@ export type Irregularity =
   /** An unknown label. */
   | 'other-label';
 
-const doubtOfTime: Readonly<Partial<Record<TimeFault, Irregularity>>> = {
+const timeIrregularities: Readonly<Partial<Record<TimeFault, Irregularity>>> = {
   unread: 'unread-time',
   minute: 'short-time',
   cut: 'cut-time',
@@ -45,7 +45,7 @@ export function irregularityOf(facts: ShapeFacts | undefined): Irregularity | un
   if (facts === undefined || facts.isCertificate) return undefined;
   if (!/\w/.test(facts.opcode ?? '')) return 'no-command';
   const { timeFault = 'half' } = facts;
-  if (doubtOfTime[timeFault] !== undefined) return doubtOfTime[timeFault];
+  if (timeIrregularities[timeFault] !== undefined) return timeIrregularities[timeFault];
   const hasResult = facts.responseText !== undefined;
   if (!hasResult && (facts.has & Has.otherLabel) !== 0) return 'unread-result';
   if ((facts.has & Has.otherText) !== 0) return 'other-text';
@@ -60,34 +60,37 @@ function hasOddName({ commandType, opcode, logType, userType }: ShapeFacts): boo
   return [commandType, opcode, logType, userType].some((name) => name?.includes('(') === true);
 }
 
-const shapeDoubts = new WeakMap<Shape, Irregularity | null>();
+const byShape = new WeakMap<Shape, Irregularity | null>();
 
 /** `irregularityOf`, computed once for each shape. */
-function doubtOf(shape: Shape): Irregularity | null {
-  let doubt = shapeDoubts.get(shape);
-  if (doubt === undefined) shapeDoubts.set(shape, (doubt = irregularityOf(shape.facts) ?? null));
+function cachedIrregularity(shape: Shape): Irregularity | null {
+  let doubt = byShape.get(shape);
+  if (doubt === undefined) byShape.set(shape, (doubt = irregularityOf(shape.facts) ?? null));
   return doubt;
 }
 
 /** Yields the irregular events of a table, in row order. */
-export function* irregularEvents(
+export function* findIrregularEvents(
   table: EventTable,
 ): Generator<{ readonly row: number; readonly doubt: Irregularity }, void, undefined> {
   let first = 0;
   for (const { piece, rows } of table.parts()) {
-    const { lostNames } = piece.vocabulary;
+    const { garbledNames } = piece.vocabulary;
     const hasAny =
-      lostNames.size > 0 || tallyOf(piece, rows).kinds.some(({ shape }) => doubtOf(shape) !== null);
+      garbledNames.size > 0 ||
+      tallyOf(piece, rows).kinds.some(({ shape }) => cachedIrregularity(shape) !== null);
     for (let at = 0; hasAny && at < rows; at++) {
       const shape = piece.vocabulary.shape(piece.shapes[at] ?? 0);
-      const doubt = doubtOf(shape);
+      const doubt = cachedIrregularity(shape);
       // If `grep` kept the Time lines, they still separate the events.
       const isHarmless = doubt === 'loose-lines' && !Number.isNaN(piece.times[at]);
       if (doubt !== null && !isHarmless) yield { row: first + at, doubt };
-      if (lostNames.size === 0) continue;
+      if (garbledNames.size === 0) continue;
       const { user, target } = shape;
       const extras = piece.extrasAt[at] ?? 0;
-      if ([user, target].some((one) => one >= 0 && lostNames.has(piece.extras[extras + one] ?? 0)))
+      if (
+        [user, target].some((one) => one >= 0 && garbledNames.has(piece.extras[extras + one] ?? 0))
+      )
         yield { row: first + at, doubt: 'lost-letters' };
     }
     first += rows;
@@ -132,7 +135,7 @@ export function irregularityMessage(
 }
 
 /** The ignored time of an event whose date text and `usecs` disagree. */
-export function otherTime(event: AuditEvent): string | undefined {
+export function ignoredTime(event: AuditEvent): string | undefined {
   const time = fieldOf(event, 'time');
   if (time?.textUsecs === undefined || time.usecs === time.textUsecs) return undefined;
   if (time.usecs !== undefined) return time.text;

@@ -19,7 +19,7 @@ const success = 'SUCCESS';
 export type ResponseFault = 'cut' | 'contradiction' | 'other-number';
 
 /** @param text what follows the verdict */
-export function responseFault(
+export function findResponseFault(
   code: bigint | undefined,
   verdict: 'return' | 'error' | undefined,
   text: string | undefined,

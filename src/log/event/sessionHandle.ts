@@ -1,4 +1,4 @@
-import { exactOf, type ExactNumber } from '../text/exactNumber';
+import { toExactNumber, type ExactNumber } from '../text/exactNumber';
 
 /**
  * The low 14 bits of a session handle number the sessions within a client connection; the rest
@@ -9,8 +9,8 @@ const sessionShift = Number(sessionBits);
 const sessionsOfConnection = 1 << sessionShift;
 
 /** The client connection of a session handle. */
-export function connectionOf(session: ExactNumber): ExactNumber {
-  if (typeof session !== 'number') return exactOf(session >> sessionBits);
+export function connectionOfSession(session: ExactNumber): ExactNumber {
+  if (typeof session !== 'number') return toExactNumber(session >> sessionBits);
   return session < 2 ** 32 ? session >>> sessionShift : Math.floor(session / sessionsOfConnection);
 }
 

@@ -15,7 +15,7 @@ export type TimeFault = 'unread' | 'different' | 'half' | 'minute' | 'cut' | 'jo
  * @param value the value of a `Time` line
  * @param time the result of `parseTime(value)`
  */
-export function timeFault(value: string, time: TimeValue): TimeFault | undefined {
+export function findTimeFault(value: string, time: TimeValue): TimeFault | undefined {
   const { textUsecs, usecs, usecsEnd } = time;
   if (textUsecs === undefined && usecs === undefined) return value === '' ? undefined : 'unread';
   if (usecs === undefined) {
@@ -28,7 +28,7 @@ export function timeFault(value: string, time: TimeValue): TimeFault | undefined
 }
 
 /** The precision of a time text, in µs: 1,000 for `03:12:07.140`, a minute for `03:12`. */
-export function timePrecision(words: string): number {
-  const [, second, fraction = ''] = /\d\d:\d\d(?::(\d\d)(?:\.(\d{1,6}))?)?/.exec(words) ?? [];
+export function timePrecision(text: string): number {
+  const [, second, fraction = ''] = /\d\d:\d\d(?::(\d\d)(?:\.(\d{1,6}))?)?/.exec(text) ?? [];
   return second === undefined ? 60_000_000 : 10 ** (6 - fraction.length);
 }

@@ -14,7 +14,7 @@ export interface EventName {
 }
 
 /** The sender of a command, as shown in the output. */
-export interface Who {
+export interface SenderView {
   /** Untrusted text; undefined if the sender is unknown. */
   readonly name: string | undefined;
   readonly sure: Certainty;
@@ -25,7 +25,7 @@ export interface Who {
 }
 
 /** An unknown sender. */
-export const nobody: Who = {
+export const noSender: SenderView = {
   name: undefined,
   sure: 'unknown',
   login: undefined,
@@ -53,7 +53,7 @@ export function namesSender({ opcode = '', has }: ShapeFacts): boolean {
 }
 
 /** The sender's name, if the event prints it. `User Name` can also be the command's target. */
-export function printedActor(table: EventTable, row: number): string | undefined {
+export function printedSenderName(table: EventTable, row: number): string | undefined {
   const user = table.user(row);
   const facts = user === undefined ? undefined : table.facts(row);
   return facts !== undefined && namesSender(facts) ? user : undefined;

@@ -15,7 +15,7 @@ import {
   isStandardField,
   type StandardField,
 } from './eventRemainder';
-import type { EventName, Who } from '../event/who';
+import type { EventName, SenderView } from '../event/who';
 import type { EventOrigin } from './exportedEvent';
 import { jsonString } from './jsonText';
 
@@ -58,7 +58,7 @@ export const csvColumns = [
 type Column = (typeof csvColumns)[number];
 
 /** Appended if the export includes who acted. */
-export const whoColumns = [
+export const senderColumns = [
   'by',
   'sure',
   'loginStream',
@@ -98,14 +98,14 @@ export const csvByteOrderMark = '\ufeff';
 
 /**
  * The header line, ending in CRLF (RFC 4180).
- * @param hasWho whether to include `whoColumns`
+ * @param hasWho whether to include `senderColumns`
  */
 export function csvHeader(hasWho = false): string {
-  return `${[...csvColumns, ...(hasWho ? whoColumns : [])].join(',')}\r\n`;
+  return `${[...csvColumns, ...(hasWho ? senderColumns : [])].join(',')}\r\n`;
 }
 
-/** The cells of `whoColumns`, with a comma before each. */
-export function whoCells({ name, sure, login, copyOf }: Who): string {
+/** The cells of `senderColumns`, with a comma before each. */
+export function formatSenderCells({ name, sure, login, copyOf }: SenderView): string {
   const cells = [name, sure, ...eventCells(login), ...eventCells(copyOf)];
   return cells.map((cell) => `,${csvCell(cell ?? '')}`).join('');
 }
@@ -119,7 +119,7 @@ function eventCells(event: EventName | undefined): readonly (string | undefined)
  * object) or `unparsed` (a JSON array).
  * @param text the text that the event's spans refer to
  */
-export function csvLine(event: LogEvent, text: string, origin: EventOrigin): string {
+export function formatCsvEvent(event: LogEvent, text: string, origin: EventOrigin): string {
   const { cluster, stream, source, who } = origin;
   const cells = new Cells();
   cells.set('kind', event.kind);
@@ -140,7 +140,7 @@ export function csvLine(event: LogEvent, text: string, origin: EventOrigin): str
   cells.setJson('other', remainder.other);
   cells.setJson('unparsed', remainder.unparsed);
   cells.setJson('warnings', remainder.warnings);
-  return `${cells.text}${who === undefined ? '' : whoCells(who)}\r\n`;
+  return `${cells.text}${who === undefined ? '' : formatSenderCells(who)}\r\n`;
 }
 
 /** Text that needs no escaping. */
@@ -153,8 +153,8 @@ const special = /[",;\t\r\n]|^ | $/;
 /** Quotes a cell as in RFC 4180. Formulas get a leading `'`, and control characters are escaped. */
 export function csvCell(text: string): string {
   if (plain.test(text) && !text.startsWith(' ') && !text.endsWith(' ')) return text;
-  const shown = printable(text, Infinity);
-  const safe = formula.test(text) || formula.test(shown) ? `'${shown}` : shown;
+  const escaped = printable(text, Infinity);
+  const safe = formula.test(text) || formula.test(escaped) ? `'${escaped}` : escaped;
   return special.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
 }
 
@@ -167,15 +167,15 @@ function setAuditCells(event: AuditEvent, text: string, cells: Cells): EventRema
     else if (seen.has(id)) remainder.addRepeated(field);
     else {
       seen.add(id);
-      remainder.note(field);
-      setPlaced(id, field, cells);
+      remainder.checkField(field);
+      setStandardField(id, field, cells);
     }
   }
   remainder.addUnparsed(event);
   return remainder;
 }
 
-function setPlaced(id: StandardField, field: AuditField, cells: Cells): void {
+function setStandardField(id: StandardField, field: AuditField, cells: Cells): void {
   if (field.form === 'response') {
     cells.set('responseCode', field.code?.toString());
     cells.set('responseText', field.text);

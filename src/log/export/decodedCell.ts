@@ -9,8 +9,8 @@ import {
   type TextField,
 } from '../event/auditEvent';
 import { categoryOf } from '../event/category';
-import { otherTime } from '../event/irregularity';
-import type { Who } from '../event/who';
+import { ignoredTime } from '../event/irregularity';
+import type { SenderView } from '../event/who';
 import { termName } from '../reference/terms';
 import type { EventColumn } from './decodedColumns';
 import { isoMicroseconds } from '../time/moments';
@@ -21,17 +21,17 @@ import { certificateOperationByName } from '../reference/certificateEvents';
 import { opcodeByName } from '../reference/opcodes';
 import { userTypeByName } from '../reference/userTypes';
 import { type LabelAt, quotedLabel } from '../listings/keyLabel';
-import { exactOf } from '../text/exactNumber';
+import { toExactNumber } from '../text/exactNumber';
 
 /** Placeholder for a missing value. */
-export const none = '-';
+export const emptyCell = '-';
 
 /** Facts about an event that are not in its text. */
-export interface EventContext {
+export interface CellContext {
   /** The HSM's or the stream's name. */
   readonly stream: string | undefined;
   /** Who sent the command, if requested. */
-  readonly who?: Pick<Who, 'name' | 'sure'> | undefined;
+  readonly who?: Pick<SenderView, 'name' | 'sure'> | undefined;
   /** The labels of keys, if there are listings. */
   readonly labelAt?: LabelAt | undefined;
 }
@@ -40,49 +40,59 @@ export interface EventContext {
  * Formats one cell: printable, on one line, `-` if missing. It never contains two spaces in a row,
  * because those separate columns.
  */
-export function decodedCell(event: LogEvent, column: EventColumn, context: EventContext): string {
+export function formatEventCell(
+  event: LogEvent,
+  column: EventColumn,
+  context: CellContext,
+): string {
   const { stream, who, labelAt } = context;
-  if (column === 'hsm') return stream === undefined ? none : cell(stream);
-  if (column === 'by') return who === undefined ? none : byCell(who);
+  if (column === 'hsm') return stream === undefined ? emptyCell : escapeCell(stream);
+  if (column === 'by') return who === undefined ? emptyCell : formatByCell(who);
   return event.kind === 'audit'
     ? auditCell(event, column, labelAt)
     : certificateCell(event, column);
 }
 
-/** Like `decodedCell`, but appends unlabelled text to the meaning: it has no column of its own. */
-export function tableCell(event: LogEvent, column: EventColumn, context: EventContext): string {
-  const shown = decodedCell(event, column, context);
-  if (column !== 'meaning' || event.kind === 'certificate') return shown;
+/** Like `formatEventCell`, but appends unlabelled text to the meaning: it has no column of its own. */
+export function formatTableCell(
+  event: LogEvent,
+  column: EventColumn,
+  context: CellContext,
+): string {
+  const formatted = formatEventCell(event, column, context);
+  if (column !== 'meaning' || event.kind === 'certificate') return formatted;
   const text = event.unparsed.map((line) => line.text).filter(isOtherText);
-  return text.length === 0 ? shown : l10n.t('{0}; also there: {1}', shown, cell(text.join(' ')));
+  return text.length === 0
+    ? formatted
+    : l10n.t('{0}; also there: {1}', formatted, escapeCell(text.join(' ')));
 }
 
 /** A column derived from the event alone. */
 type OwnColumn = Exclude<EventColumn, 'hsm' | 'by'>;
 
 /** Who sent a command. Inferred names are marked. */
-export function byCell({ name, sure }: Pick<Who, 'name' | 'sure'>): string {
-  if (name === undefined) return none;
-  return sure === 'inferred' ? l10n.t('{0} (inferred)', cell(name)) : cell(name);
+export function formatByCell({ name, sure }: Pick<SenderView, 'name' | 'sure'>): string {
+  if (name === undefined) return emptyCell;
+  return sure === 'inferred' ? l10n.t('{0} (inferred)', escapeCell(name)) : escapeCell(name);
 }
 
 /** Text that needs no escaping. */
 const plain = /^[\w.:'()-]+(?: [\w.:'()-]+)*$/;
 
 /** Escapes log text for a cell. */
-export function cell(text: string): string {
+export function escapeCell(text: string): string {
   // Fast path for nearly all cells, ten times quicker. Long text may need truncating.
   if (text.length < 100 && plain.test(text)) return text;
-  return printable(text).replace(/ {2,}/g, ' ') || none;
+  return printable(text).replace(/ {2,}/g, ' ') || emptyCell;
 }
 
 function auditCell(event: AuditEvent, column: OwnColumn, labelAt: LabelAt | undefined): string {
   const printed = (id: Parameters<typeof fieldOf>[1]): string =>
-    cell(fieldOf(event, id)?.value ?? none);
+    escapeCell(fieldOf(event, id)?.value ?? emptyCell);
   switch (column) {
     case 'time': {
       const usecs = eventTime(event);
-      return (usecs === undefined ? undefined : isoMicroseconds(usecs)) ?? none;
+      return (usecs === undefined ? undefined : isoMicroseconds(usecs)) ?? emptyCell;
     }
     case 'outcome':
       return outcomeCell(outcomeOf(event), fieldOf(event, 'response')?.code);
@@ -95,26 +105,28 @@ function auditCell(event: AuditEvent, column: OwnColumn, labelAt: LabelAt | unde
     case 'opcode':
     case 'meaning': {
       const name = fieldOf(event, 'opcode')?.name;
-      const words = operationCells(name, opcodeByName, l10n.t('Unknown opcode'))[column];
-      const other = column === 'meaning' ? otherTime(event) : undefined;
-      return other === undefined ? words : l10n.t('{0}; its other time: {1}', words, cell(other));
+      const text = operationCells(name, opcodeByName, l10n.t('Unknown opcode'))[column];
+      const other = column === 'meaning' ? ignoredTime(event) : undefined;
+      return other === undefined
+        ? text
+        : l10n.t('{0}; its other time: {1}', text, escapeCell(other));
     }
     case 'category': {
       const name = fieldOf(event, 'opcode')?.name;
-      return (name === undefined ? undefined : categoryOf(name)) ?? none;
+      return (name === undefined ? undefined : categoryOf(name)) ?? emptyCell;
     }
     case 'subject':
       return auditSubject(event, labelAt);
     case 'response': {
       const response = fieldOf(event, 'response');
-      return response === undefined ? none : cell(response.text);
+      return response === undefined ? emptyCell : escapeCell(response.text);
     }
   }
 }
 
 /** `ok`, `FAILED 163` or `-`: short enough for the start of a line. */
 function outcomeCell(outcome: Outcome, code: bigint | undefined): string {
-  if (outcome === 'unknown') return none;
+  if (outcome === 'unknown') return emptyCell;
   if (outcome === 'success') return 'ok';
   return code === undefined ? 'FAILED' : `FAILED ${code}`;
 }
@@ -125,10 +137,10 @@ function operationCells(
   find: (name: string) => { readonly short: string } | undefined,
   unknown: string,
 ): { readonly opcode: string; readonly meaning: string } {
-  if (name === undefined) return { opcode: none, meaning: none };
+  if (name === undefined) return { opcode: emptyCell, meaning: emptyCell };
   const known = find(name);
-  if (known === undefined) return { opcode: `${cell(name)} (unknown)`, meaning: unknown };
-  return { opcode: cell(name), meaning: l10n.t(known.short) };
+  if (known === undefined) return { opcode: `${escapeCell(name)} (unknown)`, meaning: unknown };
+  return { opcode: escapeCell(name), meaning: l10n.t(known.short) };
 }
 
 function auditSubject(event: AuditEvent, labelAt: LabelAt | undefined): string {
@@ -138,7 +150,7 @@ function auditSubject(event: AuditEvent, labelAt: LabelAt | undefined): string {
     return user === undefined ? target : l10n.t('{0} by {1}', target, user);
   }
   return (
-    [formatKeys(event, labelAt), user].filter((words) => words !== undefined).join(', ') || none
+    [formatKeys(event, labelAt), user].filter((text) => text !== undefined).join(', ') || emptyCell
   );
 }
 
@@ -147,7 +159,7 @@ function formatUser(name: TextField | undefined, type: NamedField | undefined): 
   const user = l10n.t('user {0}', quoted(name.value));
   if (type === undefined) return user;
   const role = userTypeByName(type.name)?.role;
-  return `${user} (${role === undefined ? cell(type.name) : termName(role)})`;
+  return `${user} (${role === undefined ? escapeCell(type.name) : termName(role)})`;
 }
 
 /** Formats an event's key handles, each followed by its label. A handle of 0 means no key. */
@@ -161,8 +173,8 @@ function formatKeys(event: AuditEvent, labelAt: LabelAt | undefined): string | u
     const field = fieldOf(event, id);
     if (field === undefined || field.number === 0n) return [];
     const { number, value } = field;
-    const label = number && labelAt?.(exactOf(number), Number(eventTime(event)));
-    return [{ handle: cell(value), side, label: label ? ` ${quotedLabel(label)}` : '' }];
+    const label = number && labelAt?.(toExactNumber(number), Number(eventTime(event)));
+    return [{ handle: escapeCell(value), side, label: label ? ` ${quotedLabel(label)}` : '' }];
   });
   const [first, ...more] = keys;
   if (first === undefined) return undefined;
@@ -178,7 +190,7 @@ function certificateCell(event: CertificateEvent, column: OwnColumn): string {
   switch (column) {
     case 'time': {
       const time = timestamp === undefined ? undefined : isoMicroseconds(timestamp * 1000n);
-      return time?.replace(/000Z$/, 'Z') ?? none;
+      return time?.replace(/000Z$/, 'Z') ?? emptyCell;
     }
     case 'outcome':
       return outcomeCell(outcomeOf(event), undefined);
@@ -193,13 +205,13 @@ function certificateCell(event: CertificateEvent, column: OwnColumn): string {
       return 'certificate';
     case 'subject':
       return objectHandle === undefined || objectHandle === null
-        ? none
+        ? emptyCell
         : l10n.t('object {0}', objectHandle.toString());
     case 'response':
-      return response === undefined ? none : cell(response);
+      return response === undefined ? emptyCell : escapeCell(response);
     case 'sequence':
     case 'reboot':
     case 'session':
-      return none;
+      return emptyCell;
   }
 }

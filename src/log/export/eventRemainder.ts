@@ -31,7 +31,7 @@ type PrintedField = AuditField | CertificateField;
 export class EventRemainder {
   private readonly values = new Map<string, string>();
   private readonly lines: string[] = [];
-  private readonly known = new Set<EventWarning>();
+  private readonly warningCodes = new Set<EventWarning>();
 
   /** @param text the text that the event's spans refer to */
   constructor(private readonly text: string) {}
@@ -49,7 +49,7 @@ export class EventRemainder {
   }
 
   get warnings(): readonly EventWarning[] | undefined {
-    return this.known.size === 0 ? undefined : [...this.known];
+    return this.warningCodes.size === 0 ? undefined : [...this.warningCodes];
   }
 
   addOther(field: PrintedField): void {
@@ -59,7 +59,7 @@ export class EventRemainder {
 
   /** Keys must be unique, so a duplicate is kept as a raw line. */
   addRepeated({ id, labelSpan, value, valueSpan: { offset, length } }: PrintedField): void {
-    this.known.add('repeated-label');
+    this.warningCodes.add('repeated-label');
     // The text after an unknown label may hold a password, which `value` masks.
     const printed = id === 'unknown' ? value : this.text.slice(offset, offset + length);
     this.lines.push(this.text.slice(labelSpan.offset, offset) + printed);
@@ -67,17 +67,17 @@ export class EventRemainder {
 
   /** Like `addRepeated`, including the opening quote of a JSON key. */
   addRepeatedMember({ labelSpan, valueSpan }: CertificateField): void {
-    this.known.add('repeated-label');
+    this.warningCodes.add('repeated-label');
     this.lines.push(this.text.slice(labelSpan.offset - 1, valueSpan.offset + valueSpan.length));
   }
 
   addUnreadable(field: PrintedField): void {
-    this.known.add('unreadable-value');
+    this.warningCodes.add('unreadable-value');
     this.addOther(field);
   }
 
   addCut(): void {
-    this.known.add('cut-event');
+    this.warningCodes.add('cut-event');
   }
 
   addUnparsed({ unparsed }: AuditEvent): void {
@@ -85,11 +85,11 @@ export class EventRemainder {
   }
 
   /** Checks a standard field, and keeps its raw value if the parsed form would lose something. */
-  note(field: AuditField): void {
+  checkField(field: AuditField): void {
     const warning = warningOf(field);
-    if (warning !== undefined) this.known.add(warning);
+    if (warning !== undefined) this.warningCodes.add(warning);
     const hasRest = field.form === 'time' && hasTimeRest(field);
-    if (hasRest) this.known.add('unreadable-value');
+    if (hasRest) this.warningCodes.add('unreadable-value');
     if (hasRest || warning === 'unreadable-value' || warning === 'time-mismatch') {
       this.addOther(field);
     }

@@ -1,4 +1,4 @@
-import type { Who } from '../event/who';
+import type { SenderView } from '../event/who';
 
 /** An event's position in the input. */
 export interface EventSource {
@@ -19,7 +19,7 @@ export interface EventOrigin {
   readonly stream?: string | undefined;
   readonly source?: EventSource | undefined;
   /** Present only if requested. */
-  readonly who?: Who | undefined;
+  readonly who?: SenderView | undefined;
 }
 
 /** A source with its members in the order of the public JSON formats. */

@@ -9,15 +9,15 @@ const plain = /^[ !#-[\]-~]*$/;
  */
 export function jsonString(value: unknown): string {
   if (typeof value === 'string' && plain.test(value)) return `"${value}"`;
-  return escaped(JSON.stringify(value));
+  return escapeUnprintable(JSON.stringify(value));
 }
 
 /** Like `jsonString`, indented by two spaces per level. */
 export function indentedJson(value: unknown): string {
-  return JSON.stringify(value, undefined, 2).split('\n').map(escaped).join('\n');
+  return JSON.stringify(value, undefined, 2).split('\n').map(escapeUnprintable).join('\n');
 }
 
-function escaped(json: string): string {
+function escapeUnprintable(json: string): string {
   // Skipping ASCII first is much faster than testing it for Unicode properties.
   return json.replace(/[^ -~]+/g, (run) => run.replace(unprintable, escapeUnits));
 }

@@ -16,7 +16,7 @@ import {
   isExactNumber,
   isStandardField,
 } from './eventRemainder';
-import type { EventName, Who } from '../event/who';
+import type { EventName, SenderView } from '../event/who';
 import { type EventOrigin, sourceObject } from './exportedEvent';
 import { indentedJson, jsonString } from './jsonText';
 
@@ -25,12 +25,12 @@ import { indentedJson, jsonString } from './jsonText';
  * if the event lacks the field.
  * @param text the text that the event's spans refer to
  */
-export function ndjsonLine(event: LogEvent, text: string, origin: EventOrigin): string {
+export function formatNdjsonEvent(event: LogEvent, text: string, origin: EventOrigin): string {
   return jsonString(eventObject(event, text, origin));
 }
 
-/** Like `ndjsonLine`, pretty-printed. */
-export function jsonText(event: LogEvent, text: string, origin: EventOrigin): string {
+/** Like `formatNdjsonEvent`, pretty-printed. */
+export function formatEventJson(event: LogEvent, text: string, origin: EventOrigin): string {
   return indentedJson(eventObject(event, text, origin));
 }
 
@@ -52,17 +52,17 @@ function eventObject(
     { v: who === undefined ? 1 : 2, kind: event.kind, cluster, stream, time },
     members,
     { other, unparsed, warnings, source: sourceObject(source) },
-    who && whoObject(who),
+    who && senderObject(who),
   );
 }
 
 /** The members that version 2 appends, without braces. */
-export function whoMembers(who: Who): string {
-  return jsonString(whoObject(who)).slice(1, -1);
+export function formatSenderMembers(who: SenderView): string {
+  return jsonString(senderObject(who)).slice(1, -1);
 }
 
 /** Unknown values are null. */
-function whoObject({ name, sure, login, copyOf }: Who): object {
+function senderObject({ name, sure, login, copyOf }: SenderView): object {
   return { by: { name: name ?? null, sure, login: eventName(login) }, copyOf: eventName(copyOf) };
 }
 
@@ -118,7 +118,7 @@ class AuditMembers implements Members {
   /** Gets a field, and adds to the remainder whatever its JSON member cannot hold. */
   private field(id: FieldId): AuditField | undefined {
     const field = this.fields[id];
-    if (field !== undefined) this.remainder.note(field);
+    if (field !== undefined) this.remainder.checkField(field);
     return field;
   }
 

@@ -1,11 +1,11 @@
 import * as l10n from '@vscode/l10n';
-import { hasEvents } from '../client/indexing/clientIndex';
+import { hasAuditEvents } from '../client/indexing/clientIndex';
 import { looksLikeClientLog } from '../client/lines/looksLikeClientLog';
-import { type Members, membersOf } from '../containers/json/parsedJson';
-import { unwrapObjects, type Wanted } from '../containers/wrappedObjects';
+import { type JsonMembers, asJsonMembers } from '../containers/json/parsedJson';
+import { unwrapObjects, type ObjectFilter } from '../containers/wrappedObjects';
 import { printable } from '../text/printable';
-import { withoutSecrets } from '../text/secrets';
-import { listedKey, listedUser } from './listedMembers';
+import { maskSecrets } from '../text/secrets';
+import { parseListedKey, parseListedUser } from './listedMembers';
 import type { KeyPage, KeySource, ListedKey, ListedUser, Listing } from './listing';
 import { readUserTables, userTableMark } from './userTables';
 
@@ -14,7 +14,7 @@ export const listingMarks =
   /"(?:matched_keys|key-reference|cluster-coverage)[\\"]{1,16}\s*:|"locked[\\"]{1,16}\s*:\s*\\{0,16}"/;
 
 /** Whole answers, and what `jq` or damage leaves of them. */
-const answers: Wanted = {
+const answers: ObjectFilter = {
   mark: new RegExp(`${listingMarks.source}|MofnPubKey`),
   is: (one) =>
     typeof one.error_code === 'number' ||
@@ -42,7 +42,7 @@ const maxClientLength = 1 << 20;
  */
 export function readCliOutput(text: string, isCut: boolean): Listing | undefined {
   const { parts, rest, damage } = unwrapObjects(text, answers);
-  if (hasEvents(rest)) return undefined;
+  if (hasAuditEvents(rest)) return undefined;
   const output = new CliOutput();
   for (const part of parts)
     if (typeof part === 'string') output.readText(part);
@@ -84,9 +84,9 @@ class CliOutput {
     if (text.includes('"matched_keys"')) this.cutPage = this.readPage({ matched_keys: [] });
   }
 
-  readAnswer(answer: Members): void {
+  readAnswer(answer: JsonMembers): void {
     if (!('key-reference' in answer)) this.cutPage = undefined;
-    const data = membersOf(answer.data) ?? answer;
+    const data = asJsonMembers(answer.data) ?? answer;
     const { command } = this;
     if (typeof answer.error_code === 'number' && answer.error_code !== 0) {
       this.isClientLog = true;
@@ -100,7 +100,9 @@ class CliOutput {
     else if (typeof data.username === 'string' && /\blogin\b/.test(command ?? ''))
       this.user = data.username;
     else {
-      const keys = Object.values(data).filter((one) => 'key-reference' in (membersOf(one) ?? {}));
+      const keys = Object.values(data).filter(
+        (one) => 'key-reference' in (asJsonMembers(one) ?? {}),
+      );
       this.readKeys(keys, 'answer');
     }
     this.command = undefined;
@@ -112,7 +114,7 @@ class CliOutput {
     this.isDamaged ||= isCut;
   }
 
-  private readPage(page: Members): ListedKey[] {
+  private readPage(page: JsonMembers): ListedKey[] {
     const added = Object.keys(page).filter((name) => !pageMembers.has(name));
     for (const name of added) this.unknown.add(name);
     const { matched_keys: values, total_key_count: total } = page;
@@ -132,7 +134,7 @@ class CliOutput {
     if (this.cluster !== undefined && (source === 'list' || values.length > 0))
       this.clusters.add(this.cluster);
     for (const value of values) {
-      const key = listedKey(membersOf(value) ?? {}, source, this.unknown);
+      const key = parseListedKey(asJsonMembers(value) ?? {}, source, this.unknown);
       if (key === undefined) this.unreadable++;
       else this.keys.push(key);
     }
@@ -142,7 +144,7 @@ class CliOutput {
   private readUsers(values: readonly unknown[]): void {
     if (this.cluster !== undefined && values.length > 0) this.clusters.add(this.cluster);
     for (const value of values) {
-      const user = listedUser(membersOf(value) ?? {}, this.unknown);
+      const user = parseListedUser(asJsonMembers(value) ?? {}, this.unknown);
       if (user === undefined) this.unreadable++;
       else this.users.push(user);
     }
@@ -156,7 +158,7 @@ class CliOutput {
     const isClientLog = this.isClientLog || (hasFault && text.length <= maxClientLength);
     const isAlike = isClientLog || looksLikeClientLog(text.slice(0, 4096));
     // Read as a log, a label that imitates an event would become one.
-    const mayBeLog = isAlike && !hasEvents(text);
+    const mayBeLog = isAlike && !hasAuditEvents(text);
     return {
       keys,
       pages,
@@ -173,7 +175,7 @@ class CliOutput {
     if (this.failure !== undefined)
       yield l10n.t(
         'a command in it failed, so its answer lists nothing: “{0}”. Correct that, and run the command again.',
-        printable(withoutSecrets(this.failure), 200),
+        printable(maskSecrets(this.failure), 200),
       );
     if (this.isDamaged)
       yield l10n.t(

@@ -18,7 +18,7 @@ export type LabelAt = (handle: ExactNumber, time: number) => string | undefined;
 const kmsArn = /^arn:aws[a-z-]{0,16}:kms:[a-z\d-]{1,32}:\d{12}:key\/([\da-f]{8}-[\da-f-]{27})$/;
 
 /** The characters of a KMS key's id that are shown. */
-export const shownIdLength = 8;
+export const displayedIdLength = 8;
 
 /** The id of the KMS key whose ARN a label is. */
 export function kmsKeyId(label: string): string | undefined {
@@ -39,24 +39,24 @@ export function inferredArn(label: string): string | undefined {
 }
 
 /** A label for people, on one line and without invisible characters. Markdown and HTML must still escape it. */
-export function shownLabel(label: string): string {
+export function formatKeyLabel(label: string): string {
   const arn = inferredArn(label);
-  if (arn !== undefined) return l10n.t('{0} (inferred)', shownLabel(arn));
+  if (arn !== undefined) return l10n.t('{0} (inferred)', formatKeyLabel(arn));
   const id = kmsKeyId(label);
   return id === undefined
     ? printable(label, 64)
-    : l10n.t('KMS key {0}…', id.slice(0, shownIdLength));
+    : l10n.t('KMS key {0}…', id.slice(0, displayedIdLength));
 }
 
-/** Like `shownLabel`, in quotes: for text in which a label could pass for something else. */
+/** Like `formatKeyLabel`, in quotes: for text in which a label could pass for something else. */
 export function quotedLabel(label: string): string {
   return quoted(
-    kmsKeyId(inferredArn(label) ?? label) === undefined ? label : shownLabel(label),
+    kmsKeyId(inferredArn(label) ?? label) === undefined ? label : formatKeyLabel(label),
     64,
   );
 }
 
 /** `payments-root 262152`, or the handle alone. The handle is always there: a label is an inference. */
 export function labelledHandle(handle: ExactNumber | string, label: string | undefined): string {
-  return label === undefined ? String(handle) : `${shownLabel(label)} ${String(handle)}`;
+  return label === undefined ? String(handle) : `${formatKeyLabel(label)} ${String(handle)}`;
 }

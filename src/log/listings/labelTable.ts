@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import { looksLikeClientLog } from '../client/lines/looksLikeClientLog';
-import { csvRows, type Separator, separators as ofCsv } from '../containers/csv/csvRecord';
-import { wholeNumber } from '../containers/fields/spreadsheetValues';
-import { type ExactNumber, handleIn } from '../text/exactNumber';
+import { parseCsvRows, type Separator, separators as ofCsv } from '../containers/csv/csvRecord';
+import { parseCellInteger } from '../containers/fields/spreadsheetValues';
+import { type ExactNumber, parseKeyHandle } from '../text/exactNumber';
 import { printable } from '../text/printable';
 import { type ListedKey, type Listing, noListing } from './listing';
 
@@ -29,8 +29,8 @@ interface Header {
   readonly isGuessed?: true;
 }
 
-function* rowsOf(text: string, separator: Delimiter): Generator<readonly string[], void> {
-  if (separator !== ' ') for (const { cells } of csvRows(text, separator)) yield cells;
+function* splitRows(text: string, separator: Delimiter): Generator<readonly string[], void> {
+  if (separator !== ' ') for (const { cells } of parseCsvRows(text, separator)) yield cells;
   else
     for (const [line] of text.matchAll(/^.*$(?:\r\n)?/gm))
       yield (line.match(/"[^"]*"|[^\s|]+/g) ?? [])
@@ -39,14 +39,14 @@ function* rowsOf(text: string, separator: Delimiter): Generator<readonly string[
 }
 
 /** Finds the columns of a table of handles and labels at the start of a text. */
-export function labelHeader(text: string): Header | undefined {
+export function findLabelHeader(text: string): Header | undefined {
   // A raw log has handles too, and trying each separator takes longer than reading a small one.
   if (/^\s*Time: .{24}, usecs:/.test(text)) return undefined;
   const head = text.slice(0, maxHeadLength);
-  const named = /label/i.test(head) ? namedColumns(head) : undefined;
+  const named = /label/i.test(head) ? findTitledColumns(head) : undefined;
   if (named !== undefined || !handleRow.test(head.slice(0, 1024))) return named;
   const whole = head.length < text.length ? head.slice(0, head.lastIndexOf('\n')) : head;
-  const guessed = separators.map((one) => guessedColumns(whole, one)).find(Boolean);
+  const guessed = separators.map((one) => guessColumns(whole, one)).find(Boolean);
   return guessed && !looksLikeClientLog(head) ? guessed : undefined;
 }
 
@@ -64,12 +64,12 @@ function isBlank(cells: readonly string[]): boolean {
 }
 
 /** Recognises a table without usable titles by its two columns: one of handles and one of text. */
-function guessedColumns(head: string, separator: Delimiter): Header | undefined {
+function guessColumns(head: string, separator: Delimiter): Header | undefined {
   const rows: (readonly string[])[] = [];
   let above = 0;
   let hasHeader = false;
-  for (const cells of rowsOf(head, separator)) {
-    const isTitle = rows.length === 0 && !cells.some((cell) => handleIn(cell) !== undefined);
+  for (const cells of splitRows(head, separator)) {
+    const isTitle = rows.length === 0 && !cells.some((cell) => parseKeyHandle(cell) !== undefined);
     if (isTitle && ++above > maxRowsAbove) return undefined;
     if (isTitle) hasHeader = cells.filter(Boolean).length === 2;
     if (isTitle || isBlank(cells)) continue;
@@ -77,7 +77,7 @@ function guessedColumns(head: string, separator: Delimiter): Header | undefined 
     rows.push(cells);
   }
   const [handle, other] = [0, 1].filter((at) =>
-    rows.every((cells) => handleIn(cells[at] ?? '') !== undefined),
+    rows.every((cells) => parseKeyHandle(cells[at] ?? '') !== undefined),
   );
   if (handle === undefined || other !== undefined) return undefined;
   const likely = rows.map((cells) => cells[handle] ?? '').filter((cell) => handleCell.test(cell));
@@ -90,10 +90,10 @@ function guessedColumns(head: string, separator: Delimiter): Header | undefined 
     : undefined;
 }
 
-function namedColumns(head: string): Header | undefined {
+function findTitledColumns(head: string): Header | undefined {
   for (const separator of separators) {
     let row = 0;
-    for (const cells of rowsOf(head, separator)) {
+    for (const cells of splitRows(head, separator)) {
       if (++row > maxRowsAbove) break;
       const titles = cells.map((cell) => cell.trim().replace(/\s/g, ' '));
       // Our own tables have such columns too.
@@ -111,7 +111,7 @@ function namedColumns(head: string): Header | undefined {
 /** Undoes a spreadsheet's number formats: `262,152`, `262 152`, `262152.00`, `'262152`, `="262152"`. */
 function plainNumber(cell: string): string {
   const text = cell.trim().replace(/^'|^="(.*)"$/, '$1');
-  return wholeNumber(text.replaceAll('’', "'")) ?? text;
+  return parseCellInteger(text.replaceAll('’', "'")) ?? text;
 }
 
 export function readLabelTable(text: string, header: Header, isCut: boolean): Listing {
@@ -120,10 +120,10 @@ export function readLabelTable(text: string, header: Header, isCut: boolean): Li
   let bad = 0;
   let firstRow = 0;
   let firstCell = '';
-  for (const cells of rowsOf(text, header.separator)) {
+  for (const cells of splitRows(text, header.separator)) {
     const { [header.handle]: cell = '', [header.label]: label = '' } = cells;
     if (++row <= header.row || isBlank([cell, label]) || handleTitle.test(cell)) continue;
-    const handle = handleIn(plainNumber(cell));
+    const handle = parseKeyHandle(plainNumber(cell));
     if (handle !== undefined)
       keys.push({ handle, source: 'table', facts: label === '' ? {} : { label } });
     else if (bad++ === 0) [firstRow, firstCell] = [row, cell];
@@ -147,7 +147,7 @@ export function readLabelTable(text: string, header: Header, isCut: boolean): Li
       ),
     );
   else if (keys.length === 0) problems.push(l10n.t('this table of labels has no rows.'));
-  const doubtful = withTwoLabels(keys);
+  const doubtful = findAmbiguousHandles(keys);
   if (doubtful.size > 0)
     problems.push(
       l10n.t(
@@ -160,7 +160,7 @@ export function readLabelTable(text: string, header: Header, isCut: boolean): Li
   return { ...noListing, keys: sure, problems };
 }
 
-function withTwoLabels(keys: readonly ListedKey[]): ReadonlySet<ExactNumber> {
+function findAmbiguousHandles(keys: readonly ListedKey[]): ReadonlySet<ExactNumber> {
   const named = keys.filter(({ facts }) => facts.label !== undefined);
   const labels = new Map(named.map(({ handle, facts }) => [handle, facts.label]));
   return new Set(

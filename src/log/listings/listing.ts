@@ -1,4 +1,4 @@
-import { nameInPath } from '../containers/streamNames';
+import { lastPathPart } from '../containers/streamNames';
 import type { ExactNumber } from '../text/exactNumber';
 import type { KeyStoreCall } from '../trail/keyStoreCall';
 import type { TrailEvent } from '../trail/trailEvent';
@@ -155,7 +155,7 @@ const usecsPerDay = 86_400_000_000;
 /** The UTC day of a date in a file's own name: `keys-2026-04-17.json`, `keys_20260417.txt`. */
 export function dayInName(file: string): ListingTime | undefined {
   const dates = /(?<!\d)(20\d\d)([-_.]?)(\d\d)\2(\d\d)(?:\d{4}|\d{6})?(?!\d)/g;
-  for (const [, year, , month, day] of nameInPath(file).matchAll(dates)) {
+  for (const [, year, , month, day] of lastPathPart(file).matchAll(dates)) {
     const date = `${year ?? ''}-${month ?? ''}-${day ?? ''}`;
     const ms = Date.parse(date);
     if (Number.isNaN(ms) || !new Date(ms).toISOString().startsWith(date)) continue;
@@ -168,7 +168,7 @@ export function dayInName(file: string): ListingTime | undefined {
  * The time that a user has typed for a listing. A date means that day, as in a file name.
  * @param now Unix ms
  */
-export function givenTime(text: string, now: number): ListingTime | undefined {
+export function parseListingTime(text: string, now: number): ListingTime | undefined {
   const day = /^\d{4}-\d\d-\d\d$/.test(text) ? dayInName(text) : undefined;
   if (day !== undefined) return { ...day, source: 'given' };
   const at = parseMoment(text, now);
@@ -176,7 +176,7 @@ export function givenTime(text: string, now: number): ListingTime | undefined {
 }
 
 /** Gives a time to the listings that have none, or to all if each has one. */
-export function listedAt(
+export function withListingTime(
   listings: readonly NamedListing[],
   time: ListingTime,
 ): readonly NamedListing[] {

@@ -1,11 +1,11 @@
 /** Output that people pass as a log or a listing, but that is neither. */
 import * as l10n from '@vscode/l10n';
-import { hasEvents } from '../client/indexing/clientIndex';
+import { hasAuditEvents } from '../client/indexing/clientIndex';
 import { decodeClientLine } from '../client/lines/decodeClientLine';
-import { isError, namesHsm } from '../client/lines/errorForms';
+import { beginsError, namesHsm } from '../client/lines/errorForms';
 import { looksLikeClientLog } from '../client/lines/looksLikeClientLog';
 import { printable } from '../text/printable';
-import { withoutSecrets } from '../text/secrets';
+import { maskSecrets } from '../text/secrets';
 import { clusterCallNames } from '../trail/clusterChange';
 import { type Listing, noListing } from './listing';
 import { mayBeTrail } from './trailListing';
@@ -33,13 +33,13 @@ const keyRow =
   /\b0x0{6}[\da-f]{10}\b|^"?\d{3,4}[,. ]?\d{3}"?[,;\t]|[,;\t]"?\d{3,4}[,. ]?\d{3}(?:\.0+)?"?(?:[,;\t]|\r?$)/im;
 
 /** @returns a listing without entries whose problem says what the text is; undefined for any other text */
-export function otherOutput(text: string): Listing | undefined {
-  const problem = hasEvents(text) ? undefined : problemOf(text);
+export function recogniseOtherOutput(text: string): Listing | undefined {
+  const problem = hasAuditEvents(text) ? undefined : describeProblem(text);
   return problem ? { ...noListing, problems: [problem], isOtherOutput: true } : undefined;
 }
 
 /** Names the commands whose output a text has, but that nothing reads. */
-export function unusedOutput(text: string): string | undefined {
+export function describeUnusedOutput(text: string): string | undefined {
   const names = commands.flatMap(([name, mark]) => (mark.test(text) ? `“${name}”` : []));
   if (names.length === 0) return undefined;
   return l10n.t(
@@ -48,8 +48,8 @@ export function unusedOutput(text: string): string | undefined {
   );
 }
 
-function problemOf(text: string): string | undefined {
-  const unused = unusedOutput(text);
+function describeProblem(text: string): string | undefined {
+  const unused = describeUnusedOutput(text);
   if (unused !== undefined) return unused;
   if (successfulAnswer.test(text))
     return l10n.t(
@@ -68,8 +68,8 @@ function problemOf(text: string): string | undefined {
     );
   // A longer text may name an HSM later, and JSON may be an export of another log group.
   if (text.length >= 1 << 14 || /^[\s[]*\{/.test(text)) return undefined;
-  const lines = withoutSecrets(text).split('\n');
-  const error = lines.map((line) => decodeClientLine(line)).findLast(isError);
+  const lines = maskSecrets(text).split('\n');
+  const error = lines.map((line) => decodeClientLine(line)).findLast(beginsError);
   if (error === undefined || namesHsm(error)) return undefined;
   return l10n.t(
     'it has no audit events, and its errors name neither PKCS #11 nor an HSM. The last is “{0}”. To look them up, run “cloudhsm-logs explain - < FILE”.',

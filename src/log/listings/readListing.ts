@@ -1,7 +1,7 @@
 import { listingMarks, readCliOutput } from './cliOutput';
-import { labelHeader, readLabelTable } from './labelTable';
+import { findLabelHeader, readLabelTable } from './labelTable';
 import { isTrailListing, type Listing } from './listing';
-import { unusedOutput } from './otherOutput';
+import { describeUnusedOutput } from './otherOutput';
 import { mayBeTrail, readTrailListing } from './trailListing';
 import { userTableMark } from './userTables';
 
@@ -10,7 +10,7 @@ const failedList = /(?:^\s*|\b(?:key|user) +list\b.{0,256}\s+)\{\s*"error_code"\
 
 /** Whether a text, or its beginning, is worth passing to `readListing`. */
 export function mayBeListing(text: string): boolean {
-  return mayBeCliOutput(text) || labelHeader(text) !== undefined || mayBeTrail(text);
+  return mayBeCliOutput(text) || findLabelHeader(text) !== undefined || mayBeTrail(text);
 }
 
 function mayBeCliOutput(text: string): boolean {
@@ -23,14 +23,14 @@ function mayBeCliOutput(text: string): boolean {
  * @returns undefined for any other text, and for one with audit events
  */
 export function readListing(text: string, isCut = false): Listing | undefined {
-  const header = labelHeader(text);
+  const header = findLabelHeader(text);
   if (header !== undefined) return readLabelTable(text, header, isCut);
   const listing =
     readTrailListing(text, isCut) ??
     (mayBeCliOutput(text) ? readCliOutput(text, isCut) : undefined);
   if (listing === undefined || (isEmptyListing(listing) && listing.problems.length === 0))
     return undefined;
-  const unused = isTrailListing(listing) ? undefined : unusedOutput(text);
+  const unused = isTrailListing(listing) ? undefined : describeUnusedOutput(text);
   return unused === undefined ? listing : { ...listing, problems: [...listing.problems, unused] };
 }
 

@@ -1,12 +1,12 @@
 import * as l10n from '@vscode/l10n';
-import { hasEvents } from '../client/indexing/clientIndex';
+import { hasAuditEvents } from '../client/indexing/clientIndex';
 import { looksLikeClientLog } from '../client/lines/looksLikeClientLog';
-import { utcMs } from '../containers/fields/valueText';
+import { parseUtcMs } from '../containers/fields/valueText';
 import { textsAt } from '../containers/json/parsedJson';
 import { trailEventSource } from '../reference/trailEvents';
 import { kmsEventSource } from '../trail/keyStoreCall';
-import { auditedName, trailEvent } from '../trail/trailEvent';
-import { beginsTrail, looksLikeTrail, trailContents } from '../trail/trailRecords';
+import { auditedName, parseTrailEvent } from '../trail/trailEvent';
+import { beginsTrail, looksLikeTrail, findTrailRecords } from '../trail/trailRecords';
 import { listingMarks } from './cliOutput';
 import { type Listing, noListing } from './listing';
 
@@ -21,8 +21,8 @@ export function mayBeTrail(text: string): boolean {
 /** @returns undefined unless the text is from CloudTrail. Its calls may be of any service. */
 export function readTrailListing(text: string, endsEarly = false): Listing | undefined {
   if (!mayBeTrail(text)) return undefined;
-  const { records, rest, damage } = trailContents(text);
-  if (hasEvents(rest) || listingMarks.test(rest)) return undefined;
+  const { records, rest, damage } = findTrailRecords(text);
+  if (hasAuditEvents(rest) || listingMarks.test(rest)) return undefined;
   const isClientLog = looksLikeClientLog(rest);
   // A record that has lost its beginning is left as text.
   const isCut =
@@ -30,7 +30,7 @@ export function readTrailListing(text: string, endsEarly = false): Listing | und
   const isTrail = noCalls.test(text) || (isCut && beginsTrail(text) && !isClientLog);
   if (records.length === 0 && !isTrail) return undefined;
   // Decoding the others would take most of the time.
-  const events = records.filter(auditedName).map(trailEvent);
+  const events = records.filter(auditedName).map(parseTrailEvent);
   const partial = events.filter(({ isPartial }) => isPartial).length;
   const problems = [
     isCut &&
@@ -42,7 +42,7 @@ export function readTrailListing(text: string, endsEarly = false): Listing | und
       ),
   ].filter((problem) => problem !== false);
   const own = records.filter((record) => textsAt(record, 'eventSource')[0] === trailEventSource);
-  const times = textsAt(own, 'eventTime').flatMap((time) => utcMs(time) * 1000 || []);
+  const times = textsAt(own, 'eventTime').flatMap((time) => parseUtcMs(time) * 1000 || []);
   const unread = l10n.t('A file of CloudTrail events could not be read in full. Save it again.');
   return {
     ...noListing,

@@ -42,12 +42,12 @@ export function readUserTables(text: string): {
   const all = [...tables.values()];
   const names = new Set(all.flatMap(({ users }) => [...users.keys()]));
   return {
-    users: [...names].map((name) => merged(name, all)),
+    users: [...names].map((name) => mergeUser(name, all)),
     isCut: all.some(({ users, total = 0 }) => users.size < total),
   };
 }
 
-function merged(name: string, tables: readonly UserTable[]): ListedUser {
+function mergeUser(name: string, tables: readonly UserTable[]): ListedUser {
   const rows = tables.flatMap(({ users }) => users.get(name) ?? []);
   const whole = tables.filter(({ users, total = Infinity }) => users.size >= total);
   const agreed = <Name extends keyof ListedUser>(member: Name): ListedUser[Name] | undefined =>

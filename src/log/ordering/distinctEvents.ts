@@ -6,7 +6,7 @@ import { hsmIdIn } from '../event/hsmId';
 import type { Vocabulary } from '../scan/vocabulary';
 
 /** The source of some events: a log stream, or else a file, which may be from any HSM. */
-export interface Writer {
+export interface LogIdentity {
   readonly name: string;
   readonly isStream: boolean;
 }
@@ -20,15 +20,15 @@ const poolLength = 256 * pageLength;
 const maxPages = 32;
 
 interface Page {
-  readonly writer: Writer;
+  readonly writer: LogIdentity;
   /** From `at` on, the hash of the event with each sequence number, or 0. */
-  readonly marks: Int32Array;
+  readonly hashes: Int32Array;
   readonly at: number;
 }
 
 /** A boot within a piece, and the pages that it used last. */
-interface Start {
-  readonly writer: Writer;
+interface BootPages {
+  readonly writer: LogIdentity;
   readonly pagesByNumber: Map<number, Page[]>;
   number: number;
   pages: Page[];
@@ -45,25 +45,28 @@ interface Start {
 export class DistinctEvents {
   /** The number of repeated events so far. */
   repeats = 0;
-  private readonly writers = new Map<string, Writer>();
+  private readonly writers = new Map<string, LogIdentity>();
   /** By reboot counter, then by the high bits of the sequence number. */
   private readonly pages = new Map<bigint | undefined, Map<number, Page[]>>();
   /** The writers of events that are not in a page. */
-  private readonly others = new Map<string, { first: Writer; readonly all: Set<Writer> }>();
+  private readonly others = new Map<
+    string,
+    { first: LogIdentity; readonly all: Set<LogIdentity> }
+  >();
   /** By shape number. */
   private readonly opcodes = new WeakMap<Vocabulary, Int32Array>();
   private pool = new Int32Array(0);
   private used = 0;
 
   /** @param onRepeat receives the writers of each repeated event and of its first occurrence */
-  constructor(private readonly onRepeat?: (writer: Writer, first: Writer) => void) {}
+  constructor(private readonly onRepeat?: (writer: LogIdentity, first: LogIdentity) => void) {}
 
   /**
    * Adds the rows [from, to) of a log.
    * @param otherwise the writer of events that name no stream
    * @returns those that were seen before, ascending
    */
-  add(log: AuditLog, otherwise: Writer, from = 0, to = log.length): readonly number[] {
+  add(log: AuditLog, otherwise: LogIdentity, from = 0, to = log.length): readonly number[] {
     const repeated: number[] = [];
     for (let row = from; row < to;) {
       const { piece, first, end } = log.table.partAt(row);
@@ -78,7 +81,7 @@ export class DistinctEvents {
   private addPiece(
     log: AuditLog,
     piece: TablePiece,
-    otherwise: Writer,
+    otherwise: LogIdentity,
     firstRow: number,
     from: number,
     to: number,
@@ -88,90 +91,88 @@ export class DistinctEvents {
     let opcodes = this.opcodes.get(vocabulary);
     if (opcodes === undefined || opcodes.length < vocabulary.numberLimit)
       this.opcodes.set(vocabulary, (opcodes = new Int32Array(2 * vocabulary.numberLimit)));
-    const starts: (Start | undefined)[] = [];
+    const boots: (BootPages | undefined)[] = [];
     for (let at = from; at < to; at++) {
       const time = times[at] ?? NaN;
       if (Number.isNaN(time)) continue;
       const shape = shapes[at] ?? 0;
       const reboot = reboots[at] ?? 0;
-      const opcode = (opcodes[shape] ||= opcodeMark(vocabulary.shape(shape)));
-      const start = (starts[reboot] ??= this.startOf(vocabulary.start(reboot), otherwise));
-      const mark = markOf(time, sessions[at] ?? 0, opcode);
+      const opcode = (opcodes[shape] ||= hashOpcode(vocabulary.shape(shape)));
+      const boot = (boots[reboot] ??= this.pagesOfBoot(vocabulary.boot(reboot), otherwise));
+      const hash = hashEvent(time, sessions[at] ?? 0, opcode);
       const first =
         opcode === 0
-          ? this.addOther(`${time} ${log.eventText(firstRow + at).trim()}`, start.writer)
-          : this.addNumbered(start, sequences[at] ?? 0, mark, time);
+          ? this.addOther(`${time} ${log.eventText(firstRow + at).trim()}`, boot.writer)
+          : this.addNumbered(boot, sequences[at] ?? 0, hash, time);
       if (first !== undefined) {
         repeated.push(firstRow + at);
-        this.onRepeat?.(start.writer, first);
-      } else if (start.only !== undefined && opcode !== 0) {
-        at = fillPage(start.only, piece, opcodes, at, to);
+        this.onRepeat?.(boot.writer, first);
+      } else if (boot.only !== undefined && opcode !== 0) {
+        at = fillPage(boot.only, piece, opcodes, at, to);
       }
     }
   }
 
   /** @returns the writer of the event's first occurrence; undefined if this is the first */
   private addNumbered(
-    start: Start,
+    boot: BootPages,
     sequence: number,
-    mark: number,
+    hash: number,
     time: number,
-  ): Writer | undefined {
-    const { writer } = start;
+  ): LogIdentity | undefined {
+    const { writer } = boot;
     const slot = sequence & (pageLength - 1);
-    if (start.number !== sequence >>> pageBits) {
-      start.number = sequence >>> pageBits;
-      start.pages = start.pagesByNumber.get(start.number) ?? [];
-      if (start.pages.length === 0) start.pagesByNumber.set(start.number, start.pages);
+    if (boot.number !== sequence >>> pageBits) {
+      boot.number = sequence >>> pageBits;
+      boot.pages = boot.pagesByNumber.get(boot.number) ?? [];
+      if (boot.pages.length === 0) boot.pagesByNumber.set(boot.number, boot.pages);
     }
-    const { pages } = start;
+    const { pages } = boot;
     let free: Page | undefined;
     let candidates = 0;
-    start.only = undefined;
+    boot.only = undefined;
     for (const page of pages) {
-      if (!mayBeOne(page.writer, writer)) continue;
+      if (!mayBeSameHsm(page.writer, writer)) continue;
       candidates++;
-      const known = page.marks[page.at + slot];
-      if (known === mark) return page.writer;
+      const known = page.hashes[page.at + slot];
+      if (known === hash) return page.writer;
       if (known === 0 && page.writer === writer) free = page;
     }
-    if (pages.length === maxPages) return this.addOther(`${time} ${sequence} ${mark}`, writer);
+    if (pages.length === maxPages) return this.addOther(`${time} ${sequence} ${hash}`, writer);
     const isAlone = candidates === (free === undefined ? 0 : 1);
     if (free === undefined) pages.push((free = this.newPage(writer)));
-    if (isAlone && pages.length < maxPages) start.only = free;
-    free.marks[free.at + slot] = mark;
+    if (isAlone && pages.length < maxPages) boot.only = free;
+    free.hashes[free.at + slot] = hash;
     return undefined;
   }
 
-  private addOther(identity: string, writer: Writer): Writer | undefined {
+  private addOther(identity: string, writer: LogIdentity): LogIdentity | undefined {
     const known = this.others.get(identity);
     if (known === undefined) this.others.set(identity, { first: writer, all: new Set([writer]) });
-    else if (mayBeOne(known.first, writer)) return known.first;
+    else if (mayBeSameHsm(known.first, writer)) return known.first;
     else if (known.all.has(writer)) return writer;
     else known.all.add(writer);
     return undefined;
   }
 
-  private newPage(writer: Writer): Page {
+  private newPage(writer: LogIdentity): Page {
     if (this.used === this.pool.length) [this.pool, this.used] = [new Int32Array(poolLength), 0];
-    return { writer, marks: this.pool, at: (this.used += pageLength) - pageLength };
+    return { writer, hashes: this.pool, at: (this.used += pageLength) - pageLength };
   }
 
-  private startOf(
-    start:
-      | { readonly stream: string | undefined; readonly counter: bigint | undefined }
-      | undefined,
-    otherwise: Writer,
-  ): Start {
-    const own = start?.stream === undefined ? otherwise : { name: start.stream, isStream: true };
+  private pagesOfBoot(
+    boot: { readonly stream: string | undefined; readonly counter: bigint | undefined } | undefined,
+    otherwise: LogIdentity,
+  ): BootPages {
+    const own = boot?.stream === undefined ? otherwise : { name: boot.stream, isStream: true };
     const key = `${own.isStream} ${own.name}`;
     const writer = getOrAdd(this.writers, key, () => own);
-    const pagesByNumber = getOrAdd(this.pages, start?.counter, () => new Map<number, Page[]>());
+    const pagesByNumber = getOrAdd(this.pages, boot?.counter, () => new Map<number, Page[]>());
     return { writer, pagesByNumber, number: -1, pages: [], only: undefined };
   }
 }
 
-function markOf(time: number, session: number, opcode: number): number {
+function hashEvent(time: number, session: number, opcode: number): number {
   return time ^ Math.imul(session, 0x9e3779b1) ^ opcode || 1;
 }
 
@@ -181,7 +182,7 @@ function markOf(time: number, session: number, opcode: number): number {
  * @returns the last row that it has taken
  */
 function fillPage(
-  { marks, at: base }: Page,
+  { hashes, at: base }: Page,
   { times, shapes, reboots, sequences, sessions }: TablePiece,
   opcodes: Int32Array,
   first: number,
@@ -194,28 +195,28 @@ function fillPage(
     const slot = (sequences[at] ?? 0) - lowest;
     const opcode = opcodes[shapes[at] ?? 0] ?? 0;
     const time = times[at] ?? NaN;
-    if (slot < 0 || slot >= pageLength || marks[base + slot] !== 0) break;
+    if (slot < 0 || slot >= pageLength || hashes[base + slot] !== 0) break;
     if (opcode === 0 || Number.isNaN(time)) break;
-    marks[base + slot] = markOf(time, sessions[at] ?? 0, opcode);
+    hashes[base + slot] = hashEvent(time, sessions[at] ?? 0, opcode);
   }
   return at - 1;
 }
 
-function mayBeOne(one: Writer, other: Writer): boolean {
+function mayBeSameHsm(one: LogIdentity, other: LogIdentity): boolean {
   return one === other || !one.isStream || !other.isStream;
 }
 
 /** Hashes a shape's opcode; 0 if its events have no sequence number. */
-function opcodeMark({ facts: { has, opcode = '' } }: Shape): number {
+function hashOpcode({ facts: { has, opcode = '' } }: Shape): number {
   if ((has & Has.sequence) === 0) return 0;
-  let mark = 0;
+  let hash = 0;
   for (let at = 0; at < opcode.length; at++)
-    mark = Math.imul(mark ^ opcode.charCodeAt(at), 0x01000193);
-  return mark | 1;
+    hash = Math.imul(hash ^ opcode.charCodeAt(at), 0x01000193);
+  return hash | 1;
 }
 
 /** The writer of a log's unnamed events. A file may hold any HSM's, unless it is named after one. */
-export function writerOf(name: string, isFetched = false): Writer {
+export function logIdentityOf(name: string, isFetched = false): LogIdentity {
   return { name, isStream: isFetched || hsmIdIn(name) === name };
 }
 

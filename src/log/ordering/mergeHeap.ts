@@ -29,11 +29,11 @@ export class MergeHeap<Cursor extends MergeCursor<Cursor>> {
     if (moved === undefined || cursors.length === 0) return;
     let at = 0;
     for (;;) {
-      const place = this.lesserChild(at);
-      const child = cursors[place];
+      const index = this.lesserChild(at);
+      const child = cursors[index];
       if (child?.isBefore(moved) !== true) break;
       cursors[at] = child;
-      at = place;
+      at = index;
     }
     cursors[at] = moved;
   }

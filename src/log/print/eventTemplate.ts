@@ -3,16 +3,16 @@ import { decodeEvent } from '../event/decodeEvent';
 import type { EventOrigin } from '../export/exportedEvent';
 import {
   Hole,
-  numbered,
-  textTemplate,
+  withOperand,
+  deriveTextTemplate,
   type PrintedCell,
-  type Marks,
+  type Placeholders,
   type RowFormat,
   type TemplatePart,
   type TextTemplate,
 } from './textTemplate';
 import type { EventTable } from '../table/eventTable';
-import { lineEnd, newFieldLine, readLine, visitLines } from '../text/fieldLine';
+import { lineEnd, newFieldLine, readFieldLine, visitLines } from '../text/fieldLine';
 
 export interface EventFormat extends RowFormat {
   /**
@@ -25,7 +25,7 @@ export interface EventFormat extends RowFormat {
 }
 
 /** Decodes and formats the text of one event. */
-export function eventCells(
+export function formatEventCells(
   text: string,
   origin: EventOrigin,
   format: EventFormat,
@@ -38,7 +38,7 @@ export function eventCells(
 const hex = { next: Hole.hex, value: /(?<=^0x)[\da-fA-F]{1,8}$/ };
 const decimal = { next: Hole.decimal, value: /^[1-9]\d{0,14}$/ };
 const name = { next: Hole.name, value: /^[A-Za-z][\w.@-]{0,62}$/ };
-const words = { next: Hole.text, value: /^[ !#-[\]-~]{1,251}$/ };
+const freeText = { next: Hole.text, value: /^[ !#-[\]-~]{1,251}$/ };
 
 /** The fields whose value every format prints verbatim. */
 const holes: Readonly<Partial<Record<FieldId, { next: number; value: RegExp }>>> = {
@@ -54,10 +54,10 @@ const holes: Readonly<Partial<Record<FieldId, { next: number; value: RegExp }>>>
   mechanism: decimal,
   userName: name,
   targetUserName: name,
-  localTime: words,
-  hostTime: words,
-  propagationDelay: words,
-  userIds: words,
+  localTime: freeText,
+  hostTime: freeText,
+  propagationDelay: freeText,
+  userIds: freeText,
 };
 
 const bothTimes = /^\d\d\/\d\d\/\d\d \d\d:\d\d:\d\d\.\d{6}, usecs:[1-9]\d{15}$/;
@@ -68,24 +68,27 @@ const usecsLength = 16;
  * Derives a template for similar events; undefined if the output depends on a value.
  * @param text one audit event, not a certificate event
  */
-export function eventTemplate(
+export function deriveEventTemplate(
   text: string,
   origin: EventOrigin,
   format: EventFormat,
 ): TextTemplate | undefined {
-  const source = sourceParts(text);
+  const source = splitAtValues(text);
   return (
     source &&
-    textTemplate(
+    deriveTextTemplate(
       source,
-      (marked, marks) => eventCells(marked, markedOrigin(origin, marks), format),
+      (marked, marks) => formatEventCells(marked, markedOrigin(origin, marks), format),
       format,
     )
   );
 }
 
 /** Replaces each member that the origin has with its placeholder. */
-function markedOrigin({ cluster, stream, source, who }: EventOrigin, marks: Marks): EventOrigin {
+function markedOrigin(
+  { cluster, stream, source, who }: EventOrigin,
+  marks: Placeholders,
+): EventOrigin {
   const { file, line, offset, length } = marks;
   return {
     cluster: cluster === undefined ? undefined : marks.cluster,
@@ -101,9 +104,10 @@ function markedOrigin({ cluster, stream, source, who }: EventOrigin, marks: Mark
  * Splits an event into fixed text and holes; undefined if its `Time` line is unusual. The decoder finds the values, so
  * any spacing and line end that it reads gets a template.
  */
-function sourceParts(text: string): readonly TemplatePart[] | undefined {
+function splitAtValues(text: string): readonly TemplatePart[] | undefined {
   const field = newFieldLine();
-  if (!readLine(text, 0, lineEnd(text, 0), field) || field.label?.id !== 'time') return undefined;
+  if (!readFieldLine(text, 0, lineEnd(text, 0), field) || field.label?.id !== 'time')
+    return undefined;
   if (!bothTimes.test(text.slice(field.valueStart, field.valueEnd))) return undefined;
   const parts: TemplatePart[] = [];
   let fixed = 0;
@@ -113,7 +117,7 @@ function sourceParts(text: string): readonly TemplatePart[] | undefined {
   };
   // A tool's prefix may have a time of its own.
   for (const { 0: digits, index } of text.slice(0, field.labelStart).matchAll(/\d+/g)) {
-    add(numbered(Hole.digits, digits.length), index, index + digits.length);
+    add(withOperand(Hole.digits, digits.length), index, index + digits.length);
   }
   add(Hole.date, field.valueStart, field.valueStart + dateLength);
   add(Hole.usecs, field.valueEnd - usecsLength, field.valueEnd);

@@ -1,12 +1,12 @@
 import type { EventOrigin } from '../export/exportedEvent';
-import type { Who } from '../event/who';
+import type { SenderView } from '../event/who';
 import type { LogBytes } from '../scan/logBytes';
 import type { TablePiece } from '../scan/tablePiece';
-import { Kind, type EventTable } from '../table/eventTable';
+import { RowKind, type EventTable } from '../table/eventTable';
 import { padToWidth } from '../text/textWidth';
-import { eventCells, eventTemplate, type EventFormat } from './eventTemplate';
+import { formatEventCells, deriveEventTemplate, type EventFormat } from './eventTemplate';
 import { PrintMemory } from './printMemory';
-import { RowTexts } from './rowTexts';
+import { PrinterTexts } from './rowTexts';
 import { TemplateGroups } from './templateGroups';
 import type { PrintedCell } from './textTemplate';
 
@@ -19,7 +19,7 @@ export interface WritableEvents {
   /** Whether `bytes` come straight from the file and are of one stream, so that one origin implies the next. */
   readonly isInPlace?: boolean;
   /** The sender, which `origin` leaves out. */
-  readonly who?: ((row: number) => Who) | undefined;
+  readonly who?: ((row: number) => SenderView) | undefined;
 }
 
 /**
@@ -37,7 +37,7 @@ export const fewRows = 64;
 /**
  * Above this many bytes per row, a range is sparse (filtered) and its events are copied one by one.
  */
-const scattered = 1024;
+const sparseBytesPerRow = 1024;
 /** The largest value of the `lengths` column. */
 const maxUint16 = 0xffff;
 
@@ -49,12 +49,12 @@ const reserve = 1 << 17;
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
 
-export function originWithWho(events: WritableEvents, row: number): EventOrigin {
+export function originWithSender(events: WritableEvents, row: number): EventOrigin {
   return { ...events.origin(row), ...(events.who && { who: events.who(row) }) };
 }
 
 /** Pads and joins the cells of an event. */
-export function printedText(cells: readonly PrintedCell[]): string {
+export function joinPrintedCells(cells: readonly PrintedCell[]): string {
   let text = '';
   for (const cell of cells) text += cell.width > 0 ? padToWidth(cell.text, cell.width) : cell.text;
   return text;
@@ -69,7 +69,7 @@ export class EventWriter {
   private readonly memory = new PrintMemory();
   private readonly tries = new Uint8Array(this.memory.exports.groupRoom.value);
   private readonly groups = new TemplateGroups(this.memory.exports.groupRoom.value);
-  private leftTries = firstTries;
+  private triesLeft = firstTries;
   /** Bytes used in the output buffer. */
   private at = 0;
   /** Earlier output that overflowed the buffer. */
@@ -77,10 +77,10 @@ export class EventWriter {
   /** Rows queued by `gather`, and the bytes that they use in the source buffer. */
   private readonly gathered: { readonly events: WritableEvents; readonly row: number }[] = [];
   private gatheredBytes = 0;
-  private readonly texts: RowTexts;
+  private readonly texts: PrinterTexts;
 
   constructor(private readonly format: EventFormat) {
-    this.texts = new RowTexts(this.memory, format);
+    this.texts = new PrinterTexts(this.memory, format);
   }
 
   add(text: string): void {
@@ -120,7 +120,7 @@ export class EventWriter {
   *write(events: WritableEvents, from: number, to: number): Generator<number, void, undefined> {
     const { table } = events;
     const stretch = to > from ? table.end(to - 1) - table.start(from) : 0;
-    if (to - from < fewRows || stretch > (to - from) * scattered) {
+    if (to - from < fewRows || stretch > (to - from) * sparseBytesPerRow) {
       for (let row = from; row < to; row++) {
         this.gather(events, row);
         if (this.isFull) yield row + 1;
@@ -202,7 +202,7 @@ export class EventWriter {
       this.setColumns(at + done, piece, row - first, step, shift, events.origin(row));
     }
     if (this.format.printTime !== undefined) this.setTimes(at, events.table, from, count);
-    if (events.who !== undefined) this.setWhos(at, events.who, from, count);
+    if (events.who !== undefined) this.setSenders(at, events.who, from, count);
     const { isUnique } = this.format;
     for (let index = 0; isUnique !== undefined && index < count; index++) {
       if (isUnique(events.table, from + index)) this.memory.groups[at + index] = 0;
@@ -242,9 +242,14 @@ export class EventWriter {
     }
   }
 
-  private setWhos(at: number, who: (row: number) => Who, from: number, count: number): void {
+  private setSenders(
+    at: number,
+    who: (row: number) => SenderView,
+    from: number,
+    count: number,
+  ): void {
     for (let index = 0; index < count; index++) {
-      if (!this.texts.setWho(at + index, who(from + index))) this.memory.groups[at + index] = 0;
+      if (!this.texts.setSender(at + index, who(from + index))) this.memory.groups[at + index] = 0;
     }
   }
 
@@ -265,7 +270,7 @@ export class EventWriter {
     };
     for (let at = 0; at < count; at++) {
       const next = run(at, count);
-      this.leftTries += (next - at) / rowsPerTry;
+      this.triesLeft += (next - at) / rowsPerTry;
       at = next;
       if (this.at > output.length - reserve) {
         this.before.push(output.slice(0, this.at));
@@ -273,14 +278,14 @@ export class EventWriter {
         at--;
         continue;
       }
-      const its = at < count ? rowAt(at) : undefined;
-      if (its === undefined) return;
-      const { events, row } = its;
+      const loaded = at < count ? rowAt(at) : undefined;
+      if (loaded === undefined) return;
+      const { events, row } = loaded;
       const text = events.eventText(row);
-      const origin = originWithWho(events, row);
-      const isCertificate = events.table.kind(row) === Kind.certificate;
-      const printed = printedText(
-        eventCells(text, origin, this.format, isCertificate ? 'certificate' : 'audit'),
+      const origin = originWithSender(events, row);
+      const isCertificate = events.table.kind(row) === RowKind.certificate;
+      const printed = joinPrintedCells(
+        formatEventCells(text, origin, this.format, isCertificate ? 'certificate' : 'audit'),
       );
       if (this.learn(text, origin, groups[at] ?? 0)) {
         // Verify the new template against the formatter, using the real values.
@@ -298,11 +303,11 @@ export class EventWriter {
   private learn(text: string, origin: EventOrigin, group: number): boolean {
     const { memory, tries } = this;
     const tried = tries[group] ?? 0;
-    if (group === 0 || this.leftTries < 1 || tried >= maxTriesPerGroup) return false;
-    this.leftTries--;
+    if (group === 0 || this.triesLeft < 1 || tried >= maxTriesPerGroup) return false;
+    this.triesLeft--;
     tries[group] = tried + 1;
     if (text.length > maxTextLength) return false;
-    const template = eventTemplate(text, origin, this.format);
+    const template = deriveEventTemplate(text, origin, this.format);
     return template !== undefined && memory.addTemplate(group, template) !== undefined;
   }
 

@@ -1,5 +1,5 @@
 import type { EventOrigin } from '../export/exportedEvent';
-import type { Who } from '../event/who';
+import type { SenderView } from '../event/who';
 import type { PrintMemory } from './printMemory';
 import { RowText, textsPerRow, type RowFormat } from './textTemplate';
 
@@ -15,8 +15,8 @@ const encoder = new TextEncoder();
  * Gives the printer what a row shows but its event does not contain: sender, cluster, stream, file and local time.
  * Templates refer to these, so all files share them. The setters return false if a text does not fit.
  */
-export class RowTexts {
-  private readonly places = new Map<Who | string, number>();
+export class PrinterTexts {
+  private readonly offsets = new Map<SenderView | string, number>();
   private readonly lengths: DataView;
   private end = 0;
 
@@ -30,28 +30,28 @@ export class RowTexts {
   /** Call when no row is waiting to be printed. */
   makeRoom(): void {
     if (8 * this.end < this.memory.texts.length) return;
-    this.places.clear();
+    this.offsets.clear();
     this.end = 0;
   }
 
-  setWho(row: number, who: Who): boolean {
-    const place = this.places.get(who) ?? this.remember(who, this.format.printWho?.(who));
-    this.memory.rowTexts[textsPerRow * row + RowText.who] = place;
-    return place !== noRoom;
+  setSender(row: number, who: SenderView): boolean {
+    const offset = this.offsets.get(who) ?? this.remember(who, this.format.printWho?.(who));
+    this.memory.rowTexts[textsPerRow * row + RowText.who] = offset;
+    return offset !== noRoom;
   }
 
   setTime(row: number, usecs: number): boolean {
-    const place = this.add(this.format.printTime?.(usecs));
-    this.memory.rowTexts[textsPerRow * row + RowText.time] = place;
-    return place !== noRoom;
+    const offset = this.add(this.format.printTime?.(usecs));
+    this.memory.rowTexts[textsPerRow * row + RowText.time] = offset;
+    return offset !== noRoom;
   }
 
   /** Sets the rows [from, to). */
   setNames(from: number, to: number, origin: EventOrigin): boolean {
     const { rowTexts } = this.memory;
-    const cluster = this.placeOf(origin.cluster);
-    const stream = this.placeOf(origin.stream);
-    const file = this.placeOf(origin.source?.file);
+    const cluster = this.offsetOf(origin.cluster);
+    const stream = this.offsetOf(origin.stream);
+    const file = this.offsetOf(origin.source?.file);
     for (let row = from; row < to; row++) {
       rowTexts[textsPerRow * row + RowText.cluster] = cluster;
       rowTexts[textsPerRow * row + RowText.stream] = stream;
@@ -60,25 +60,25 @@ export class RowTexts {
     return Math.min(cluster, stream, file) !== noRoom;
   }
 
-  private placeOf(name: string | undefined): number {
+  private offsetOf(name: string | undefined): number {
     if (name === undefined) return 0;
-    return this.places.get(name) ?? this.remember(name, this.format.printName?.(name));
+    return this.offsets.get(name) ?? this.remember(name, this.format.printName?.(name));
   }
 
-  private remember(value: Who | string, text: string | undefined): number {
-    const place = this.add(text);
-    if (place !== noRoom) this.places.set(value, place);
-    return place;
+  private remember(value: SenderView | string, text: string | undefined): number {
+    const offset = this.add(text);
+    if (offset !== noRoom) this.offsets.set(value, offset);
+    return offset;
   }
 
   private add(text = ''): number {
     const { texts } = this.memory;
-    const place = this.end;
+    const offset = this.end;
     // A code unit takes at most three bytes in UTF-8.
-    if (3 * text.length > Math.min(maxTextLength, texts.length - place - overhead)) return noRoom;
-    const { written } = encoder.encodeInto(text, texts.subarray(place + 4));
-    this.lengths.setUint32(place, written, true);
+    if (3 * text.length > Math.min(maxTextLength, texts.length - offset - overhead)) return noRoom;
+    const { written } = encoder.encodeInto(text, texts.subarray(offset + 4));
+    this.lengths.setUint32(offset, written, true);
     this.end += 4 + written;
-    return place;
+    return offset;
   }
 }

@@ -1,5 +1,5 @@
 import { utf8Length } from '../containers/records/byteText';
-import { nobody, type Who } from '../event/who';
+import { noSender, type SenderView } from '../event/who';
 import { padToWidth, textWidth } from '../text/textWidth';
 
 /** Output text, to be padded with spaces to `width`. */
@@ -25,7 +25,7 @@ export const Hole = {
   end: 0,
   /** `03/12/26 03:12:07.140812` */
   date: 1,
-  /** 16 digits: Unix µs. See `withTimesTied`. */
+  /** 16 digits: Unix µs. See `tieUsecsToDates`. */
   usecs: 2,
   hex: 3,
   decimal: 4,
@@ -58,7 +58,7 @@ export const RowText = { who: 0, cluster: 1, stream: 2, file: 3, time: 4 } as co
 export const textsPerRow = 5;
 
 /** Adds an operand to a code: a hole index, a width or a count. */
-export function numbered(part: number, number: number): number {
+export function withOperand(part: number, number: number): number {
   return part | (number << 8);
 }
 
@@ -69,7 +69,7 @@ const maxHoles = 64;
  * Placeholder values that can be found again in the output; `#` becomes the hole's number. The two
  * sets differ in characters and length.
  */
-export interface Marks {
+export interface Placeholders {
   readonly date: string;
   readonly usecs: string;
   readonly iso: string;
@@ -77,7 +77,7 @@ export interface Marks {
   readonly line: number;
   readonly offset: number;
   readonly length: number;
-  readonly who: Who;
+  readonly who: SenderView;
   readonly cluster: string;
   readonly stream: string;
   readonly file: string;
@@ -87,14 +87,14 @@ export interface Marks {
   readonly digit: string;
 }
 
-const someMarks: Marks = {
+const someMarks: Placeholders = {
   date: '11/22/33 14:55:46.7788#',
   usecs: '20162841467788#',
   iso: '2033-11-22T14:55:46.7788#Z',
   line: 91_827_301,
   offset: 91_827_302,
   length: 91_827_303,
-  who: { ...nobody, name: 'Some.Body-17', sure: 'inferred' },
+  who: { ...noSender, name: 'Some.Body-17', sure: 'inferred' },
   cluster: 'Some.Cluster',
   stream: 'Some.Stream',
   file: 'Some.File',
@@ -104,14 +104,14 @@ const someMarks: Marks = {
   digit: '7',
 };
 
-const otherMarks: Marks = {
+const otherMarks: Placeholders = {
   date: '04/05/27 06:07:08.9900#',
   usecs: '18069052289900#',
   iso: '2027-04-05T06:07:08.9900#Z',
   line: 6_405_061,
   offset: 6_405_062,
   length: 6_405_063,
-  who: { ...nobody, name: 'other_one', sure: 'recorded' },
+  who: { ...noSender, name: 'other_one', sure: 'recorded' },
   cluster: 'other_cluster',
   stream: 'other_stream',
   file: 'other_file',
@@ -126,7 +126,7 @@ const otherMarks: Marks = {
  * function for a part, output that shows it gets no template.
  */
 export interface RowFormat {
-  readonly printWho?: ((who: Who) => string) | undefined;
+  readonly printWho?: ((who: SenderView) => string) | undefined;
   /** For a time, Unix µs, that is not shown in UTC. */
   readonly printTime?: ((usecs: number) => string) | undefined;
   /** For the name of a cluster, stream or file. */
@@ -134,37 +134,37 @@ export interface RowFormat {
 }
 
 /** Formats a text whose holes are filled with marks. */
-export type WriteMarked = (text: string, marks: Marks) => readonly PrintedCell[] | undefined;
+export type WriteMarked = (text: string, marks: Placeholders) => readonly PrintedCell[] | undefined;
 
 /**
  * Derives a template by formatting the text with marks in its holes and finding them in the output.
  * This is done with two sets of marks. If the results differ anywhere else, the output depends on a
  * value and there is no template.
  */
-export function textTemplate(
+export function deriveTextTemplate(
   source: readonly TemplatePart[],
   write: WriteMarked,
   format: RowFormat = {},
 ): TextTemplate | undefined {
   if (source.length > maxHoles) return undefined;
-  const output = outputParts(source, write, format, someMarks);
-  const other = outputParts(source, write, format, otherMarks);
+  const output = deriveOutput(source, write, format, someMarks);
+  const other = deriveOutput(source, write, format, otherMarks);
   const isSame =
     output?.length === other?.length &&
     output?.every(({ text: fixed, next }, at) => {
       const its = other?.[at];
       return its?.text === fixed && its.next === next;
     });
-  return output && isSame === true ? { source: withTimesTied(source), output } : undefined;
+  return output && isSame === true ? { source: tieUsecsToDates(source), output } : undefined;
 }
 
 /** Makes each `usecs` that follows an ISO time match only if the two agree. */
-function withTimesTied(source: readonly TemplatePart[]): readonly TemplatePart[] {
+function tieUsecsToDates(source: readonly TemplatePart[]): readonly TemplatePart[] {
   let iso = 0;
   return source.map((part, index) => {
     if (part.next === Hole.iso) iso = index + 1;
     else if (part.next === Hole.date) iso = 0;
-    return part.next === Hole.usecs ? { ...part, next: numbered(Hole.usecs, iso) } : part;
+    return part.next === Hole.usecs ? { ...part, next: withOperand(Hole.usecs, iso) } : part;
   });
 }
 
@@ -175,7 +175,7 @@ function withTimesTied(source: readonly TemplatePart[]): readonly TemplatePart[]
 const minDigits = 8;
 
 /** @param number two digits that make the mark unique to its hole */
-function filling(next: number, number: string, marks: Marks): string {
+function fillHole(next: number, number: string, marks: Placeholders): string {
   switch (next & 0xff) {
     case Hole.date:
       return marks.date.replace('#', number);
@@ -198,21 +198,22 @@ function filling(next: number, number: string, marks: Marks): string {
   }
 }
 
-function outputParts(
+function deriveOutput(
   source: readonly TemplatePart[],
   write: WriteMarked,
   { printWho, printName, printTime }: RowFormat,
-  marks: Marks,
+  marks: Placeholders,
 ): readonly TemplatePart[] | undefined {
-  const places = new Map<string, number>([
+  const instructions = new Map<string, number>([
     [String(marks.line), Put.line],
     [String(marks.offset), Put.offset],
     [String(marks.length), Put.length],
   ]);
-  if (printWho !== undefined) places.set(printWho(marks.who), numbered(Put.text, RowText.who));
+  if (printWho !== undefined)
+    instructions.set(printWho(marks.who), withOperand(Put.text, RowText.who));
   for (const name of ['cluster', 'stream', 'file'] as const) {
     if (printName !== undefined)
-      places.set(printName(marks[name]), numbered(Put.text, RowText[name]));
+      instructions.set(printName(marks[name]), withOperand(Put.text, RowText[name]));
   }
   let marked = '';
   /** `usecs` must agree with the preceding date. */
@@ -222,18 +223,18 @@ function outputParts(
     if (next === Hole.end) return;
     const number = String(index + 10);
     if (next === Hole.date || next === Hole.iso) moment = number;
-    const its = filling(next, next === Hole.usecs ? moment : number, marks);
+    const its = fillHole(next, next === Hole.usecs ? moment : number, marks);
     marked += its;
     if (next === Hole.date) {
-      places.set(filling(Hole.iso, number, marks), numbered(Put.time, index));
+      instructions.set(fillHole(Hole.iso, number, marks), withOperand(Put.time, index));
     } else if (next === Hole.iso) {
-      places.set(filling(Hole.date, number, marks), numbered(Put.date, index));
-      places.set(filling(Hole.usecs, number, marks), numbered(Put.usecs, index));
+      instructions.set(fillHole(Hole.date, number, marks), withOperand(Put.date, index));
+      instructions.set(fillHole(Hole.usecs, number, marks), withOperand(Put.usecs, index));
     } else if (next === Hole.usecs && printTime !== undefined) {
-      places.set(printTime(Number(its)), numbered(Put.text, RowText.time));
+      instructions.set(printTime(Number(its)), withOperand(Put.text, RowText.time));
     }
     if ((next & 0xff) !== Hole.digits || its.length >= minDigits)
-      places.set(its, numbered(Put.hole, index));
+      instructions.set(its, withOperand(Put.hole, index));
   });
   const written = write(marked, marks);
   if (written === undefined) return undefined;
@@ -244,7 +245,7 @@ function outputParts(
     fixed = '';
   };
   for (const cell of written) {
-    const found = marksIn(cell.text, places);
+    const found = findMarks(cell.text, instructions);
     if (found.length === 0) {
       fixed += cell.width > 0 ? padToWidth(cell.text, cell.width) : cell.text;
       continue;
@@ -265,19 +266,19 @@ function outputParts(
       from = at + mark.length;
     }
     addFixed();
-    if (cell.width > 0) add(numbered(Put.endCell, width));
+    if (cell.width > 0) add(withOperand(Put.endCell, width));
   }
   add(Put.end);
   return parts;
 }
 
 /** Finds all marks, in order. Compiling a regular expression would take longer. */
-function marksIn(
+function findMarks(
   text: string,
-  places: ReadonlyMap<string, number>,
+  instructions: ReadonlyMap<string, number>,
 ): readonly { readonly at: number; readonly mark: string; readonly put: number }[] {
   const found: { at: number; mark: string; put: number }[] = [];
-  places.forEach((put, mark) => {
+  instructions.forEach((put, mark) => {
     for (
       let at = text.indexOf(mark);
       at >= 0 && at < text.length;

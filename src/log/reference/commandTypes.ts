@@ -1,6 +1,6 @@
 import type { Fact } from './fact';
-import { indexBy, table } from './table';
-import { interpreted } from './userGuide';
+import { createLookup, freezeRows } from './table';
+import { fromInterpretingPage } from './userGuide';
 
 export interface CommandType extends Fact {
   /** Printed in hexadecimal. */
@@ -9,13 +9,13 @@ export interface CommandType extends Fact {
   readonly short: string;
 }
 
-export const commandTypes: readonly CommandType[] = table<CommandType>([
+export const commandTypes: readonly CommandType[] = freezeRows<CommandType>([
   {
     name: 'CN_MGMT_CMD',
     short: 'management command',
     code: 0x0n,
     meaning: 'This type covers logins, and changes to users, keys and the HSM itself.',
-    ...interpreted,
+    ...fromInterpretingPage,
   },
   {
     name: 'CN_CERT_AUTH_CMD',
@@ -23,7 +23,7 @@ export const commandTypes: readonly CommandType[] = table<CommandType>([
     code: 0x9n,
     meaning: 'This command is probably part of the HSM’s authentication with certificates.',
     provenance: 'AWS lists name and number without more.',
-    ...interpreted,
+    ...fromInterpretingPage,
   },
   {
     name: 'TIME_INFO_CMD',
@@ -46,5 +46,5 @@ export const commandTypes: readonly CommandType[] = table<CommandType>([
   },
 ]);
 
-export const commandTypeByName = indexBy(commandTypes, ({ name }) => name);
-export const commandTypeByCode = indexBy(commandTypes, ({ code }) => code);
+export const commandTypeByName = createLookup(commandTypes, ({ name }) => name);
+export const commandTypeByCode = createLookup(commandTypes, ({ code }) => code);

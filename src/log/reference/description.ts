@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type { Confidence, Fact } from './fact';
-import { sources } from './sources';
+import { factSources } from './sources';
 
 /**
  * An explanation in plain text, for `explain`, assistants and Problems, which rely on these members.
@@ -34,11 +34,11 @@ export function factSentences(fact: Fact): Pick<Description, 'sentences' | 'link
   if (confidence === 'documented' && provenance === undefined && link !== undefined) {
     return { sentences, link };
   }
-  const { title, url } = sources[source];
+  const { title, url } = factSources[source];
   const isDocumentation = link?.startsWith('https://docs.aws.amazon.com/') === true;
   const tooltip = [
     `${title}.`,
-    ...doubtOf(confidence),
+    ...confidenceCaveats(confidence),
     ...(provenance ? [l10n.t(provenance)] : []),
   ];
   return {
@@ -48,7 +48,7 @@ export function factSentences(fact: Fact): Pick<Description, 'sentences' | 'link
   };
 }
 
-export function doubtOf(confidence: Confidence): readonly string[] {
+export function confidenceCaveats(confidence: Confidence): readonly string[] {
   if (confidence === 'documented' || confidence === 'standard') return [];
   return confidence === 'inferred'
     ? [l10n.t('Inferred from the name; not documented by AWS.')]

@@ -1,4 +1,4 @@
-import type { Source } from './sources';
+import type { FactSourceId } from './sources';
 
 /**
  * How reliable a row is:
@@ -21,6 +21,6 @@ export interface Fact {
   readonly provenance?: string;
   /** A documentation page that explains it. */
   readonly link?: string;
-  readonly source: Source;
+  readonly source: FactSourceId;
   readonly confidence: Confidence;
 }

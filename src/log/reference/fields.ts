@@ -1,7 +1,7 @@
 import type { CertificateField, FieldId } from '../event/auditEvent';
 import type { Fact } from './fact';
-import { tableById } from './table';
-import { userGuide, interpreted } from './userGuide';
+import { freezeById } from './table';
+import { userGuide, fromInterpretingPage } from './userGuide';
 
 /** Describes a field, whatever its value. `name` is its printed label. */
 export interface FieldFact extends Fact {
@@ -22,13 +22,13 @@ const loaderOnly = "Not in the user guide; AWS's loader of these logs knows it."
 const onlyInLoader = { ...fromLoader, provenance: loaderOnly };
 
 /** The fields of an HSM event. */
-export const fieldFacts: Readonly<Record<FieldId, FieldFact>> = tableById<FieldId, FieldFact>({
+export const fieldFacts: Readonly<Record<FieldId, FieldFact>> = freezeById<FieldId, FieldFact>({
   time: {
     name: 'Time',
     title: 'Time',
     meaning: 'When the HSM recorded the event, in UTC with the month first.',
     note: 'The number after “usecs” is the same time in microseconds since 1970.',
-    ...interpreted,
+    ...fromInterpretingPage,
   },
   versionNo: {
     name: 'Version No',
@@ -44,7 +44,7 @@ export const fieldFacts: Readonly<Record<FieldId, FieldFact>> = tableById<FieldI
     meaning:
       'Each HSM numbers its events consecutively from 0, so a gap means that events were filtered out, lost or removed.',
     provenance: 'Azure documents the restart for the same firmware family.',
-    ...interpreted,
+    ...fromInterpretingPage,
   },
   rebootCounter: {
     name: 'Reboot counter',
@@ -53,19 +53,19 @@ export const fieldFacts: Readonly<Record<FieldId, FieldFact>> = tableById<FieldI
     note: 'Sequence numbers then begin again at 0, according to the HSM’s maker.',
     provenance:
       'AWS says that it stays the same within a stream, and that two HSMs may have the same number.',
-    ...interpreted,
+    ...fromInterpretingPage,
   },
   commandType: {
     name: 'Command Type(hex)',
     title: 'Command type',
     meaning: 'The category of the command.',
-    ...interpreted,
+    ...fromInterpretingPage,
   },
   opcode: {
     name: 'Opcode',
     title: 'Opcode',
     meaning: 'The command that the HSM ran.',
-    ...interpreted,
+    ...fromInterpretingPage,
     link: userGuide('cloudhsm-audit-log-reference'),
   },
   userId: {
@@ -81,33 +81,33 @@ export const fieldFacts: Readonly<Record<FieldId, FieldFact>> = tableById<FieldI
       'A client can have several sessions, so a login and its commands may have different handles.',
     provenance:
       'In AWS’s samples, a login and the user’s next commands have different handles. Handles are reused.',
-    ...interpreted,
+    ...fromInterpretingPage,
   },
   response: {
     name: 'Response',
     title: 'Response',
     meaning: 'Any code other than 0 means that the command failed.',
-    ...interpreted,
+    ...fromInterpretingPage,
   },
   logType: {
     name: 'Log type',
     title: 'Log type',
     meaning: 'The log type says which lines follow.',
-    ...interpreted,
+    ...fromInterpretingPage,
   },
   privateKey: {
     name: 'Priv/Secret Key Handle',
     title: 'Key handle',
     meaning: 'The number by which the HSMs know a key.',
     provenance: "AWS's samples show a deleted public key on this line.",
-    ...interpreted,
+    ...fromInterpretingPage,
   },
   publicKey: {
     name: 'Public Key Handle',
     title: 'Public key handle',
     meaning: 'The number by which the HSMs know a public key.',
     provenance: "AWS's samples show a deleted public key on the other line.",
-    ...interpreted,
+    ...fromInterpretingPage,
   },
   key: {
     name: 'Key Handle',
@@ -139,13 +139,13 @@ export const fieldFacts: Readonly<Record<FieldId, FieldFact>> = tableById<FieldI
     name: 'User Name',
     title: 'User name',
     meaning: 'The sender of the command or its target, depending on the opcode.',
-    ...interpreted,
+    ...fromInterpretingPage,
   },
   userType: {
     name: 'User Type',
     title: 'User type',
     meaning: 'A user’s role decides which commands the user can run.',
-    ...interpreted,
+    ...fromInterpretingPage,
   },
   mechanism: {
     name: 'Mechanism',
@@ -201,51 +201,49 @@ export const fieldFacts: Readonly<Record<FieldId, FieldFact>> = tableById<FieldI
     name: '(any other label)',
     title: 'Unknown field',
     meaning: 'AWS does not document this label, so its line is kept as printed.',
-    ...interpreted,
+    ...fromInterpretingPage,
   },
 });
 
 /** The fields of a PKCS #11 certificate storage event. */
-export const certificateFieldFacts: Readonly<Record<CertificateField['id'], FieldFact>> = tableById<
-  CertificateField['id'],
-  FieldFact
->({
-  objectHandle: {
-    name: 'object_handle',
-    title: 'Certificate handle',
-    meaning: 'The number by which the cluster knows a stored certificate.',
-    provenance: "It is null in AWS's sample of a CreateObject that failed.",
-    ...certificate,
-  },
-  opCode: {
-    name: 'op_code',
-    title: 'Operation',
-    meaning: 'What certificate storage was asked to do.',
-    ...certificate,
-  },
-  response: {
-    name: 'response',
-    title: 'Response',
-    meaning: 'Any response other than “OK” means that the operation failed.',
-    ...certificate,
-  },
-  attributes: {
-    name: 'attributes',
-    title: 'Changed attributes',
-    meaning: 'The attributes that the operation changed, if any, without their values.',
-    ...certificate,
-  },
-  timestamp: {
-    name: 'timestamp',
-    title: 'Time',
-    meaning: 'When certificate storage recorded the event, in milliseconds since 1970.',
-    ...certificate,
-  },
-  unknown: {
-    name: '(any other key)',
-    title: 'Unknown field',
-    meaning: 'AWS does not document this member, so it is kept as printed.',
-    source: 'aws-certificates',
-    confidence: 'documented',
-  },
-});
+export const certificateFieldFacts: Readonly<Record<CertificateField['id'], FieldFact>> =
+  freezeById<CertificateField['id'], FieldFact>({
+    objectHandle: {
+      name: 'object_handle',
+      title: 'Certificate handle',
+      meaning: 'The number by which the cluster knows a stored certificate.',
+      provenance: "It is null in AWS's sample of a CreateObject that failed.",
+      ...certificate,
+    },
+    opCode: {
+      name: 'op_code',
+      title: 'Operation',
+      meaning: 'What certificate storage was asked to do.',
+      ...certificate,
+    },
+    response: {
+      name: 'response',
+      title: 'Response',
+      meaning: 'Any response other than “OK” means that the operation failed.',
+      ...certificate,
+    },
+    attributes: {
+      name: 'attributes',
+      title: 'Changed attributes',
+      meaning: 'The attributes that the operation changed, if any, without their values.',
+      ...certificate,
+    },
+    timestamp: {
+      name: 'timestamp',
+      title: 'Time',
+      meaning: 'When certificate storage recorded the event, in milliseconds since 1970.',
+      ...certificate,
+    },
+    unknown: {
+      name: '(any other key)',
+      title: 'Unknown field',
+      meaning: 'AWS does not document this member, so it is kept as printed.',
+      source: 'aws-certificates',
+      confidence: 'documented',
+    },
+  });

@@ -1,10 +1,10 @@
 import * as l10n from '@vscode/l10n';
 import { fillSentence, joinPhrases, type Phrase } from '../text/phrase';
 import { capitalised, printable } from '../text/printable';
-import { adviceFacts, doubtOf, factSentences, type Citation } from './description';
+import { adviceFacts, confidenceCaveats, factSentences, type Citation } from './description';
 import type { Fact } from './fact';
 import { pageName } from './pageNames';
-import { sources } from './sources';
+import { factSources } from './sources';
 
 /** What a hover says, on every surface, in this order. Renderers leave out what is empty. */
 export interface HoverDescription {
@@ -47,8 +47,8 @@ export function prose(sentence = '', ...values: readonly (string | Phrase)[]): P
 
 /** **Wrap key for export** · `CN_WRAP_KEY` (0x1a) */
 export function hoverTitle(meaning: string, value = '', number?: string | bigint): Phrase {
-  const words = inBold(capitalised(meaning), Infinity);
-  const title = joinPhrases([words, inCode(value, 160)], ' · ');
+  const heading = inBold(capitalised(meaning), Infinity);
+  const title = joinPhrases([heading, inCode(value, 160)], ' · ');
   return number === undefined ? title : [...title, { text: ` (${printable(`${number}`, 32)})` }];
 }
 
@@ -80,11 +80,11 @@ export function citeFact(
   fact: Fact,
   sentences: readonly (Phrase | undefined)[] = [prose(fact.meaning), prose(fact.note)],
 ): Pick<HoverDescription, 'reference' | 'page'> {
-  const source = sources[fact.source];
+  const source = factSources[fact.source];
   const url = fact.link ?? source.url;
   const tooltip = factSentences(fact).citations?.[0]?.tooltip ?? url;
   return {
-    reference: [joinPhrases([...sentences, prose(doubtOf(fact.confidence)[0])])],
+    reference: [joinPhrases([...sentences, prose(confidenceCaveats(fact.confidence)[0])])],
     page: { title: pageName(url) ?? source.title, url, tooltip },
   };
 }

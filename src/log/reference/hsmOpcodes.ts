@@ -1,15 +1,15 @@
-import { listed, type Opcode } from './opcode';
-import { table } from './table';
+import { fromOpcodeList, type Opcode } from './opcode';
+import { freezeRows } from './table';
 import { interpretingPage, opcodePageOf2018, opcodePageOf2023, userGuide } from './userGuide';
 
 const listedUntil2023 = {
-  ...listed,
+  ...fromOpcodeList,
   provenance: 'The opcode list had it until 2023; the current one does not.',
   link: opcodePageOf2023,
 } as const;
 
 /** The HSM itself: cloning, backups, certificates between HSMs, initialisation, markers of the log. */
-export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
+export const hsmOpcodes: readonly Opcode[] = freezeRows<Opcode>([
   {
     name: 'CN_CLONE_SOURCE_INIT',
     category: 'clone',
@@ -17,7 +17,7 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     done: 'Cloning from this HSM started',
     meaning: 'Starts cloning on the source HSM.',
     provenance: 'The opcode list had it until 2022; the current one does not.',
-    ...listed,
+    ...fromOpcodeList,
     link: opcodePageOf2018,
   },
   {
@@ -52,7 +52,7 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     done: 'Backup started',
     meaning: 'Starts a backup of the HSM.',
     note: 'AWS CloudHSM takes backups automatically, at least once every 24 hours.',
-    ...listed,
+    ...fromOpcodeList,
     link: userGuide('manage-backups'),
   },
   {
@@ -62,7 +62,7 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     short: 'Backup end',
     done: 'Backup finished',
     meaning: 'Ends a backup of the HSM.',
-    ...listed,
+    ...fromOpcodeList,
     link: userGuide('manage-backups'),
   },
   {
@@ -75,7 +75,7 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     note: 'This can be the first event of an HSM that was added to a cluster.',
     provenance:
       'It was the first event of an HSM added to a measured hsm2m.medium cluster; the user guide says that such a stream begins with a login.',
-    ...listed,
+    ...fromOpcodeList,
   },
   {
     name: 'CN_RESTORE_END',
@@ -84,7 +84,7 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     short: 'Restore end',
     done: 'Restore from a backup finished',
     meaning: 'Finishes restoring the HSM from a backup.',
-    ...listed,
+    ...fromOpcodeList,
   },
   {
     name: 'CN_CERT_AUTH_STORE_CERT',
@@ -93,7 +93,7 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     done: 'Stored the cluster certificate',
     meaning: 'Stores the certificate of the cluster on the HSM.',
     note: 'It is unrelated to PKCS #11 certificate storage, which has its own log stream.',
-    ...listed,
+    ...fromOpcodeList,
   },
   {
     name: 'CN_CERT_AUTH_VALIDATE_PEER_CERTS',
@@ -130,7 +130,7 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     meaning: 'Starts the initialisation of the HSM.',
     happened: 'Initialisation of the HSM started.',
     provenance: "In AWS's example it is the first event of a cluster's first HSM.",
-    ...listed,
+    ...fromOpcodeList,
     link: interpretingPage,
   },
   {
@@ -141,7 +141,7 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     done: 'Initialisation finished',
     meaning: 'Ends the initialisation of the HSM.',
     happened: 'Initialisation of the HSM finished.',
-    ...listed,
+    ...fromOpcodeList,
     link: interpretingPage,
   },
   {
@@ -155,7 +155,7 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     note: 'HSMs cloned from a cluster’s first HSM use the same key.',
     provenance:
       "In AWS's example it is part of the start-up of a cluster's first HSM; HSMs cloned from it use the same key.",
-    ...listed,
+    ...fromOpcodeList,
     link: interpretingPage,
   },
   {
@@ -165,7 +165,7 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     done: 'Generated the key encryption key',
     meaning: 'Generates the key encryption key (KEK) of the HSM.',
     happened: 'Generated the HSM’s key encryption key (KEK).',
-    ...listed,
+    ...fromOpcodeList,
     link: interpretingPage,
   },
   {
@@ -210,7 +210,7 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     meaning: 'Generates a FIPS-compliant random number.',
     happened: 'Generated a FIPS-compliant random number.',
     provenance: 'One edition of the opcode list gives it for hsm1.medium only.',
-    ...listed,
+    ...fromOpcodeList,
   },
   {
     name: 'END_MARKER_OPCODE',
@@ -223,7 +223,7 @@ export const hsmOpcodes: readonly Opcode[] = table<Opcode>([
     happened: 'The HSM’s log ends here: it accepts no more commands that it would log.',
     note: 'The marker does not say whether the HSM was deleted or failed.',
     provenance: 'It was the last event of deleted HSMs in a measured hsm2m.medium cluster.',
-    ...listed,
+    ...fromOpcodeList,
   },
   {
     name: 'UNKNOWN_OPCODE',

@@ -1,9 +1,9 @@
-import { listed, type Opcode } from './opcode';
-import { table } from './table';
+import { fromOpcodeList, type Opcode } from './opcode';
+import { freezeRows } from './table';
 import { interpretingPage, userGuide } from './userGuide';
 
 /** Keys: made, changed, deleted, shared, exported, imported and copied between HSMs. */
-export const keyOpcodes: readonly Opcode[] = table<Opcode>([
+export const keyOpcodes: readonly Opcode[] = freezeRows<Opcode>([
   {
     name: 'CN_GENERATE_KEY',
     code: 0x17n,
@@ -19,7 +19,7 @@ export const keyOpcodes: readonly Opcode[] = table<Opcode>([
       'CloudHSM CLI': ['key generate-symmetric aes', 'key generate-symmetric generic-secret'],
       key_mgmt_util: ['genSymKey'],
     },
-    ...listed,
+    ...fromOpcodeList,
     link: userGuide('cloudhsm_cli-key-generate-symmetric'),
   },
   {
@@ -42,7 +42,7 @@ export const keyOpcodes: readonly Opcode[] = table<Opcode>([
       ],
       key_mgmt_util: ['genRSAKeyPair', 'genECCKeyPair', 'genDSAKeyPair'],
     },
-    ...listed,
+    ...fromOpcodeList,
     link: userGuide('cloudhsm_cli-key-generate-asymmetric-pair'),
   },
   {
@@ -56,7 +56,7 @@ export const keyOpcodes: readonly Opcode[] = table<Opcode>([
     key: 'the imported public key',
     provenance: 'No sample shows which line has the handle.',
     causedBy: { 'CloudHSM CLI': ['key import pem'], key_mgmt_util: ['importPubKey'] },
-    ...listed,
+    ...fromOpcodeList,
     link: userGuide('cloudhsm_cli-key-import-pem'),
   },
   {
@@ -75,7 +75,7 @@ export const keyOpcodes: readonly Opcode[] = table<Opcode>([
       key_mgmt_util: ['setAttribute'],
       cloudhsm_mgmt_util: ['setAttribute'],
     },
-    ...listed,
+    ...fromOpcodeList,
     link: userGuide('cloudhsm_cli-key-set-attribute'),
   },
   {
@@ -91,7 +91,7 @@ export const keyOpcodes: readonly Opcode[] = table<Opcode>([
     note: 'Older logs use this opcode for persistent keys too.',
     provenance: 'Until 2023 the opcode list gave it for the deletion of any key.',
     causedBy: { 'CloudHSM CLI': ['key delete'], key_mgmt_util: ['deleteKey'] },
-    ...listed,
+    ...fromOpcodeList,
     link: userGuide('cloudhsm_cli-key-delete'),
   },
   {
@@ -108,7 +108,7 @@ export const keyOpcodes: readonly Opcode[] = table<Opcode>([
     provenance:
       'Until 2023 the opcode list said that the key is only marked for deletion and stays on the HSM. No sample shows which line has the handle.',
     causedBy: { 'CloudHSM CLI': ['key delete'], key_mgmt_util: ['deleteKey'] },
-    ...listed,
+    ...fromOpcodeList,
     link: userGuide('cloudhsm_cli-key-delete'),
   },
   {
@@ -124,7 +124,7 @@ export const keyOpcodes: readonly Opcode[] = table<Opcode>([
     note: 'Only an Operation line says which of the two it was, and the event may not name the key.',
     provenance: "AWS's sample has no key lines.",
     causedBy: { 'CloudHSM CLI': ['key share', 'key unshare'], cloudhsm_mgmt_util: ['shareKey'] },
-    ...listed,
+    ...fromOpcodeList,
     link: userGuide('cloudhsm_cli-key-share'),
   },
   {
@@ -140,7 +140,7 @@ export const keyOpcodes: readonly Opcode[] = table<Opcode>([
     key: 'the exported key, not the wrapping key',
     provenance: "AWS's sample is from exSymKey, which writes the key to a file in plaintext.",
     causedBy: { 'CloudHSM CLI': ['key wrap'], key_mgmt_util: ['wrapKey', 'exSymKey'] },
-    ...listed,
+    ...fromOpcodeList,
     link: userGuide('cloudhsm_cli-key-wrap'),
   },
   {
@@ -169,7 +169,7 @@ export const keyOpcodes: readonly Opcode[] = table<Opcode>([
     happened: 'Imported key {0} from an encrypted copy.',
     key: 'the imported key, not the wrapping key',
     causedBy: { 'CloudHSM CLI': ['key unwrap'], key_mgmt_util: ['unWrapKey', 'imSymKey'] },
-    ...listed,
+    ...fromOpcodeList,
     link: userGuide('cloudhsm_cli-key-unwrap'),
   },
   {
@@ -186,7 +186,7 @@ export const keyOpcodes: readonly Opcode[] = table<Opcode>([
     provenance:
       "The order is that of AWS's samples. Until 2023 the opcode list described it for files.",
     causedBy: { key_mgmt_util: ['exSymKey', 'imSymKey', 'aesWrapUnwrap'] },
-    ...listed,
+    ...fromOpcodeList,
     link: interpretingPage,
   },
   {
@@ -213,7 +213,7 @@ export const keyOpcodes: readonly Opcode[] = table<Opcode>([
     happened: 'Derived a symmetric key from another key on the HSM.',
     key: 'either the original key or the derived key',
     provenance: 'No sample shows which of the two keys the handle is.',
-    ...listed,
+    ...fromOpcodeList,
   },
   {
     name: 'CN_EXTRACT_MASKED_OBJECT_USER',
@@ -230,7 +230,7 @@ export const keyOpcodes: readonly Opcode[] = table<Opcode>([
     note: 'The log records copies made by clients, but not those made by AWS. The command extractMaskedObject of key_mgmt_util saves such a copy to a file.',
     provenance:
       "No source says what extractMaskedObject records. The dashboard of AWS's SIEM sample shows a second opcode that begins with CN_EXTRACT_MAS, but not its full name.",
-    ...listed,
+    ...fromOpcodeList,
     link: interpretingPage,
   },
   {
@@ -246,7 +246,7 @@ export const keyOpcodes: readonly Opcode[] = table<Opcode>([
     happened: 'Copied key {0} into this HSM in encrypted (masked) form, usually from another HSM.',
     key: 'the key that was copied in',
     note: 'The log records copies made by clients, but not those made by AWS. If no HSM copied the key out, it may come from a cloned cluster, as with “key replicate”.',
-    ...listed,
+    ...fromOpcodeList,
     link: interpretingPage,
   },
 ]);

@@ -1,6 +1,6 @@
 import type { Fact } from './fact';
-import { indexBy, table } from './table';
-import { interpreted } from './userGuide';
+import { createLookup, freezeRows } from './table';
+import { fromInterpretingPage } from './userGuide';
 
 export interface LogType extends Fact {
   /** Printed in decimal. Undefined if no source gives the number. */
@@ -16,27 +16,27 @@ const dashboardOnly = {
 } as const;
 
 /** The log type says which details an event has. */
-export const logTypes: readonly LogType[] = table<LogType>([
+export const logTypes: readonly LogType[] = freezeRows<LogType>([
   {
     name: 'MINIMAL_LOG_ENTRY',
     short: 'Minimal entry',
     code: 0n,
     meaning: 'This event has no details about a user or key.',
-    ...interpreted,
+    ...fromInterpretingPage,
   },
   {
     name: 'MGMT_KEY_DETAILS_LOG',
     short: 'Key details',
     code: 1n,
     meaning: 'The next lines give the handles of the keys involved.',
-    ...interpreted,
+    ...fromInterpretingPage,
   },
   {
     name: 'MGMT_USER_DETAILS_LOG',
     short: 'User details',
     code: 2n,
     meaning: 'The next lines give the name and type of a user.',
-    ...interpreted,
+    ...fromInterpretingPage,
   },
   {
     name: 'UNKNOWN_LOG_TYPE',
@@ -45,7 +45,7 @@ export const logTypes: readonly LogType[] = table<LogType>([
     meaning: 'This type has no name in the log, and appears when a key is shared.',
     provenance:
       "No lines follow in AWS's sample. AWS's loader of these logs also knows lines on the sharing, such as Operation.",
-    ...interpreted,
+    ...fromInterpretingPage,
   },
   {
     name: 'TIME_INFO_LOG',
@@ -60,7 +60,7 @@ export const logTypes: readonly LogType[] = table<LogType>([
     short: 'Generic entry',
     meaning: 'This is a general event.',
     provenance: 'AWS names the type without its number or an example.',
-    ...interpreted,
+    ...fromInterpretingPage,
   },
   {
     name: 'PARTITION_BACKUP_RESTORE_LOG',
@@ -90,5 +90,5 @@ export const logTypes: readonly LogType[] = table<LogType>([
   },
 ]);
 
-export const logTypeByName = indexBy(logTypes, ({ name }) => name);
-export const logTypeByCode = indexBy(logTypes, ({ code }) => code);
+export const logTypeByName = createLookup(logTypes, ({ name }) => name);
+export const logTypeByCode = createLookup(logTypes, ({ code }) => code);

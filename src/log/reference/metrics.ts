@@ -1,9 +1,9 @@
 import type { Fact } from './fact';
-import { tableById } from './table';
+import { freezeById } from './table';
 import { userGuide } from './userGuide';
 
 /** The metrics that CloudHSM publishes, by their names in CloudWatch. */
-export type MetricName =
+export type HsmMetricName =
   | 'HsmUnhealthy'
   | 'HsmTemperature'
   | 'HsmKeysSessionOccupied'
@@ -26,7 +26,7 @@ export function auditMetricNamespace(cluster: string): string {
 export const newerHsmType = 'hsm2m.medium';
 
 /** A warning threshold, inclusive. */
-export interface Threshold {
+export interface MetricThreshold {
   readonly at: number;
   /** Which side of the threshold needs attention. */
   readonly side: 'above' | 'below';
@@ -35,7 +35,7 @@ export interface Threshold {
 }
 
 /** A hard limit. */
-export interface Limit {
+export interface MetricLimit {
   readonly value: number;
   /** If omitted, the limit applies to every HSM type. */
   readonly hsmType?: string;
@@ -43,7 +43,7 @@ export interface Limit {
 
 /** Limits that are not on AWS's metrics page come from its quotas page. */
 export interface Metric extends Fact {
-  readonly name: MetricName;
+  readonly name: HsmMetricName;
   /** Row label: `Connections`. */
   readonly title: string;
   /** AWS publishes no units; this is what the value counts or measures. */
@@ -53,8 +53,8 @@ export interface Metric extends Fact {
   /** A cumulative counter, displayed as a rate. */
   readonly isCounter: boolean;
   readonly onNewerType: boolean;
-  readonly limits: readonly Limit[];
-  readonly concern: Threshold | undefined;
+  readonly limits: readonly MetricLimit[];
+  readonly concern: MetricThreshold | undefined;
 }
 
 const documented = {
@@ -68,13 +68,13 @@ const documented = {
   concern: undefined,
 } as const;
 
-const guidance = (at: number): Threshold => ({ at, side: 'above', from: 'guidance' });
+const guidance = (at: number): MetricThreshold => ({ at, side: 'above', from: 'guidance' });
 
 /**
  * At most 3,333 of hsm2m.medium's keys may be asymmetric, and the metrics do not tell the kinds
  * apart. So AWS's threshold for hsm1.medium holds for both. Source: User Guide, quotas.
  */
-const keyLimits: readonly Limit[] = [
+const keyLimits: readonly MetricLimit[] = [
   { value: 3300, hsmType: 'hsm1.medium' },
   { value: 16_666, hsmType: newerHsmType },
 ];
@@ -87,7 +87,7 @@ const traffic = {
   note: 'The metric is a counter that only grows, so the rate between two points is shown; a smaller value than before is a restart.',
 } as const;
 
-export const metrics: Readonly<Record<MetricName, Metric>> = tableById<MetricName, Metric>({
+export const metrics: Readonly<Record<HsmMetricName, Metric>> = freezeById<HsmMetricName, Metric>({
   HsmUnhealthy: {
     ...documented,
     name: 'HsmUnhealthy',
@@ -180,20 +180,20 @@ export const metrics: Readonly<Record<MetricName, Metric>> = tableById<MetricNam
 });
 
 /** In display order. */
-export const metricNames = Object.keys(metrics) as readonly MetricName[];
+export const metricNames = Object.keys(metrics) as readonly HsmMetricName[];
 
 export function metricByName(name: string): Metric | undefined {
-  return Object.hasOwn(metrics, name) ? metrics[name as MetricName] : undefined;
+  return Object.hasOwn(metrics, name) ? metrics[name as HsmMetricName] : undefined;
 }
 
 /** The hard limit for an HSM type, if known. */
-export function limitOf({ limits }: Metric, hsmType: string | undefined): number | undefined {
+export function metricLimitOf({ limits }: Metric, hsmType: string | undefined): number | undefined {
   const own = limits.find((limit) => limit.hsmType === undefined || limit.hsmType === hsmType);
   return own?.value;
 }
 
 /** A time series in ascending order. Times are Unix ms. */
-export interface Points {
+export interface TimeSeries {
   readonly times: readonly number[];
   readonly values: readonly number[];
 }
@@ -202,7 +202,7 @@ export interface Points {
  * Converts a counter to a rate per second. A decrease means that the counter was reset, so that
  * point is skipped.
  */
-export function rates({ times, values }: Points): Points {
+export function computeRates({ times, values }: TimeSeries): TimeSeries {
   const rateTimes: number[] = [];
   const rateValues: number[] = [];
   for (let index = 1; index < times.length; index++) {
@@ -217,7 +217,7 @@ export function rates({ times, values }: Points): Points {
 
 /** A metric that CloudWatch lists for a cluster. */
 export interface PublishedMetric {
-  readonly metric: MetricName;
+  readonly metric: HsmMetricName;
   /** Undefined for a metric of the whole cluster. */
   readonly hsm: string | undefined;
   /** `{ ClusterId: …, HsmId: … }`. An alarm gets data only with exactly these. */

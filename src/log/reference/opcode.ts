@@ -2,7 +2,7 @@ import type { Fact } from './fact';
 import { opcodePage } from './userGuide';
 
 /** The source of an opcode that is in AWS's list. */
-export const listed = {
+export const fromOpcodeList = {
   link: opcodePage,
   source: 'aws-reference',
   confidence: 'documented',
@@ -30,7 +30,7 @@ export type OpcodeCategory =
   | 'read';
 
 /** What the replay of a cluster does with an opcode. For `other`, only the sender matters. */
-export type Command =
+export type ReplayCommand =
   | 'login'
   | 'logout'
   | 'finalize'
@@ -74,17 +74,17 @@ export type Verb =
   | 'resetPassword'
   | 'changeQuorum';
 
-export type Tool = 'CloudHSM CLI' | 'key_mgmt_util' | 'cloudhsm_mgmt_util';
+export type HsmTool = 'CloudHSM CLI' | 'key_mgmt_util' | 'cloudhsm_mgmt_util';
 
 /** The tool commands documented to cause an operation. A command may log other events too. */
-export type ToolCommands = Readonly<Partial<Record<Tool, readonly string[]>>>;
+export type ToolCommands = Readonly<Partial<Record<HsmTool, readonly string[]>>>;
 
 /**
  * Whether `User Name` and `User Type` identify the actor or the target; `unstated` if no source
  * says. Omitted for opcodes without these lines. If `Target User Name` is printed as well, they
  * identify the actor.
  */
-export type NamedUser = 'actor' | 'target' | 'unstated';
+export type UserNameMeaning = 'actor' | 'target' | 'unstated';
 
 /** An opcode. Its text names the command, never its outcome: the response says whether it worked. */
 export interface Opcode extends Fact {
@@ -94,7 +94,7 @@ export interface Opcode extends Fact {
   /** An unknown opcode whose name begins with this is taken for another form of this one. */
   readonly stem?: string;
   /** By default `other`. */
-  readonly command?: Command;
+  readonly command?: ReplayCommand;
   /** Required for an opcode that creates, moves, changes or deletes a key or a user. */
   readonly verb?: Verb;
   /** For an opcode that creates a user: the type of that user. */
@@ -109,7 +109,7 @@ export interface Opcode extends Fact {
   readonly happened?: string;
   /** Text for failure, if `short` would read badly. */
   readonly failed?: string;
-  readonly users?: NamedUser;
+  readonly users?: UserNameMeaning;
   /** Which key the event names after a success: `the new private key`. */
   readonly key?: string;
   /** Likewise for `Public Key Handle`, if the event names two keys. */

@@ -2,11 +2,11 @@ import { hsmOpcodes } from './hsmOpcodes';
 import { keyOpcodes } from './keyOpcodes';
 import type { Opcode, OpcodeCategory } from './opcode';
 import { readOpcodes } from './readOpcodes';
-import { indexBy, table } from './table';
+import { createLookup, freezeRows } from './table';
 import { userOpcodes } from './userOpcodes';
 
 /** Every opcode that a public source names. */
-export const opcodes: readonly Opcode[] = table([
+export const opcodes: readonly Opcode[] = freezeRows([
   ...userOpcodes,
   ...keyOpcodes,
   ...hsmOpcodes,
@@ -14,17 +14,17 @@ export const opcodes: readonly Opcode[] = table([
 ]);
 
 /** Exact match. Names that occur only as misprints in the documentation are not included. */
-export const opcodeByName = indexBy(opcodes, ({ name }) => name);
+export const opcodeByName = createLookup(opcodes, ({ name }) => name);
 
 const withStem = opcodes.filter(({ stem }) => stem !== undefined);
 
 /** The opcode that has the stem of a name. Real logs have more forms of some than AWS documents. */
-export function relativeOf(name: string): Opcode | undefined {
+export function opcodeByStem(name: string): Opcode | undefined {
   return withStem.find(({ stem = '' }) => name.startsWith(stem));
 }
 
 /** Most opcode numbers are not public, so a miss does not mean that the opcode is unknown. */
-export const opcodeByCode = indexBy(opcodes, ({ code }) => code);
+export const opcodeByCode = createLookup(opcodes, ({ code }) => code);
 
 /** A category guessed from an unknown opcode's name. Must be labelled as a guess. */
 export interface OpcodeGuess {

@@ -1,5 +1,5 @@
 import type { Opcode } from './opcode';
-import { table } from './table';
+import { freezeRows } from './table';
 
 /** The category and the source of an opcode that Azure records for these commands of its tools. */
 function readBy(commands: string) {
@@ -18,7 +18,7 @@ const signing = readBy('sign and verify');
  * Read-only commands. Azure's service log records them for the same firmware family. They are not
  * expected in an AWS audit log.
  */
-export const readOpcodes: readonly Opcode[] = table<Opcode>([
+export const readOpcodes: readonly Opcode[] = freezeRows<Opcode>([
   {
     name: 'CN_LIST_TOKENS',
     short: 'List quorum tokens',

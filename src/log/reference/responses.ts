@@ -1,6 +1,6 @@
 import type { Fact } from './fact';
-import { indexBy, table } from './table';
-import { userGuide, interpreted } from './userGuide';
+import { createLookup, freezeRows } from './table';
+import { userGuide, fromInterpretingPage } from './userGuide';
 
 /** Where the response was seen: in an audit log, or only in the output of a client tool or library. */
 export type SeenIn = 'audit log' | 'client';
@@ -23,10 +23,10 @@ export interface HsmResponse extends Fact {
 const userCheck =
   'Check the name and the role that the client sends, then run “user list”: the user must exist with full “cluster-coverage”.';
 
-export const existingUser =
+export const existingUserAdvice =
   'Check with “user list” that every HSM has the user. Then choose another name, or keep the user and set a new password with “user change-password”.';
 
-export const wrongUser = {
+export const wrongUserAdvice = {
   usualCause:
     'The command needs another user. Only admins manage users and only crypto users work with keys. Only its owner can delete, export, share or change a key.',
   whatToDo:
@@ -51,7 +51,7 @@ const alibabaGuide = {
   confidence: 'vendor',
 } as const;
 
-export const throttled: HsmResponse = {
+export const throttledResponse: HsmResponse = {
   name: 'This operation is already in progress',
   short: 'HSM too busy',
   code: 187n,
@@ -64,13 +64,13 @@ export const throttled: HsmResponse = {
   ...clientDocs,
 };
 
-export const responses: readonly HsmResponse[] = table<HsmResponse>([
+export const responses: readonly HsmResponse[] = freezeRows<HsmResponse>([
   {
     name: 'SUCCESS',
     code: 0n,
     meaning: 'The command succeeded.',
     seenIn: ['audit log', 'client'],
-    ...interpreted,
+    ...fromInterpretingPage,
   },
   {
     name: 'ERR_BAD_PKCS_DATA',
@@ -107,7 +107,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     usualCause: 'The user name is wrong, or the user does not exist on this HSM.',
     whatToDo: userCheck,
     seenIn: ['audit log'],
-    ...interpreted,
+    ...fromInterpretingPage,
   },
   {
     name: 'RET_USER_LOGIN_FAILURE',
@@ -121,7 +121,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
       'Correct the password at the client. Five wrong passwords lock the user until an admin runs “user change-password”.',
     note: 'Clusters created before February 2018 allow 20 attempts. If only one HSM refuses the password, the user may be missing there.',
     seenIn: ['audit log'],
-    ...interpreted,
+    ...fromInterpretingPage,
     link: userGuide('key_mgmt_util-loginHSM'),
   },
   {
@@ -148,7 +148,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     link: userGuide('key_mgmt_util-genECCKeyPair'),
     ...clientDocs,
   },
-  throttled,
+  throttledResponse,
   {
     name: 'Key Access is denied',
     short: 'no right to the key',
@@ -242,7 +242,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     short: 'user exists',
     meaning: 'A user with this name already exists.',
     usualCause: 'The user was created before, perhaps by an earlier run of the same script.',
-    whatToDo: existingUser,
+    whatToDo: existingUserAdvice,
     ...yoltScripts,
   },
   {
@@ -267,7 +267,7 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
     name: 'The current logged in user is not authorized to do this operation',
     short: 'not allowed for this user',
     meaning: 'The user who is logged in may not run the command.',
-    ...wrongUser,
+    ...wrongUserAdvice,
     ...alibabaGuide,
   },
   {
@@ -307,10 +307,10 @@ export const responses: readonly HsmResponse[] = table<HsmResponse>([
   },
 ]);
 
-export const responseByCode = indexBy(responses, ({ code }) => code);
+export const responseByCode = createLookup(responses, ({ code }) => code);
 
 /**
  * Exact match, for responses whose number is not public. Never use the text to decide whether a
  * command failed.
  */
-export const responseByText = indexBy(responses, ({ name }) => name);
+export const responseByText = createLookup(responses, ({ name }) => name);

@@ -1,10 +1,10 @@
-import { tableById } from './table';
+import { freezeById } from './table';
 import { interpretingPage, opcodePage, userGuide } from './userGuide';
 
 /** The source of a reference row. */
-export type Source = keyof typeof sources;
+export type FactSourceId = keyof typeof factSources;
 
-export const sources = tableById({
+export const factSources = freezeById({
   'aws-interpreting': {
     title: 'AWS CloudHSM User Guide: Interpreting audit logs',
     url: interpretingPage,

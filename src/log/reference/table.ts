@@ -1,10 +1,10 @@
 /** Freezes the rows, because all views share a reference table. */
-export function table<Row extends object>(rows: readonly Row[]): readonly Row[] {
+export function freezeRows<Row extends object>(rows: readonly Row[]): readonly Row[] {
   return Object.freeze(rows.map((row) => Object.freeze(row)));
 }
 
 /** Like `table`, for rows keyed by id. */
-export function tableById<Id extends string, Row extends object>(
+export function freezeById<Id extends string, Row extends object>(
   rows: Readonly<Record<Id, Row>>,
 ): Readonly<Record<Id, Row>> {
   for (const row of Object.values(rows)) Object.freeze(row);
@@ -12,7 +12,7 @@ export function tableById<Id extends string, Row extends object>(
 }
 
 /** Builds an exact lookup by key. Rows without a key are skipped; for duplicates the first row wins. */
-export function indexBy<Row, Key extends string | bigint>(
+export function createLookup<Row, Key extends string | bigint>(
   rows: readonly Row[],
   keyOf: (row: Row) => Key | undefined,
 ): (key: Key) => Row | undefined {

@@ -1,5 +1,5 @@
 import type { Fact } from './fact';
-import { indexBy, table } from './table';
+import { createLookup, freezeRows } from './table';
 import { apiPage, userGuide } from './userGuide';
 
 export const trailEventSource = 'cloudhsm.amazonaws.com';
@@ -46,7 +46,7 @@ function service(name: string, short: string, meaning: string, note?: string): T
 }
 
 /** CloudHSM API calls. CloudTrail also records rejected ones. */
-export const trailCalls: readonly TrailEventFact[] = table([
+export const trailCalls: readonly TrailEventFact[] = freezeRows([
   call(
     'CopyBackupToRegion',
     'Copy a backup to a region',
@@ -115,7 +115,7 @@ export const trailCalls: readonly TrailEventFact[] = table([
 ]);
 
 /** Actions that CloudHSM takes without an API call. */
-export const trailServiceEvents: readonly TrailEventFact[] = table([
+export const trailServiceEvents: readonly TrailEventFact[] = freezeRows([
   service(
     'DeleteBackup',
     'Backup expired',
@@ -161,8 +161,8 @@ export const changeNames: readonly string[] = [
   ),
 ];
 
-const callsByName = indexBy(trailCalls, ({ name }) => name);
-const serviceEventsByName = indexBy(trailServiceEvents, ({ name }) => name);
+const callsByName = createLookup(trailCalls, ({ name }) => name);
+const serviceEventsByName = createLookup(trailServiceEvents, ({ name }) => name);
 
 /** @param isServiceEvent the same name can be a call and a service event */
 export function trailEventByName(

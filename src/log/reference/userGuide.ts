@@ -7,7 +7,7 @@ export function userGuide(page: string): string {
 export const interpretingPage = userGuide('interpreting-audit-logs');
 
 /** The source of a row that comes from that page. */
-export const interpreted = {
+export const fromInterpretingPage = {
   link: interpretingPage,
   source: 'aws-interpreting',
   confidence: 'documented',

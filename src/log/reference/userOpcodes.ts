@@ -1,9 +1,9 @@
-import { listed, type Opcode } from './opcode';
-import { table } from './table';
-import { userGuide, interpreted } from './userGuide';
+import { fromOpcodeList, type Opcode } from './opcode';
+import { freezeRows } from './table';
+import { userGuide, fromInterpretingPage } from './userGuide';
 
 /** Logins, sessions, users and quorum. */
-export const userOpcodes: readonly Opcode[] = table<Opcode>([
+export const userOpcodes: readonly Opcode[] = freezeRows<Opcode>([
   {
     name: 'CN_LOGIN',
     code: 0xdn,
@@ -23,7 +23,7 @@ export const userOpcodes: readonly Opcode[] = table<Opcode>([
       key_mgmt_util: ['loginHSM'],
       cloudhsm_mgmt_util: ['loginHSM'],
     },
-    ...listed,
+    ...fromOpcodeList,
     link: userGuide('cloudhsm_cli-login'),
   },
   {
@@ -42,7 +42,7 @@ export const userOpcodes: readonly Opcode[] = table<Opcode>([
       key_mgmt_util: ['logoutHSM'],
       cloudhsm_mgmt_util: ['logoutHSM'],
     },
-    ...listed,
+    ...fromOpcodeList,
     link: userGuide('cloudhsm_cli-logout'),
   },
   {
@@ -56,7 +56,7 @@ export const userOpcodes: readonly Opcode[] = table<Opcode>([
     happened: 'Closed a connection, which deleted its session keys and quorum tokens.',
     note: 'It takes the place of a logout if the user did not log out.',
     users: 'actor',
-    ...listed,
+    ...fromOpcodeList,
   },
   {
     name: 'CN_CLOSE_SESSION',
@@ -71,7 +71,7 @@ export const userOpcodes: readonly Opcode[] = table<Opcode>([
     note: 'It takes the place of a logout if the user did not log out.',
     provenance: 'The page on interpreting audit logs calls it CN_SESSION_CLOSE.',
     users: 'actor',
-    ...listed,
+    ...fromOpcodeList,
   },
   {
     name: 'CN_AUTHORIZE_SESSION',
@@ -96,7 +96,7 @@ export const userOpcodes: readonly Opcode[] = table<Opcode>([
     happened: 'Set up an authenticated session with end-to-end encryption.',
     note: 'This event is normal and very frequent.',
     provenance: 'It was the most frequent opcode in the log of a measured hsm2m.medium cluster.',
-    ...listed,
+    ...fromOpcodeList,
   },
   {
     name: 'CN_CREATE_USER',
@@ -113,7 +113,7 @@ export const userOpcodes: readonly Opcode[] = table<Opcode>([
       'CloudHSM CLI': ['user create --role crypto-user'],
       cloudhsm_mgmt_util: ['createUser CU'],
     },
-    ...listed,
+    ...fromOpcodeList,
     link: userGuide('cloudhsm_cli-user-create'),
   },
   {
@@ -132,7 +132,7 @@ export const userOpcodes: readonly Opcode[] = table<Opcode>([
       'CloudHSM CLI': ['user create --role admin'],
       cloudhsm_mgmt_util: ['createUser CO'],
     },
-    ...listed,
+    ...fromOpcodeList,
     link: userGuide('cloudhsm_cli-user-create'),
   },
   {
@@ -147,7 +147,7 @@ export const userOpcodes: readonly Opcode[] = table<Opcode>([
     note: 'This happens when a cluster’s first HSM is initialised.',
     provenance: "It is in AWS's example of a first HSM. The current opcode list leaves it out.",
     users: 'target',
-    ...interpreted,
+    ...fromInterpretingPage,
   },
   {
     name: 'CN_DELETE_USER',
@@ -160,7 +160,7 @@ export const userOpcodes: readonly Opcode[] = table<Opcode>([
     meaning: 'Deletes a user of any type.',
     users: 'target',
     causedBy: { 'CloudHSM CLI': ['user delete'], cloudhsm_mgmt_util: ['deleteUser'] },
-    ...listed,
+    ...fromOpcodeList,
     link: userGuide('cloudhsm_cli-user-delete'),
   },
   {
@@ -177,7 +177,7 @@ export const userOpcodes: readonly Opcode[] = table<Opcode>([
       'CloudHSM CLI': ['user change-password', 'cluster activate'],
       cloudhsm_mgmt_util: ['changePswd'],
     },
-    ...listed,
+    ...fromOpcodeList,
     link: userGuide('cloudhsm_cli-user-change-password'),
   },
   {
@@ -194,7 +194,7 @@ export const userOpcodes: readonly Opcode[] = table<Opcode>([
       'CloudHSM CLI': ['quorum token-sign set-quorum-value'],
       cloudhsm_mgmt_util: ['setMValue'],
     },
-    ...listed,
+    ...fromOpcodeList,
     link: userGuide('cloudhsm_cli-qm-token-set-qm'),
   },
   {
@@ -210,7 +210,7 @@ export const userOpcodes: readonly Opcode[] = table<Opcode>([
       'CloudHSM CLI': ['quorum token-sign generate'],
       cloudhsm_mgmt_util: ['getToken'],
     },
-    ...listed,
+    ...fromOpcodeList,
     link: userGuide('cloudhsm_cli-qm-token-gen'),
   },
   {
@@ -224,7 +224,7 @@ export const userOpcodes: readonly Opcode[] = table<Opcode>([
     note: 'The approvers sign the token outside the HSM, so the log names only the user who requested it.',
     users: 'unstated',
     causedBy: { cloudhsm_mgmt_util: ['approveToken'] },
-    ...listed,
+    ...fromOpcodeList,
     link: userGuide('quorum-auth-chsm-cli'),
   },
   {
@@ -236,7 +236,7 @@ export const userOpcodes: readonly Opcode[] = table<Opcode>([
     meaning: 'Deletes one or more quorum tokens.',
     users: 'unstated',
     causedBy: { 'CloudHSM CLI': ['quorum token-sign delete'] },
-    ...listed,
+    ...fromOpcodeList,
     link: userGuide('cloudhsm_cli-qm-token-del'),
   },
 ]);

@@ -1,6 +1,6 @@
 import type { Fact } from './fact';
-import { indexBy, table } from './table';
-import { userGuide, interpreted } from './userGuide';
+import { createLookup, freezeRows } from './table';
+import { userGuide, fromInterpretingPage } from './userGuide';
 
 /** If the name used in audit logs is unknown, `name` is the short name. */
 export interface UserType extends Fact {
@@ -14,10 +14,10 @@ export interface UserType extends Fact {
   readonly cliRole?: string;
 }
 
-const documented = { ...interpreted, link: userGuide('understanding-users') };
+const documented = { ...fromInterpretingPage, link: userGuide('understanding-users') };
 const vendorTool = { source: 'cavium-source', confidence: 'vendor' } as const;
 
-export const userTypes: readonly UserType[] = table<UserType>([
+export const userTypes: readonly UserType[] = freezeRows<UserType>([
   {
     name: 'CN_CRYPTO_USER',
     code: 1n,
@@ -87,14 +87,14 @@ export const userTypes: readonly UserType[] = table<UserType>([
   },
 ]);
 
-export const userTypeByName = indexBy(userTypes, ({ name }) => name);
+export const userTypeByName = createLookup(userTypes, ({ name }) => name);
 
 /** The traditional name of a role that CloudHSM CLI prints. */
 export function roleOfCliName(name: string): string | undefined {
   return userTypes.find(({ cliRole }) => cliRole === name)?.role;
 }
 
-export const userTypeByCode = indexBy(userTypes, ({ code }) => code);
+export const userTypeByCode = createLookup(userTypes, ({ code }) => code);
 
 /** Whether the printed number differs from the published one for this user type. */
 export function userTypeDisagrees({

@@ -1,16 +1,16 @@
 import { lineEnd } from '../text/fieldLine';
-import { isPrefixOfObject, surelyBegins } from '../text/segments';
+import { isPrefixOfObject, alwaysStartsEvent } from '../text/segments';
 import type { LogBytes } from './logBytes';
 
 /** Initial and maximum size of the search window. */
-const firstLook = 4096;
-const maxLookLength = 1 << 20;
+const firstWindowLength = 4096;
+const maxWindowLength = 1 << 20;
 
 const brace = 0x7b;
 
 /** Whether an event starts on the line [line, end), independent of the previous line. */
-function isCertain(text: string, line: number, end: number): boolean {
-  if (!surelyBegins(text, line, end)) return false;
+function isSplitPoint(text: string, line: number, end: number): boolean {
+  if (!alwaysStartsEvent(text, line, end)) return false;
   if (text.charCodeAt(line) !== brace) return true;
   // A tool's prefix for a JSON object may be on the previous line.
   const before = line < 2 ? 0 : text.lastIndexOf('\n', line - 2) + 1;
@@ -23,36 +23,36 @@ function isCertain(text: string, line: number, end: number): boolean {
  * @param from the earliest offset of the line; greater than 0
  * @returns undefined if there is no such line nearby
  */
-export function certainStart(log: LogBytes, from: number, to: number): number | undefined {
+export function findSplitPoint(log: LogBytes, from: number, to: number): number | undefined {
   const start = from - 1; // include a preceding newline
-  for (let size = firstLook; ; size *= 2) {
+  for (let size = firstWindowLength; ; size *= 2) {
     const end = Math.min(to, start + size);
     const part = log.text(start, end);
     const { text } = part;
     for (let line = text.indexOf('\n') + 1; line > 0; line = text.indexOf('\n', line) + 1) {
       const stop = lineEnd(text, line);
       if (stop === text.length) break; // the line may be truncated
-      if (isCertain(text, line, stop)) return part.placeOf(line);
+      if (isSplitPoint(text, line, stop)) return part.sourceOffsetOf(line);
     }
-    if (end === to || size >= maxLookLength) return undefined;
+    if (end === to || size >= maxWindowLength) return undefined;
   }
 }
 
 /**
- * Like `certainStart`, but searches backward from `to`. Appending to the log cannot
+ * Like `findSplitPoint`, but searches backward from `to`. Appending to the log cannot
  * change the rows before the result.
  */
-export function lastCertainStart(log: LogBytes, to: number): number | undefined {
-  for (let size = firstLook; ; size *= 2) {
+export function findLastSplitPoint(log: LogBytes, to: number): number | undefined {
+  for (let size = firstWindowLength; ; size *= 2) {
     const start = Math.max(0, to - size);
     const part = log.text(start, to);
     const { text } = part;
     for (let end = text.lastIndexOf('\n'); end > 0;) {
       const line = text.lastIndexOf('\n', end - 1) + 1;
       if (line === 0) break; // the line starts before the window
-      if (isCertain(text, line, end)) return part.placeOf(line);
+      if (isSplitPoint(text, line, end)) return part.sourceOffsetOf(line);
       end = line - 1;
     }
-    if (start === 0 || size >= maxLookLength) return undefined;
+    if (start === 0 || size >= maxWindowLength) return undefined;
   }
 }

@@ -1,23 +1,23 @@
 import { readPrefix } from '../containers/text/linePrefix';
 import { decodeCertificate } from '../event/decodeCertificate';
-import { skipBlanks, valueOf, visitLines, type FieldLine } from '../text/fieldLine';
-import { LinePlaces } from '../text/linePlaces';
+import { skipBlanks, fieldLineValue, visitLines, type FieldLine } from '../text/fieldLine';
+import { SpanLocator } from '../text/linePlaces';
 import {
   certificateOutcome,
-  responseFault,
+  findResponseFault,
   responseOutcome,
   type ResponseFault,
   OutcomeCode,
 } from '../event/outcome';
-import { timeFault, type TimeFault } from '../event/timeFault';
+import { findTimeFault, type TimeFault } from '../event/timeFault';
 import type { Segment } from '../text/segments';
-import { firstWord } from '../text/filler';
+import { skipFiller } from '../text/filler';
 import { userTypeDisagrees } from '../reference/userTypes';
-import { Bare, Has, otherRole, type Detail } from './shape';
+import { LacksCode, Has, roleMismatchBit, type DetailField } from './shape';
 import { parseNumber, parseHex, parseNamed, parseResponse, parseTime } from '../text/values';
 
 /** The indexed fields of an event; undefined if the event lacks them. */
-export interface EventFields extends Partial<Record<Detail, string>> {
+export interface IndexedFields extends Partial<Record<DetailField, string>> {
   /** The log stream named in the line prefix. */
   stream: string | undefined;
   /** Unix µs. */
@@ -42,13 +42,13 @@ export interface EventFields extends Partial<Record<Detail, string>> {
   responseText: string | undefined;
   /** `Has` flags for repeated, unlabelled or unknown lines. */
   odd: number;
-  /** Bits of `Bare`. */
+  /** Bits of `LacksCode`. */
   bare: number;
   /** A value of `OutcomeCode`. */
   ended: number;
 }
 
-function noFields(): EventFields {
+function noFields(): IndexedFields {
   return {
     stream: undefined,
     time: undefined,
@@ -80,7 +80,7 @@ function noFields(): EventFields {
  * Parses the indexed fields with the full decoder. If a label repeats, the first one wins, as in
  * `fieldOf`.
  */
-export function eventFields(text: string, segment: Segment): EventFields {
+export function parseIndexedFields(text: string, segment: Segment): IndexedFields {
   const fields = noFields();
   fields.stream = readPrefix(text, skipBlanks(text, segment.start, segment.end))?.stream;
   if (segment.kind === 'certificate') readCertificate(text, segment, fields);
@@ -88,12 +88,12 @@ export function eventFields(text: string, segment: Segment): EventFields {
   return fields;
 }
 
-function readAudit(text: string, segment: Segment, fields: EventFields): void {
+function readAudit(text: string, segment: Segment, fields: IndexedFields): void {
   const seen = new Set<string>();
   visitLines(text, segment.start, segment.end, (line, start, end) => {
     const id = line?.label?.id;
     if (line === undefined) {
-      if (firstWord(text, start, end) < end) fields.odd |= Has.otherText;
+      if (skipFiller(text, start, end) < end) fields.odd |= Has.otherText;
       return;
     }
     if (id === undefined || seen.has(id)) {
@@ -105,15 +105,15 @@ function readAudit(text: string, segment: Segment, fields: EventFields): void {
   });
 }
 
-function readField(text: string, line: FieldLine, fields: EventFields): void {
+function readField(text: string, line: FieldLine, fields: IndexedFields): void {
   const id = line.label?.id;
-  const value = (): string => valueOf(text, line);
+  const value = (): string => fieldLineValue(text, line);
   switch (id) {
     case 'time': {
       const printed = value();
       const read = parseTime(printed);
       fields.time = read.usecs ?? read.textUsecs;
-      fields.timeFault = timeFault(printed, read);
+      fields.timeFault = findTimeFault(printed, read);
       return;
     }
     case 'sequence':
@@ -133,10 +133,10 @@ function readField(text: string, line: FieldLine, fields: EventFields): void {
       const printed = value();
       const { nameEnd, code } = parseNamed(printed);
       fields[id] = printed.slice(0, nameEnd);
-      if (code === undefined) fields.bare |= Bare[id];
+      if (code === undefined) fields.bare |= LacksCode[id];
       if (id === 'opcode') fields.opcodeCode = code;
       if (id === 'userType' && userTypeDisagrees({ name: fields[id], code })) {
-        fields.bare |= otherRole;
+        fields.bare |= roleMismatchBit;
       }
       return;
     }
@@ -154,7 +154,7 @@ function readField(text: string, line: FieldLine, fields: EventFields): void {
       const { code, verdict, textStart } = parseResponse(printed);
       fields.responseCode = code;
       fields.responseText = printed.slice(textStart);
-      fields.responseFault = responseFault(code, verdict, fields.responseText);
+      fields.responseFault = findResponseFault(code, verdict, fields.responseText);
       fields.ended = OutcomeCode[responseOutcome(code, verdict)];
       return;
     }
@@ -163,11 +163,11 @@ function readField(text: string, line: FieldLine, fields: EventFields): void {
   }
 }
 
-function readCertificate(text: string, segment: Segment, fields: EventFields): void {
+function readCertificate(text: string, segment: Segment, fields: IndexedFields): void {
   const event = decodeCertificate(
     text,
     segment,
-    new LinePlaces(text, segment.start, { offset: segment.start, line: 0, column: 0 }),
+    new SpanLocator(text, segment.start, { offset: segment.start, line: 0, column: 0 }),
   );
   fields.time = event.timestamp === undefined ? undefined : event.timestamp * 1000n;
   fields.key = event.objectHandle ?? undefined;

@@ -1,12 +1,12 @@
 import { contentStart, lineEnd, skipBlanks } from '../text/fieldLine';
-import { LineCount } from '../text/linePlaces';
+import { LineCounter } from '../text/linePlaces';
 import type { Segment } from '../text/segments';
-import { eventFields, type EventFields } from './eventFields';
+import { parseIndexedFields, type IndexedFields } from './eventFields';
 import type { LogBytes } from './logBytes';
-import { oddEvents } from './oddEvents';
+import { findOddEvents } from './oddEvents';
 import { PrefixMask } from './prefixMask';
-import { Stopped, type Scanner } from './scanner';
-import { details, Has } from './shape';
+import { StopReason, type Scanner } from './scanner';
+import { detailFields, Has } from './shape';
 import { TablePiece } from './tablePiece';
 
 /** Size of the text handed to the decoder. It doubles while odd events follow each other. */
@@ -105,9 +105,9 @@ export class Indexer {
       const length = this.inputEnd - this.inputStart;
       this.at = this.inputStart + scanner.scan(this.at - this.inputStart, length, isLast, base);
       this.lineAt = this.pieceLine + scanner.line;
-      if (scanner.status === Stopped.full) {
+      if (scanner.status === StopReason.full) {
         this.flush();
-      } else if (scanner.status === Stopped.atOdd) {
+      } else if (scanner.status === StopReason.atOdd) {
         this.readOdd();
       } else if (this.at < this.to) {
         // Read more input, unless there is none or a single event fills the buffer.
@@ -182,8 +182,8 @@ export class Indexer {
     for (let row = 0; row < rows; row++) {
       const stream = mask.streamAt(this.pieceStart + (columns.starts[row] ?? 0));
       if (stream === undefined) continue;
-      const counter = vocabulary.start(columns.reboots[row] ?? 0)?.counter;
-      columns.reboots[row] = vocabulary.numberOfStart({ stream, counter });
+      const counter = vocabulary.boot(columns.reboots[row] ?? 0)?.counter;
+      columns.reboots[row] = vocabulary.numberOfBoot({ stream, counter });
     }
     mask.drop(this.at);
   }
@@ -197,23 +197,23 @@ export class Indexer {
       const end = Math.min(this.to, this.at + size);
       const part = this.log.text(this.at, end);
       const { text } = part;
-      const { events, next } = oddEvents(text, end === this.to, again ? Infinity : 1);
+      const { events, next } = findOddEvents(text, end === this.to, again ? Infinity : 1);
       if (next === 0) continue;
-      const lines = new LineCount(text);
+      const lines = new LineCounter(text);
       for (const event of events) {
         lines.goTo(event.start);
         this.addOdd(
-          eventFields(text, event),
+          parseIndexedFields(text, event),
           event,
-          part.placeOf(event.start),
-          part.placeOf(event.end),
+          part.sourceOffsetOf(event.start),
+          part.sourceOffsetOf(event.end),
           this.lineAt + lines.line,
           event.start - lines.lineStart,
         );
       }
       lines.goTo(next);
       this.lineAt += lines.line;
-      this.at = this.oddEnd = part.placeOf(next);
+      this.at = this.oddEnd = part.sourceOffsetOf(next);
       if (this.mask === undefined && events.some((event) => hasPrefix(text, event))) {
         this.mask = new PrefixMask();
         this.blankPrefixes();
@@ -223,7 +223,7 @@ export class Indexer {
   }
 
   private addOdd(
-    fields: EventFields,
+    fields: IndexedFields,
     { kind }: Segment,
     start: number,
     end: number,
@@ -231,8 +231,8 @@ export class Indexer {
     column: number,
   ): void {
     const { scanner } = this;
-    const hasPlace = start - this.pieceStart < 2 ** 32 && line - this.pieceLine <= maxUint16;
-    if (!scanner.hasRoom || !hasPlace) {
+    const fitsPiece = start - this.pieceStart < 2 ** 32 && line - this.pieceLine <= maxUint16;
+    if (!scanner.hasRoom || !fitsPiece) {
       this.flush();
       this.pieceStart = start;
       this.pieceLine = line;
@@ -263,7 +263,7 @@ export class Indexer {
     nameExtra(Has.user, fields.userName);
     nameExtra(Has.target, fields.targetUserName);
     nameExtra(Has.userId, fields.userId);
-    details.forEach((id, at) => nameExtra(Has.detail << at, fields[id]));
+    detailFields.forEach((id, at) => nameExtra(Has.detail << at, fields[id]));
     if (sequence !== undefined) has |= Has.sequence;
     if (isWide(sequence)) extra(Has.wideSequence, high(sequence ?? 0n));
     if (sessionHandle !== undefined) has |= Has.session;
@@ -276,7 +276,7 @@ export class Indexer {
     columns.times[row] = fields.time === undefined ? NaN : Number(fields.time);
     columns.sequences[row] = low(sequence ?? 0n);
     columns.sessions[row] = low(sessionHandle ?? 0n);
-    columns.reboots[row] = vocabulary.numberOfStart({
+    columns.reboots[row] = vocabulary.numberOfBoot({
       stream: fields.stream,
       counter: rebootCounter,
     });

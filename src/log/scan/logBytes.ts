@@ -1,11 +1,11 @@
 import type { LogText } from '../text/logText';
-import { utf8Places } from './utf8Places';
+import { mapUtf8Offsets } from './utf8Places';
 
 /** Decoded text with a mapping back to source offsets. */
-export interface PlacedText {
+export interface TextWithOffsets {
   readonly text: string;
   /** Converts a text offset (UTF-16 code units) to a source offset. */
-  placeOf(offset: number): number;
+  sourceOffsetOf(offset: number): number;
 }
 
 /** Random access to a log. Offsets are bytes for a file and UTF-16 code units for a string. */
@@ -16,7 +16,7 @@ export interface LogBytes {
    */
   fill(target: Uint8Array, offset: number): number;
   /** Decodes [start, end). A character split by `end` may be garbled. */
-  text(start: number, end: number): PlacedText;
+  text(start: number, end: number): TextWithOffsets;
 }
 
 /** Code units copied at a time: enough to amortise the calls. */
@@ -49,23 +49,23 @@ export class TextBytes implements LogBytes {
     }
   }
 
-  text(start: number, end: number): PlacedText {
-    return { text: this.content.slice(start, end), placeOf: (offset) => start + offset };
+  text(start: number, end: number): TextWithOffsets {
+    return { text: this.content.slice(start, end), sourceOffsetOf: (offset) => start + offset };
   }
 }
 
 const utf8 = new TextDecoder('utf-8', { ignoreBOM: true });
 
 /** Decodes UTF-8 bytes read from offset `start`. Keeps a byte order mark as a character. */
-export function placedText(bytes: Uint8Array, start: number): PlacedText {
+export function decodeWithOffsets(bytes: Uint8Array, start: number): TextWithOffsets {
   const text = utf8.decode(bytes);
-  if (text.length === bytes.length) return { text, placeOf: (offset) => start + offset };
-  let places: Uint32Array | undefined;
-  const placeOf = (offset: number): number => {
-    places ??= utf8Places(bytes, text.length);
-    return start + (places[offset] ?? bytes.length);
+  if (text.length === bytes.length) return { text, sourceOffsetOf: (offset) => start + offset };
+  let offsets: Uint32Array | undefined;
+  const sourceOffsetOf = (offset: number): number => {
+    offsets ??= mapUtf8Offsets(bytes, text.length);
+    return start + (offsets[offset] ?? bytes.length);
   };
-  return { text, placeOf };
+  return { text, sourceOffsetOf };
 }
 
 /** UTF-8 bytes in memory. */
@@ -78,7 +78,7 @@ export class MemoryBytes implements LogBytes {
     return part.length;
   }
 
-  text(start: number, end: number): PlacedText {
-    return placedText(this.bytes.subarray(start, end), start);
+  text(start: number, end: number): TextWithOffsets {
+    return decodeWithOffsets(this.bytes.subarray(start, end), start);
   }
 }

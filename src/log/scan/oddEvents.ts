@@ -1,5 +1,5 @@
 import { lineEnd, skipBlanks } from '../text/fieldLine';
-import { segments, type Segment } from '../text/segments';
+import { splitSegments, type Segment } from '../text/segments';
 
 export interface OddEvents {
   readonly events: readonly Segment[];
@@ -13,32 +13,32 @@ export interface OddEvents {
  * @param isLast whether the log ends with this text
  * @param most the search may stop after this many events
  */
-export function oddEvents(text: string, isLast: boolean, most: number): OddEvents {
+export function findOddEvents(text: string, isLast: boolean, most: number): OddEvents {
   const limit = isLast ? text.length : certainEnd(text);
   const events: Segment[] = [];
   let certain = 0;
   let next = 0;
   let end = -1; // end of the last event's line, cached
-  const goOn = (at: number): void => {
+  const resumeAt = (at: number): void => {
     certain = events.length;
     next = at;
   };
-  for (const segment of segments(text)) {
+  for (const segment of splitSegments(text)) {
     if (segment.kind === 'between') {
       const until = Math.min(segment.end, limit);
       // Search only this segment: one line may hold very many events.
       const own = text.slice(segment.start, until);
       const length = until === text.length ? own.length : own.lastIndexOf('\n') + 1;
-      if (length > 0) goOn(segment.start + length);
+      if (length > 0) resumeAt(segment.start + length);
     } else {
       if (segment.end > limit) break;
       events.push(segment);
       if (segment.end > end) end = lineEnd(text, segment.end);
-      if (skipBlanks(text, segment.end, end) === end) goOn(Math.min(end + 1, text.length));
+      if (skipBlanks(text, segment.end, end) === end) resumeAt(Math.min(end + 1, text.length));
     }
     if (certain >= most || segment.end > limit) break;
   }
-  if (isLast && certain < most) goOn(text.length);
+  if (isLast && certain < most) resumeAt(text.length);
   return { events: events.slice(0, certain), next };
 }
 

@@ -1,7 +1,7 @@
 import type { FieldId } from '../event/auditEvent';
-import { labels } from '../text/labels';
+import { fieldLabels } from '../text/labels';
 import type { ScanMemory } from './scanMemory';
-import { details } from './shape';
+import { detailFields } from './shape';
 
 /** Classes of values that the scanner interns. Each is numbered separately. */
 export const ValueClass = {
@@ -40,7 +40,7 @@ const labelUses: Readonly<Partial<Record<FieldId, LabelUse>>> = {
   userName: { action: 4 },
   targetUserName: { action: 5 },
   userId: { action: 6 },
-  ...Object.fromEntries(details.map((id, at) => [id, { action: 7 + at }])),
+  ...Object.fromEntries(detailFields.map((id, at) => [id, { action: 7 + at }])),
   sequence: { action: 11 },
   sessionHandle: { action: 12 },
   privateKey: { action: 13 },
@@ -65,7 +65,7 @@ function labelHash(text: string): number {
 export function writeLabels(memory: ScanMemory): void {
   const { bytes, words, exports } = memory;
   const { labelSlots, labelRecords, certificateKeys } = exports;
-  labels.forEach(({ text, id }, index) => {
+  fieldLabels.forEach(({ text, id }, index) => {
     if (id === 'time') return; // Parsed separately. Its index, 0, means "no label".
     if (text.length < 6) return; // Too short to hash, so its events take the slow path.
     const record = labelRecords.value + 64 * index;

@@ -32,7 +32,7 @@ type Region =
   | 'classCounts';
 
 /** Indexes into the scanner's state array. */
-export const State = {
+export const ScanState = {
   rows: 0,
   extras: 1,
   line: 2,

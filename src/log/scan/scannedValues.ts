@@ -1,10 +1,15 @@
-import { memoized } from '../maps';
-import { certificateOutcome, responseFault, responseOutcome, OutcomeCode } from '../event/outcome';
+import { memoize } from '../maps';
+import {
+  certificateOutcome,
+  findResponseFault,
+  responseOutcome,
+  OutcomeCode,
+} from '../event/outcome';
 import { parseHex, parseNamed, parseResponse } from '../text/values';
 import { ValueClass } from './scanLabels';
-import { State, type ScanMemory } from './scanMemory';
+import { ScanState, type ScanMemory } from './scanMemory';
 import { userTypeDisagrees } from '../reference/userTypes';
-import { Bare, Has, otherRole, type ShapeFacts } from './shape';
+import { LacksCode, Has, roleMismatchBit, type ShapeFacts } from './shape';
 import { Vocabulary } from './vocabulary';
 
 interface Named {
@@ -27,11 +32,11 @@ export class ScannedValues {
   private knownShapes = 0;
   /** Indexed by value class, then by number. */
   private texts: string[][] = [];
-  private readonly named = memoized((printed: string): Named => {
+  private readonly named = memoize((printed: string): Named => {
     const { nameEnd, code } = parseNamed(printed);
     return { name: printed.slice(0, nameEnd), code };
   }, maxParsed);
-  private readonly response = memoized(parseResponse, maxParsed);
+  private readonly response = memoize(parseResponse, maxParsed);
 
   constructor(private readonly memory: ScanMemory) {}
 
@@ -63,17 +68,17 @@ export class ScannedValues {
 
   private learnValues(): void {
     const { bytes, exports, state, words } = this.memory;
-    const count = state[State.values] ?? 0;
+    const count = state[ScanState.values] ?? 0;
     for (; this.knownValues < count; this.knownValues++) {
       const at = (exports.valueList.value + 16 * this.knownValues) >> 2;
-      const place = words[at] ?? 0;
+      const address = words[at] ?? 0;
       const tag = words[at + 1] ?? 0;
       const number = words[at + 2] ?? 0;
-      const text = utf8.decode(bytes.subarray(place, place + (tag & 0xffff)));
+      const text = utf8.decode(bytes.subarray(address, address + (tag & 0xffff)));
       const valueClass = tag >>> 16;
       if (valueClass === ValueClass.name) this.vocabulary.setName(number, text);
       else if (valueClass === ValueClass.reboot) {
-        this.vocabulary.setStart(number, { stream: undefined, counter: parseHex(text) });
+        this.vocabulary.setBoot(number, { stream: undefined, counter: parseHex(text) });
       } else {
         (this.texts[valueClass] ??= [])[number] = text;
       }
@@ -82,7 +87,7 @@ export class ScannedValues {
 
   private learnShapes(): void {
     const { exports, state, words } = this.memory;
-    const count = state[State.shapeNews] ?? 0;
+    const count = state[ScanState.shapeNews] ?? 0;
     for (; this.knownShapes < count; this.knownShapes++) {
       const at = (exports.shapeList.value + 16 * this.knownShapes) >> 2;
       const facts = this.shapeFacts(words[at] ?? 0, words[at + 1] ?? 0);
@@ -110,14 +115,14 @@ export class ScannedValues {
       const printed = value(ValueClass[field], number);
       if (printed === undefined) return undefined;
       const read = this.named(printed);
-      if (read.code === undefined) bare |= Bare[field];
+      if (read.code === undefined) bare |= LacksCode[field];
       return read;
     };
     const commandType = named('commandType', (low >>> 16) & 0xff);
     const opcode = named('opcode', operation);
     const logType = named('logType', (high >>> 16) & 0xff);
     const userType = named('userType', high >>> 24);
-    if (userType !== undefined && userTypeDisagrees(userType)) bare |= otherRole;
+    if (userType !== undefined && userTypeDisagrees(userType)) bare |= roleMismatchBit;
     const response = value(ValueClass.response, result);
     const read = response === undefined ? undefined : this.response(response);
     const { code, verdict } = read ?? {};
@@ -130,7 +135,7 @@ export class ScannedValues {
       logType: logType?.name,
       userType: userType?.name,
       responseCode: code === undefined ? undefined : Number(code),
-      responseFault: responseFault(code, verdict, responseText),
+      responseFault: findResponseFault(code, verdict, responseText),
       responseText,
       timeFault: (low & 0x400) === 0 ? undefined : 'different',
       ended: OutcomeCode[responseOutcome(code, verdict)],

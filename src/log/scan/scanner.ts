@@ -1,11 +1,11 @@
 import { ScannedValues } from './scannedValues';
 import { writeLabels } from './scanLabels';
-import { extrasCapacity, ScanMemory, State } from './scanMemory';
+import { extrasCapacity, ScanMemory, ScanState } from './scanMemory';
 import type { TableColumns } from './tablePiece';
 import type { Vocabulary } from './vocabulary';
 
 /** Why a scan stopped. */
-export const Stopped = { forMore: 0, atOdd: 1, full: 2 } as const;
+export const StopReason = { forMore: 0, atOdd: 1, full: 2 } as const;
 
 /** Upper bound on the extras of one row. */
 const maxExtrasPerRow = 24;
@@ -20,7 +20,7 @@ const sentinels = 192;
  */
 export class Scanner {
   private readonly memory: ScanMemory;
-  private readonly words: ScannedValues;
+  private readonly values: ScannedValues;
   private readonly state: Uint32Array;
   /** The buffer that `scan` reads. */
   readonly input: Uint8Array;
@@ -29,7 +29,7 @@ export class Scanner {
 
   constructor() {
     this.memory = new ScanMemory();
-    this.words = new ScannedValues(this.memory);
+    this.values = new ScannedValues(this.memory);
     ({ state: this.state, input: this.input, columns: this.columns } = this.memory);
     writeLabels(this.memory);
     this.begin();
@@ -37,31 +37,31 @@ export class Scanner {
 
   /** Resets the scanner and switches to a new vocabulary. */
   begin(): void {
-    this.words.begin();
+    this.values.begin();
     this.state.fill(0);
     this.memory.exports.forgetMemos();
   }
 
   get vocabulary(): Vocabulary {
-    return this.words.vocabulary;
+    return this.values.vocabulary;
   }
 
   /** Whether to `begin` again. Once the tables are full, every event with a new value is odd. */
   get isCrowded(): boolean {
-    return (this.state[State.values] ?? 0) > manyValues;
+    return (this.state[ScanState.values] ?? 0) > manyValues;
   }
 
   get rows(): number {
-    return this.state[State.rows] ?? 0;
+    return this.state[ScanState.rows] ?? 0;
   }
 
   /** How often the scanner has had to parse lines, because it had no memo of them. */
   get parsedRuns(): number {
-    return this.state[State.parsedRuns] ?? 0;
+    return this.state[ScanState.parsedRuns] ?? 0;
   }
 
   get extras(): number {
-    return this.state[State.extras] ?? 0;
+    return this.state[ScanState.extras] ?? 0;
   }
 
   /** Whether a row of any size still fits. */
@@ -73,26 +73,26 @@ export class Scanner {
 
   /** Commits a row that the caller wrote into `columns`. */
   addRow(extras: number): void {
-    this.state[State.rows] = this.rows + 1;
-    this.state[State.extras] = this.extras + extras;
+    this.state[ScanState.rows] = this.rows + 1;
+    this.state[ScanState.extras] = this.extras + extras;
   }
 
   clearRows(): void {
-    this.state[State.rows] = this.state[State.extras] = 0;
+    this.state[ScanState.rows] = this.state[ScanState.extras] = 0;
   }
 
-  /** Why the last scan stopped: a value of `Stopped`. */
+  /** Why the last scan stopped: a value of `StopReason`. */
   get status(): number {
-    return this.state[State.status] ?? 0;
+    return this.state[ScanState.status] ?? 0;
   }
 
   /** The line counter, which `scan` advances. */
   get line(): number {
-    return this.state[State.line] ?? 0;
+    return this.state[ScanState.line] ?? 0;
   }
 
   set line(line: number) {
-    this.state[State.line] = line;
+    this.state[ScanState.line] = line;
   }
 
   /**
@@ -106,9 +106,9 @@ export class Scanner {
     const { bytes, exports } = this.memory;
     const input = exports.input.value;
     bytes.fill(0x0a, input + length, input + length + sentinels);
-    this.state[State.base] = base;
+    this.state[ScanState.base] = base;
     const next = exports.scan(input + from, input + length, isLast ? 1 : 0);
-    this.words.learn();
+    this.values.learn();
     return next - input;
   }
 }

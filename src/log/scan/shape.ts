@@ -19,7 +19,7 @@ export interface ShapeFacts {
   readonly ended: number;
   /** Bits of `Has`. */
   readonly has: number;
-  /** Bits of `Bare`. */
+  /** Bits of `LacksCode`. */
   readonly bare: number;
 }
 
@@ -27,10 +27,10 @@ export interface ShapeFacts {
  * Flags for names without a readable code: `CN_LOGIN` or `CN_LOGIN (0xd` instead of `CN_LOGIN
  * (0xd)`.
  */
-export const Bare = { commandType: 1, opcode: 2, logType: 4, userType: 8 } as const;
+export const LacksCode = { commandType: 1, opcode: 2, logType: 4, userType: 8 } as const;
 
-/** Stored with the `Bare` flags: the user type's code is documented for a different user type. */
-export const otherRole = 16;
+/** Stored with the `LacksCode` flags: the user type's code is documented for a different user type. */
+export const roleMismatchBit = 16;
 
 /** Flags for a row's optional fields. Those up to `column` must match assembly/memory.ts. */
 export const Has = {
@@ -60,8 +60,8 @@ export const Has = {
 } as const;
 
 /** The lines of newer firmware that are indexed as printed. Their order must match the scanner's. */
-export const details = ['targetUserType', 'targetUserId', 'operation', 'userIds'] as const;
-export type Detail = (typeof details)[number];
+export const detailFields = ['targetUserType', 'targetUserId', 'operation', 'userIds'] as const;
+export type DetailField = (typeof detailFields)[number];
 
 /**
  * Shared fields plus the layout of a row's extras, its optional 32-bit values. Indexes are relative
@@ -86,24 +86,24 @@ export class Shape {
 
   constructor(readonly facts: ShapeFacts) {
     let next = 0;
-    const place = (bit: number, size = 1): number => {
+    const allocate = (bit: number, size = 1): number => {
       if ((facts.has & bit) === 0) return -1;
       next += size;
       return next - size;
     };
     this.wideKeys = (facts.has & Has.wideKeys) !== 0;
     const keySize = this.wideKeys ? 2 : 1;
-    this.column = place(Has.column);
-    this.privateKey = place(Has.privateKey, keySize);
-    this.publicKey = place(Has.publicKey, keySize);
-    this.key = place(Has.key, keySize);
-    this.user = place(Has.user);
-    this.target = place(Has.target);
-    this.userId = place(Has.userId);
-    this.details = details.map((_, at) => place(Has.detail << at));
-    this.sequenceHigh = place(Has.wideSequence);
-    this.sessionHigh = place(Has.wideSession);
-    this.length = place(Has.wideLength);
+    this.column = allocate(Has.column);
+    this.privateKey = allocate(Has.privateKey, keySize);
+    this.publicKey = allocate(Has.publicKey, keySize);
+    this.key = allocate(Has.key, keySize);
+    this.user = allocate(Has.user);
+    this.target = allocate(Has.target);
+    this.userId = allocate(Has.userId);
+    this.details = detailFields.map((_, at) => allocate(Has.detail << at));
+    this.sequenceHigh = allocate(Has.wideSequence);
+    this.sessionHigh = allocate(Has.wideSession);
+    this.length = allocate(Has.wideLength);
     this.extras = next;
   }
 

@@ -58,8 +58,8 @@ export class TablePiece {
 
   /** A view of the same buffer with shifted offsets and lines. */
   static moved({ form, vocabulary, buffer }: PieceParts, by: number, lines: number): TablePiece {
-    const its = { ...form, start: form.start + by, line: form.line + lines };
-    return new TablePiece(its, vocabulary, buffer);
+    const layout = { ...form, start: form.start + by, line: form.line + lines };
+    return new TablePiece(layout, vocabulary, buffer);
   }
 
   constructor(
@@ -72,22 +72,22 @@ export class TablePiece {
     this.start = form.start;
     this.line = form.line;
     let at = 0;
-    const place = (bytes: number): number => (at += bytes) - bytes;
-    this.times = new Float64Array(buffer, place(8 * rows), rows);
-    this.starts = new Uint32Array(buffer, place(4 * rows), rows);
-    this.sequences = new Uint32Array(buffer, place(4 * rows), rows);
-    this.sessions = new Uint32Array(buffer, place(4 * rows), rows);
-    this.extras = new Uint32Array(buffer, place(4 * extras), extras);
+    const allocate = (bytes: number): number => (at += bytes) - bytes;
+    this.times = new Float64Array(buffer, allocate(8 * rows), rows);
+    this.starts = new Uint32Array(buffer, allocate(4 * rows), rows);
+    this.sequences = new Uint32Array(buffer, allocate(4 * rows), rows);
+    this.sessions = new Uint32Array(buffer, allocate(4 * rows), rows);
+    this.extras = new Uint32Array(buffer, allocate(4 * extras), extras);
     if (wide) {
-      this.shapes = new Uint32Array(buffer, place(4 * rows), rows);
-      this.reboots = new Uint32Array(buffer, place(4 * rows), rows);
+      this.shapes = new Uint32Array(buffer, allocate(4 * rows), rows);
+      this.reboots = new Uint32Array(buffer, allocate(4 * rows), rows);
     } else {
-      this.shapes = new Uint16Array(buffer, place(2 * rows), rows);
-      this.reboots = new Uint16Array(buffer, place(2 * rows), rows);
+      this.shapes = new Uint16Array(buffer, allocate(2 * rows), rows);
+      this.reboots = new Uint16Array(buffer, allocate(2 * rows), rows);
     }
-    this.lengths = new Uint16Array(buffer, place(2 * rows), rows);
-    this.lines = new Uint16Array(buffer, place(2 * rows), rows);
-    this.extrasAt = new Uint16Array(buffer, place(2 * rows), rows);
+    this.lengths = new Uint16Array(buffer, allocate(2 * rows), rows);
+    this.lines = new Uint16Array(buffer, allocate(2 * rows), rows);
+    this.extrasAt = new Uint16Array(buffer, allocate(2 * rows), rows);
   }
 
   /** A copy with room for more shapes and boots than 16 bits can number. */

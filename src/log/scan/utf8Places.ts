@@ -18,13 +18,13 @@ function lengthOf(first: number): number {
  * grouped into replacement characters as `TextDecoder` does (Encoding Standard, "UTF-8 decoder").
  * @param units the length of the decoded text
  */
-export function utf8Places(bytes: Uint8Array, units: number): Uint32Array {
-  const places = new Uint32Array(units + 1);
+export function mapUtf8Offsets(bytes: Uint8Array, units: number): Uint32Array {
+  const offsets = new Uint32Array(units + 1);
   let unit = 0;
   for (let at = 0; at < bytes.length;) {
     const first = bytes[at] ?? 0;
     if (first < 0x80) {
-      places[unit++] = at++;
+      offsets[unit++] = at++;
       continue;
     }
     const length = lengthOf(first);
@@ -36,10 +36,10 @@ export function utf8Places(bytes: Uint8Array, units: number): Uint32Array {
       taken++;
       [lowest, highest] = [0x80, 0xbf];
     }
-    places[unit++] = at;
-    if (taken === 4) places[unit++] = at;
+    offsets[unit++] = at;
+    if (taken === 4) offsets[unit++] = at;
     at += taken;
   }
-  places[units] = bytes.length;
-  return places;
+  offsets[units] = bytes.length;
+  return offsets;
 }

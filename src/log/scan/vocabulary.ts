@@ -1,27 +1,27 @@
 import { Shape, shapeKey, type ShapeFacts } from './shape';
 
 /** The scanner assigns numbers below this; the vocabulary assigns the rest. */
-export const firstOwn = 0x4000;
+export const firstOwnNumber = 0x4000;
 
 /** One boot of an HSM: its log stream, if known, and its reboot counter. */
-export interface Start {
+export interface StreamBoot {
   readonly stream: string | undefined;
   readonly counter: bigint | undefined;
 }
 
 /** Identifies a boot across vocabularies. */
-export function startKey(start: Start | undefined): string {
-  return `${start?.counter ?? ''} ${start?.stream ?? ''}`;
+export function streamBootKey(boot: StreamBoot | undefined): string {
+  return `${boot?.counter ?? ''} ${boot?.stream ?? ''}`;
 }
 
 /** New entries, sent to the copy of a vocabulary in another thread. */
 export interface VocabularyDelta {
   readonly names: readonly (readonly [number: number, name: string])[];
-  readonly starts: readonly (readonly [number: number, start: Start])[];
+  readonly boots: readonly (readonly [number: number, start: StreamBoot])[];
   readonly shapes: readonly (readonly [number: number, facts: ShapeFacts])[];
 }
 
-/** Values by number, in two dense ranges split at `firstOwn`. */
+/** Values by number, in two dense ranges split at `firstOwnNumber`. */
 class Numbered<Value> {
   private readonly given: (Value | undefined)[] = [];
   private readonly own: (Value | undefined)[] = [];
@@ -34,7 +34,7 @@ class Numbered<Value> {
 
   /** Exclusive upper bound of the numbers. */
   get numberLimit(): number {
-    return firstOwn + this.own.length;
+    return firstOwnNumber + this.own.length;
   }
 
   /** The numbers in use, ascending. */
@@ -42,7 +42,7 @@ class Numbered<Value> {
     for (let number = from.given; number < this.given.length; number++) {
       if (this.given[number] !== undefined) yield number;
     }
-    for (let number = from.own; number < this.own.length; number++) yield firstOwn + number;
+    for (let number = from.own; number < this.own.length; number++) yield firstOwnNumber + number;
   }
 
   /** The entries since the last call. Each range is assigned in ascending order. */
@@ -53,12 +53,12 @@ class Numbered<Value> {
   }
 
   get(number: number): Value | undefined {
-    return number < firstOwn ? this.given[number] : this.own[number - firstOwn];
+    return number < firstOwnNumber ? this.given[number] : this.own[number - firstOwnNumber];
   }
 
   set(number: number, value: Value): void {
-    if (number < firstOwn) this.given[number] = value;
-    else this.own[number - firstOwn] = value;
+    if (number < firstOwnNumber) this.given[number] = value;
+    else this.own[number - firstOwnNumber] = value;
   }
 }
 
@@ -72,32 +72,32 @@ class Numbered<Value> {
 export class Vocabulary {
   private readonly names = new Numbered<string>();
   /** The numbers of user names that contain U+FFFD, left by invalid UTF-8. */
-  readonly lostNames = new Set<number>();
+  readonly garbledNames = new Set<number>();
   /** Whether any boot has a stream. */
   hasStreams = false;
-  private readonly starts = new Numbered<Start>();
-  private readonly startKeys = new Numbered<string>();
+  private readonly boots = new Numbered<StreamBoot>();
+  private readonly bootKeys = new Numbered<string>();
   private readonly shapes = new Numbered<Shape>();
   private readonly ownNames = new Map<string, number>();
-  private readonly ownStarts = new Map<string, number>();
+  private readonly ownBoots = new Map<string, number>();
   private readonly ownShapes = new Map<string, number>();
 
   /** The number of names, boots and shapes. It grows during indexing. */
   get size(): number {
-    return this.names.size + this.starts.size + this.shapes.size;
+    return this.names.size + this.boots.size + this.shapes.size;
   }
 
   /** Exclusive upper bound of all name, boot and shape numbers. */
   get numberLimit(): number {
-    return Math.max(this.names.numberLimit, this.starts.numberLimit, this.shapes.numberLimit);
+    return Math.max(this.names.numberLimit, this.boots.numberLimit, this.shapes.numberLimit);
   }
 
   get nameNumbers(): Iterable<number> {
     return this.names.numbers();
   }
 
-  get startNumbers(): Iterable<number> {
-    return this.starts.numbers();
+  get bootNumbers(): Iterable<number> {
+    return this.boots.numbers();
   }
 
   name(number: number): string | undefined {
@@ -105,8 +105,8 @@ export class Vocabulary {
   }
 
   /** Returns undefined for 0: no stream and no reboot counter. */
-  start(number: number): Start | undefined {
-    return this.starts.get(number);
+  boot(number: number): StreamBoot | undefined {
+    return this.boots.get(number);
   }
 
   /** @throws RangeError for an unassigned number */
@@ -118,18 +118,18 @@ export class Vocabulary {
 
   setName(number: number, name: string): void {
     this.names.set(number, name);
-    if (name.includes('\ufffd')) this.lostNames.add(number);
+    if (name.includes('\ufffd')) this.garbledNames.add(number);
   }
 
   /** The cached identity of a boot. */
-  startKey(number: number): string {
-    return this.startKeys.get(number) ?? startKey(undefined);
+  bootKey(number: number): string {
+    return this.bootKeys.get(number) ?? streamBootKey(undefined);
   }
 
-  setStart(number: number, start: Start): void {
-    this.starts.set(number, start);
-    this.hasStreams ||= start.stream !== undefined;
-    this.startKeys.set(number, startKey(start));
+  setBoot(number: number, boot: StreamBoot): void {
+    this.boots.set(number, boot);
+    this.hasStreams ||= boot.stream !== undefined;
+    this.bootKeys.set(number, streamBootKey(boot));
   }
 
   setShape(number: number, facts: ShapeFacts): void {
@@ -138,47 +138,47 @@ export class Vocabulary {
 
   /** Whether a shape or a boot has a number that does not fit in 16 bits. */
   get hasWideNumbers(): boolean {
-    return firstOwn + Math.max(this.ownShapes.size, this.ownStarts.size) > 0x10000;
+    return firstOwnNumber + Math.max(this.ownShapes.size, this.ownBoots.size) > 0x10000;
   }
 
   numberOfName(name: string): number {
-    return given(this.ownNames, name, (number) => this.setName(number, name));
+    return intern(this.ownNames, name, (number) => this.setName(number, name));
   }
 
-  numberOfStart(start: Start): number {
-    if (start.stream === undefined && start.counter === undefined) return 0;
-    return given(this.ownStarts, startKey(start), (number) => this.setStart(number, start));
+  numberOfBoot(boot: StreamBoot): number {
+    if (boot.stream === undefined && boot.counter === undefined) return 0;
+    return intern(this.ownBoots, streamBootKey(boot), (number) => this.setBoot(number, boot));
   }
 
   numberOfShape(facts: ShapeFacts): number {
-    return given(this.ownShapes, shapeKey(facts), (number) => this.setShape(number, facts));
+    return intern(this.ownShapes, shapeKey(facts), (number) => this.setShape(number, facts));
   }
 
   /** Returns the entries added since the last call. */
   takeDelta(): VocabularyDelta {
     return {
       names: this.names.takeNew(),
-      starts: this.starts.takeNew(),
+      boots: this.boots.takeNew(),
       shapes: this.shapes.takeNew().map(([number, { facts }]) => [number, facts]),
     };
   }
 
-  add({ names, starts, shapes }: VocabularyDelta): void {
+  add({ names, boots, shapes }: VocabularyDelta): void {
     for (const [number, name] of names) this.setName(number, name);
-    for (const [number, start] of starts) this.setStart(number, start);
+    for (const [number, boot] of boots) this.setBoot(number, boot);
     for (const [number, facts] of shapes) this.setShape(number, facts);
   }
 }
 
-function given<Value>(
+function intern<Value>(
   numbers: Map<Value, number>,
   value: Value,
-  isNew: (number: number) => void,
+  onNew: (number: number) => void,
 ): number {
   const known = numbers.get(value);
   if (known !== undefined) return known;
-  const number = firstOwn + numbers.size;
+  const number = firstOwnNumber + numbers.size;
   numbers.set(value, number);
-  isNew(number);
+  onNew(number);
   return number;
 }

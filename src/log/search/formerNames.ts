@@ -1,5 +1,5 @@
 /** The names that HSMs had in earlier versions, which stored rules, reviews, baselines and searches use. */
-import { nameInPath } from '../containers/streamNames';
+import { lastPathPart } from '../containers/streamNames';
 import { guessedHsm, hsmIdIn } from '../event/hsmId';
 import { partitionOf } from '../event/sessionHandle';
 import { addTo, getOrAdd } from '../maps';
@@ -60,9 +60,9 @@ function findSources(logs: readonly NamedTable[]): Map<string, FormerSource[]> {
   for (const { table, name, fileName: file } of logs) {
     if (file === undefined) continue;
     for (const { piece, rows } of table.parts()) {
-      for (const { number, at } of tallyOf(piece, rows).starts) {
-        const hsm = piece.vocabulary.start(number)?.stream ?? name;
-        if (hsmIdIn(hsm) !== hsm || nameInPath(file).includes(hsm)) continue;
+      for (const { number, at } of tallyOf(piece, rows).boots) {
+        const hsm = piece.vocabulary.boot(number)?.stream ?? name;
+        if (hsmIdIn(hsm) !== hsm || lastPathPart(file).includes(hsm)) continue;
         const session = piece.sessions.find(
           (one, row) => piece.reboots[row] === number && partitionOf(one) !== 0,
         );

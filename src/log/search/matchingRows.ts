@@ -4,13 +4,13 @@ import { atOnce, type Steps } from '../slices';
 import { inBatches } from '../batches';
 import type { Search, TermCondition, Term } from './search';
 import {
-  termTest,
+  compileTerm,
   type RowTest,
   type SearchedLog,
   type TermTest,
-  startTest,
+  bootTest,
 } from './termPredicates';
-import { widened } from '../typedArrays';
+import { growArray } from '../typedArrays';
 import { getOrAdd } from '../maps';
 
 /** Which events of a shape match. `some` needs a test per row. */
@@ -20,11 +20,11 @@ const Plan = { unknown: 0, none: 1, all: 2, some: 3 } as const;
 export const textsPerStep = 512;
 
 /** The matching rows, ascending. Typically 10 ms for three million. */
-export function matchingRows(search: Search, log: SearchedLog): Uint32Array {
-  return atOnce(matchingRowsInSteps(search, log));
+export function findMatchingRows(search: Search, log: SearchedLog): Uint32Array {
+  return atOnce(findMatchesInSteps(search, log));
 }
 
-export function* matchingRowsInSteps(search: Search, log: SearchedLog): Steps<Uint32Array> {
+export function* findMatchesInSteps(search: Search, log: SearchedLog): Steps<Uint32Array> {
   const size = search.terms.some(({ wanted }) => wanted.kind === 'text') ? textsPerStep : undefined;
   const terms = [...search.terms].sort((one, other) => cost(one.wanted) - cost(other.wanted));
   const found = new FoundRows(search.time, neededSession(terms));
@@ -35,7 +35,7 @@ export function* matchingRowsInSteps(search: Search, log: SearchedLog): Steps<Ui
   for (const { piece, rows } of [...log.table.parts()]) {
     const { vocabulary } = piece;
     const plans = getOrAdd(plansOf, vocabulary, () => {
-      const tests = terms.map((term) => termTest(term, log, vocabulary));
+      const tests = terms.map((term) => compileTerm(term, log, vocabulary));
       return new ShapePlans(vocabulary, tests);
     });
     if (terms.every((term) => mayFindInPiece(term, piece)))
@@ -56,7 +56,7 @@ class FoundRows {
 
   private makeRoom(more: number): void {
     const { rows, count } = this;
-    if (count + more > rows.length) this.rows = widened(rows, rows.length * 2 + more);
+    if (count + more > rows.length) this.rows = growArray(rows, rows.length * 2 + more);
   }
 
   /** Tests a piece's rows [start, end). `first` is the piece's first row in its table. */
@@ -67,18 +67,18 @@ class FoundRows {
     const isTimed = from !== -Infinity || to !== Infinity;
     const { shapes, times, sessions } = piece;
     const { session } = this;
-    const { kinds, left } = plans;
+    const { kinds, rowTests } = plans;
     for (let at = begin; at < end; at++) {
       if (session !== undefined && sessions[at] !== session) continue;
       const shape = shapes[at] ?? 0;
       let kind = kinds[shape] ?? Plan.unknown;
-      if (kind === Plan.unknown) kind = plans.make(shape);
+      if (kind === Plan.unknown) kind = plans.planShape(shape);
       if (kind === Plan.none) continue;
       if (isTimed) {
         const time = times[at] ?? NaN;
         if (!(time >= from && time < to)) continue;
       }
-      if (kind === Plan.all || left[shape]?.(piece, at, first + at) === true)
+      if (kind === Plan.all || rowTests[shape]?.(piece, at, first + at) === true)
         this.rows[this.count++] = first + at;
     }
   }
@@ -87,7 +87,7 @@ class FoundRows {
 /** Caches the plan and the remaining row test for each shape. */
 class ShapePlans {
   readonly kinds: Uint8Array;
-  readonly left: RowTest[] = [];
+  readonly rowTests: RowTest[] = [];
 
   constructor(
     private readonly vocabulary: Vocabulary,
@@ -104,7 +104,7 @@ class ShapePlans {
     return at;
   }
 
-  make(number: number): number {
+  planShape(number: number): number {
     const shape = this.vocabulary.shape(number);
     const left: RowTest[] = [];
     let kind: number = Plan.all;
@@ -116,7 +116,7 @@ class ShapePlans {
     if (kind === Plan.all && left.length > 0) {
       kind = Plan.some;
       const [only, second] = left;
-      this.left[number] =
+      this.rowTests[number] =
         only !== undefined && second === undefined
           ? only
           : (piece, at, row) => left.every((test) => test(piece, at, row));
@@ -139,7 +139,7 @@ const maxColumnValue = 0xffffffffn;
  */
 function mayFindInPiece({ isNot, wanted }: Term, piece: TablePiece): boolean {
   if (isNot || (wanted.kind === 'key' && wanted.labels !== undefined)) return true;
-  if (wanted.kind === 'start') return startTest(piece.vocabulary, wanted.numbers) !== false;
+  if (wanted.kind === 'start') return bootTest(piece.vocabulary, wanted.numbers) !== false;
   if (wanted.kind !== 'key' && wanted.kind !== 'session' && wanted.kind !== 'seq') return true;
   const column = { key: piece.extras, session: piece.sessions, seq: piece.sequences }[wanted.kind];
   return wanted.numbers.some(

@@ -1,7 +1,7 @@
 import { parseSearch } from './parseSearch';
 import { namedField } from './searchFields';
 import { clockOfNow } from './searchTimes';
-import { quotedValueOf } from './searchTokens';
+import { quoteSearchValue } from './searchTokens';
 
 /** Text in quotes, which stays as it is, or the start of a comparison such as `-user = 'a b'`. */
 const comparison = /["“”](?:\\.|[^"“”])*["“”]?|(?<!\S)(-?)([a-z]+) *(!=|==?) *(?:'([^']*)')?/gi;
@@ -11,12 +11,12 @@ const comparison = /["“”](?:\\.|[^"“”])*["“”]?|(?<!\S)(-?)([a-z]+) *
  * contain such a word.
  * @returns undefined if there is nothing to rewrite, or the result would not work
  */
-export function meantSearch(text: string): string | undefined {
+export function suggestColonSyntax(text: string): string | undefined {
   const rewrite = (typed: string, minus = '', name = '', sign = '', value?: string): string => {
     const field = namedField(name);
     if (field === undefined) return typed;
     const isNot = (minus === '-') !== (sign === '!=');
-    return `${isNot ? '-' : ''}${field}:${value === undefined ? '' : quotedValueOf(value)}`;
+    return `${isNot ? '-' : ''}${field}:${value === undefined ? '' : quoteSearchValue(value)}`;
   };
   const meant = text.replace(comparison, rewrite);
   if (meant === text) return undefined;

@@ -6,19 +6,19 @@ import { OutcomeCode } from '../event/outcome';
 import { tallyOf } from '../table/pieceTally';
 import { categoryOf } from '../event/category';
 import type { Search, Term } from './search';
-import { matchingRows } from './matchingRows';
-import { allTimes, type SearchedTime } from './searchTimes';
-import { correctionOf, type Correction, type KnownValue } from './suggestions';
+import { findMatchingRows } from './matchingRows';
+import { allTimes, type UsecsRange } from './searchTimes';
+import { findCorrection, type Correction, type KnownValue } from './suggestions';
 import type { SearchedLog } from './termPredicates';
 
 /** Follows a sentence with the end of the log (Unix µs), if the period begins after it. */
-export function withLogEnd(sentence: string, { from }: SearchedTime, end: number): string {
+export function withLogEnd(sentence: string, { from }: UsecsRange, end: number): string {
   if (!Number.isFinite(end) || from <= end) return sentence;
   return l10n.t('{0} The log ends at {1}.', sentence, isoTime(Math.floor(end / 1000)));
 }
 
 /** Works out why a search found nothing, one log at a time. */
-export class NothingFound {
+export class NoMatchExplainer {
   events = 0;
   /** The number of matches outside the time range. `last` is the time of the latest, Unix µs. */
   atOtherTimes = 0;
@@ -38,10 +38,10 @@ export class NothingFound {
     this.events += table.length;
     for (const term of [...unmatched]) {
       const alone = { ...search, terms: [term], time: allTimes };
-      if (matchingRows(alone, log).length > 0) unmatched.delete(term);
+      if (findMatchingRows(alone, log).length > 0) unmatched.delete(term);
     }
     if (search.time.from !== -Infinity || search.time.to !== Infinity) {
-      const rows = matchingRows({ ...search, time: allTimes }, log);
+      const rows = findMatchingRows({ ...search, time: allTimes }, log);
       this.atOtherTimes += rows.length;
       for (const row of rows) if (!(table.time(row) <= this.last)) this.last = table.time(row);
     }
@@ -54,7 +54,7 @@ export class NothingFound {
       Array.from(counts, ([value, count]): KnownValue => ({ field, value, count })),
     );
     const terms = this.search.terms.filter((term) => this.unmatched.has(term));
-    return correctionOf({ ...this.search, terms }, values);
+    return findCorrection({ ...this.search, terms }, values);
   }
 
   /** Says that nothing matches, and what to try. */
@@ -86,11 +86,11 @@ export class NothingFound {
       counts.set(value, (counts.get(value) ?? 0) + count);
     };
     for (const { piece, rows } of table.parts()) {
-      const { kinds, names, starts } = tallyOf(piece, rows);
+      const { kinds, names, boots } = tallyOf(piece, rows);
       const { vocabulary } = piece;
       for (const { number, events } of names) add('user', vocabulary.name(number), events);
-      for (const { number, events } of starts) {
-        add('hsm', vocabulary.start(number)?.stream ?? name, events);
+      for (const { number, events } of boots) {
+        add('hsm', vocabulary.boot(number)?.stream ?? name, events);
       }
       for (const { shape, events } of kinds) {
         const { opcode } = shape.facts;

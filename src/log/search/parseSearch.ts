@@ -2,11 +2,17 @@ import * as l10n from '@vscode/l10n';
 import { quoted } from '../text/printable';
 import { parseHex } from '../text/values';
 import { ambiguousTimeMessage } from '../time/ambiguousTimes';
-import { exactNumberOf, outcomeNamed } from './valueMatching';
+import { parseTypedNumber, outcomeNamed } from './valueMatching';
 import type { Search, SearchFault, Term, TermCondition } from './search';
 import { likelyField, searchFieldOf, type SearchField } from './searchFields';
-import { allTimes, readEnd, readTime, type SearchClock, type SearchedTime } from './searchTimes';
-import { searchTokens, type Token } from './searchTokens';
+import {
+  allTimes,
+  parseSearchEnd,
+  parseSearchTime,
+  type SearchClock,
+  type UsecsRange,
+} from './searchTimes';
+import { tokenizeSearch, type SearchToken } from './searchTokens';
 
 /**
  * Parses words, `"exact text"` and `field:value`. All must match, and `-` negates one. Never
@@ -15,12 +21,12 @@ import { searchTokens, type Token } from './searchTokens';
 export function parseSearch(text: string, clock: SearchClock): Search {
   const terms: Term[] = [];
   const faults: SearchFault[] = [];
-  const times: { readonly field: 'since' | 'until'; readonly token: Token }[] = [];
-  for (const token of searchTokens(text)) {
+  const times: { readonly field: 'since' | 'until'; readonly token: SearchToken }[] = [];
+  for (const token of tokenizeSearch(text)) {
     const { from, to, isNot } = token;
-    const place = { from, to };
-    const warn = (sentence: string) => faults.push({ ...place, isLeftOut: false, sentence });
-    const leaveOut = (sentence: string) => faults.push({ ...place, isLeftOut: true, sentence });
+    const offsets = { from, to };
+    const warn = (sentence: string) => faults.push({ ...offsets, isLeftOut: false, sentence });
+    const leaveOut = (sentence: string) => faults.push({ ...offsets, isLeftOut: true, sentence });
     if (text.slice(from, to) === 'OR') {
       leaveOut(
         l10n.t('There is no OR. Separate the values of a field with commas: user:alice,bob.'),
@@ -30,36 +36,36 @@ export function parseSearch(text: string, clock: SearchClock): Search {
     if (token.isOpen) warn(l10n.t('The closing quote is missing.'));
     const id = incidentIn(token);
     if (id !== undefined) {
-      terms.push({ ...place, isNot, wanted: { kind: 'incident', id } });
+      terms.push({ ...offsets, isNot, wanted: { kind: 'incident', id } });
       leaveOut(onlyInExplorer());
       continue;
     }
     const field = token.field === undefined ? undefined : searchFieldOf(token.field);
     if (field === 'since' || field === 'until') {
-      if (isNot) leaveOut(noOtherTimes(field));
+      if (isNot) leaveOut(negatedTimeMessage(field));
       else times.push({ field, token });
       continue;
     }
-    if (token.field !== undefined && field === undefined) warn(noField(token.field));
-    const wanted = field === undefined ? wordOf(token) : valuesOf(field, token);
+    if (token.field !== undefined && field === undefined) warn(unknownFieldMessage(token.field));
+    const wanted = field === undefined ? parseWord(token) : parseValues(field, token);
     if (wanted === undefined) continue;
     if (typeof wanted === 'string') leaveOut(wanted);
-    else terms.push({ ...place, isNot, wanted });
+    else terms.push({ ...offsets, isNot, wanted });
   }
-  return { text, terms, time: timeOf(times, clock, faults), faults };
+  return { text, terms, time: parseTimeTerms(times, clock, faults), faults };
 }
 
 /** `20260417-183124-9f2c`, `log-changed-5d41402a` */
 const incidentId = /^[\w.-]+-[\da-f]{4,8}(?:-\d+)?$/;
 
 /** Anything else after `incident:` is a word, which a client's log may well contain. */
-function incidentIn({ field, values }: Token): string | undefined {
+function incidentIn({ field, values }: SearchToken): string | undefined {
   const id = values.map(({ text }) => text).join(',');
   return field?.toLowerCase() === 'incident' && incidentId.test(id) ? id : undefined;
 }
 
 /** Parses a token without a known field; undefined for empty quotes. */
-function wordOf({ field, values }: Token): TermCondition | undefined {
+function parseWord({ field, values }: SearchToken): TermCondition | undefined {
   const [value] = values;
   if (field === undefined && value?.isQuoted === true) {
     return value.text === '' ? undefined : { kind: 'text', text: value.text };
@@ -69,9 +75,9 @@ function wordOf({ field, values }: Token): TermCondition | undefined {
 }
 
 /** Parses a field's values, or returns an error message. */
-function valuesOf(
+function parseValues(
   field: Exclude<SearchField, 'since' | 'until'>,
-  { field: typed = field, values }: Token,
+  { field: typed = field, values }: SearchToken,
 ): TermCondition | string {
   const name = typed.toLowerCase();
   if (values.length === 0) {
@@ -84,9 +90,9 @@ function valuesOf(
     case 'what':
       return { kind: field, values };
     case 'is': {
-      const odd = values.find(({ text }) => outcomeNamed(text) === undefined);
-      if (odd !== undefined) {
-        return l10n.t('{0}: takes failed, ok or unknown, not {1}.', name, quoted(odd.text, 32));
+      const invalid = values.find(({ text }) => outcomeNamed(text) === undefined);
+      if (invalid !== undefined) {
+        return l10n.t('{0}: takes failed, ok or unknown, not {1}.', name, quoted(invalid.text, 32));
       }
       return {
         kind: field,
@@ -96,7 +102,7 @@ function valuesOf(
     case 'opcode':
     case 'response': {
       const numbers = values.map(({ text, isQuoted }) =>
-        isQuoted ? undefined : exactNumberOf(text),
+        isQuoted ? undefined : parseTypedNumber(text),
       );
       return {
         kind: field,
@@ -105,19 +111,19 @@ function valuesOf(
       };
     }
     case 'key': {
-      const numbers = values.flatMap(({ text }) => exactNumberOf(text) ?? []);
-      const labels = values.filter(({ text }) => exactNumberOf(text) === undefined);
+      const numbers = values.flatMap(({ text }) => parseTypedNumber(text) ?? []);
+      const labels = values.filter(({ text }) => parseTypedNumber(text) === undefined);
       return { kind: field, numbers, ...(labels.length > 0 && { labels }) };
     }
     default: {
-      const numbers = values.map(({ text }) => exactNumberOf(text) ?? parseHex(`0x${text}`));
-      const odd = values.find((_, index) => numbers[index] === undefined);
-      if (odd !== undefined) {
+      const numbers = values.map(({ text }) => parseTypedNumber(text) ?? parseHex(`0x${text}`));
+      const invalid = values.find((_, index) => numbers[index] === undefined);
+      if (invalid !== undefined) {
         return l10n.t(
           '{0}: takes a number such as {1}, not {2}.',
           field,
           '0x1d',
-          quoted(odd.text, 32),
+          quoted(invalid.text, 32),
         );
       }
       return { kind: field, numbers: numbers.filter((number) => number !== undefined) };
@@ -125,11 +131,11 @@ function valuesOf(
   }
 }
 
-function timeOf(
-  times: readonly { readonly field: 'since' | 'until'; readonly token: Token }[],
+function parseTimeTerms(
+  times: readonly { readonly field: 'since' | 'until'; readonly token: SearchToken }[],
   clock: SearchClock,
   faults: SearchFault[],
-): SearchedTime {
+): UsecsRange {
   let { from, to } = allTimes;
   let start: { readonly typed: string; readonly usecs: number } | undefined;
   for (const { field, token } of [...times].sort((one, other) =>
@@ -138,17 +144,20 @@ function timeOf(
     const typed = token.values.map(({ text }) => text).join(',');
     const usecs =
       field === 'until' && start !== undefined
-        ? readEnd(typed, start.typed, start.usecs, clock)
-        : readTime(typed, clock, field === 'until' ? clock.start : undefined);
-    const place = { from: token.from, to: token.to, isLeftOut: true };
+        ? parseSearchEnd(typed, start.typed, start.usecs, clock)
+        : parseSearchTime(typed, clock, field === 'until' ? clock.start : undefined);
+    const offsets = { from: token.from, to: token.to, isLeftOut: true };
     if (usecs === undefined) {
-      faults.push({ ...place, sentence: ambiguousTimeMessage(typed) ?? noTime(field, typed) });
+      faults.push({
+        ...offsets,
+        sentence: ambiguousTimeMessage(typed) ?? invalidTimeMessage(field, typed),
+      });
     } else if (field === 'since') {
       from = Math.max(from, usecs);
       start ??= { typed, usecs };
     } else if (usecs <= from) {
       faults.push({
-        ...place,
+        ...offsets,
         isReversed: true,
         sentence: l10n.t('until: must be later than since:. The end time is not included.'),
       });
@@ -159,7 +168,7 @@ function timeOf(
   return { from, to };
 }
 
-function noTime(field: string, typed: string): string {
+function invalidTimeMessage(field: string, typed: string): string {
   return typed === ''
     ? l10n.t('{0}: needs a value right after the colon, with no space.', field)
     : l10n.t(
@@ -168,7 +177,7 @@ function noTime(field: string, typed: string): string {
       );
 }
 
-function noOtherTimes(field: 'since' | 'until'): string {
+function negatedTimeMessage(field: 'since' | 'until'): string {
   return l10n.t(
     'There is no -{0}:. Use {1}: instead.',
     field,
@@ -182,7 +191,7 @@ function onlyInExplorer(): string {
   );
 }
 
-function noField(name: string): string {
+function unknownFieldMessage(name: string): string {
   if (name.toLowerCase() === 'incident')
     return l10n.t('This is not the id of an incident, so it is searched for as a word.');
   const likely = likelyField(name);

@@ -1,6 +1,6 @@
 import type { Outcome } from '../event/outcome';
 import type { SearchField } from './searchFields';
-import { allTimes, type SearchedTime } from './searchTimes';
+import { allTimes, type UsecsRange } from './searchTimes';
 import type { TypedValue } from './searchTokens';
 import type { EventTable } from '../table/eventTable';
 import type { LabelledKey } from '../listings/keyLabel';
@@ -37,7 +37,7 @@ export interface IncidentCondition {
   readonly id: string;
   readonly events?: {
     /** Their positions in the explorer's timeline. */
-    readonly places: readonly number[];
+    readonly positions: readonly number[];
     /** Recognises them in any reading of the same logs. */
     readonly has: (table: EventTable, row: number) => boolean;
   };
@@ -72,7 +72,7 @@ export interface Term extends Offsets {
 export interface Search {
   readonly text: string;
   readonly terms: readonly Term[];
-  readonly time: SearchedTime;
+  readonly time: UsecsRange;
   readonly faults: readonly SearchFault[];
   /** Sentences that say which keys its labels matched. */
   readonly notes?: readonly string[];
@@ -98,7 +98,7 @@ export function isEmptySearch({ terms, time }: Search): boolean {
   return terms.length === 0 && time.from === -Infinity && time.to === Infinity;
 }
 
-export function asksFor({ terms }: Search, ...fields: readonly SearchField[]): boolean {
+export function usesField({ terms }: Search, ...fields: readonly SearchField[]): boolean {
   return terms.some(({ wanted }) => (fields as readonly string[]).includes(wanted.kind));
 }
 
@@ -116,14 +116,14 @@ export function withoutTime({ terms, text }: Search): string {
 }
 
 /** Combines searches with AND. */
-export function allOf(...searches: readonly string[]): string {
+export function joinSearches(...searches: readonly string[]): string {
   return [...new Set(searches)].filter((text) => text !== '').join(' ');
 }
 
 export const noSearch: Search = { text: '', terms: [], time: allTimes, faults: [] };
 
 /** Limits a search to a period. */
-export function within(search: Search, { from, to }: SearchedTime = allTimes): Search {
+export function limitToPeriod(search: Search, { from, to }: UsecsRange = allTimes): Search {
   const { time } = search;
   return { ...search, time: { from: Math.max(from, time.from), to: Math.min(to, time.to) } };
 }

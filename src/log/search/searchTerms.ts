@@ -4,9 +4,9 @@ import { unprintable } from '../text/printable';
 import { searchFieldOf, type SearchField } from './searchFields';
 import {
   hasWildcard,
-  quotedValueOf,
-  searchTokens,
-  type Token,
+  quoteSearchValue,
+  tokenizeSearch,
+  type SearchToken,
   type TypedValue,
 } from './searchTokens';
 import { outcomeNamed } from './valueMatching';
@@ -22,16 +22,16 @@ function isWholeHsm(name: string): boolean {
 }
 
 /** The term that matches a value exactly, quoted if needed: `user:payments_app`, `user:"a b"`. */
-export function termOf(field: SearchField | 'text', value: string | bigint | number): string {
+export function formatTerm(field: SearchField | 'text', value: string | bigint | number): string {
   const text = String(value);
-  if (field === 'text') return quotedValueOf(text);
+  if (field === 'text') return quoteSearchValue(text);
   const isPlain =
     plainValue.test(text) &&
     !text.startsWith('//') && // `user://x` is read as an address
     text.search(unprintable) < 0 &&
     (field !== 'hsm' || isWholeHsm(text)) &&
     (field !== 'opcode' || opcodeNames.includes(text));
-  return `${field}:${isPlain ? text : quotedValueOf(text)}`;
+  return `${field}:${isPlain ? text : quoteSearchValue(text)}`;
 }
 
 /**
@@ -39,12 +39,12 @@ export function termOf(field: SearchField | 'text', value: string | bigint | num
  * turn shows each one.
  */
 export function withTerm(search: string, term: string, state: TermState): string {
-  const [asked] = searchTokens(term);
+  const [asked] = tokenizeSearch(term);
   if (asked === undefined) return search;
   const kept: string[] = [];
   let isPlaced = state === 'none';
   const written = state === 'not' ? `-${term}` : term;
-  for (const token of searchTokens(search)) {
+  for (const token of tokenizeSearch(search)) {
     const left = token.values.filter((value) => !isSame(token, value, asked));
     const isReplaced =
       state === 'only' && !token.isNot && asked.field !== undefined && isSameField(token, asked);
@@ -67,16 +67,16 @@ export function incidentTerm(id: string): string {
   return `incident:${id}`;
 }
 
-export function stateOf(search: string, term: string): TermState {
-  const [asked] = searchTokens(term);
+export function findTermState(search: string, term: string): TermState {
+  const [asked] = tokenizeSearch(term);
   if (asked === undefined) return 'none';
-  const found = searchTokens(search).find((token) =>
+  const found = tokenizeSearch(search).find((token) =>
     token.values.some((value) => isSame(token, value, asked)),
   );
   return found === undefined ? 'none' : found.isNot ? 'not' : 'only';
 }
 
-function isSame(token: Token, value: TypedValue, asked: Token): boolean {
+function isSame(token: SearchToken, value: TypedValue, asked: SearchToken): boolean {
   const [other] = asked.values;
   if (other === undefined || !isSameField(token, asked)) return false;
   // Quoted text and a bare word are different terms.
@@ -85,12 +85,12 @@ function isSame(token: Token, value: TypedValue, asked: Token): boolean {
   const field = searchFieldOf(asked.field);
   return (
     hasWildcard(value) === hasWildcard(other) &&
-    meaningOf(field, value.text) === meaningOf(field, other.text)
+    normaliseValue(field, value.text) === normaliseValue(field, other.text)
   );
 }
 
 /** Equal for the ways to write a value, so that `outcome:Succeeded` marks the filter `is:ok`. */
-function meaningOf(field: SearchField | undefined, text: string): string {
+function normaliseValue(field: SearchField | undefined, text: string): string {
   switch (field) {
     case 'is':
       return outcomeNamed(text) ?? text;
@@ -104,7 +104,7 @@ function meaningOf(field: SearchField | undefined, text: string): string {
   }
 }
 
-function isSameField({ field }: Token, { field: other }: Token): boolean {
+function isSameField({ field }: SearchToken, { field: other }: SearchToken): boolean {
   if (field === undefined || other === undefined) return field === other;
   return (searchFieldOf(field) ?? field) === (searchFieldOf(other) ?? other);
 }

@@ -1,36 +1,36 @@
 import { OutcomeCode, type Outcome } from '../event/outcome';
 import { isoMicroseconds } from '../time/moments';
-import { allOf, type Search, withoutTime } from './search';
+import { joinSearches, type Search, withoutTime } from './search';
 import type { SearchField } from './searchFields';
-import { termOf } from './searchTerms';
-import type { SearchedTime } from './searchTimes';
-import { quotedValueOf } from './searchTokens';
+import { formatTerm } from './searchTerms';
+import type { UsecsRange } from './searchTimes';
+import { quoteSearchValue } from './searchTokens';
 
 /** The values of `is:`. */
-export const outcomeWords: Readonly<Record<Outcome, string>> = {
+export const outcomeValues: Readonly<Record<Outcome, string>> = {
   success: 'ok',
   failure: 'failed',
   unknown: 'unknown',
 };
 
 /** The value of `is:` for an `OutcomeCode`. */
-export function outcomeWord(code: number): string {
-  if (code === OutcomeCode.success) return outcomeWords.success;
-  return code === OutcomeCode.failure ? outcomeWords.failure : outcomeWords.unknown;
+export function outcomeValue(code: number): string {
+  if (code === OutcomeCode.success) return outcomeValues.success;
+  return code === OutcomeCode.failure ? outcomeValues.failure : outcomeValues.unknown;
 }
 
 /** The search for a time range. An open end is omitted. */
-export function searchOfTime({ from, to }: SearchedTime): string {
+export function searchOfTime({ from, to }: UsecsRange): string {
   const term = (field: 'since' | 'until', usecs: number): string =>
     usecs > 0 && usecs <= Number.MAX_SAFE_INTEGER
       ? (timeTerm(field, BigInt(Math.round(usecs))) ?? '')
       : '';
-  return allOf(term('since', from), term('until', to));
+  return joinSearches(term('since', from), term('until', to));
 }
 
 /** Makes relative times such as `since:2h` absolute, for use in a URI. */
 export function withFixedTimes(search: Search): string {
-  return allOf(withoutTime(search), searchOfTime(search.time));
+  return joinSearches(withoutTime(search), searchOfTime(search.time));
 }
 
 /** An absolute UTC term, safe to store. */
@@ -40,11 +40,11 @@ export function timeTerm(field: 'since' | 'until', usecs: bigint): string | unde
 }
 
 /** The term that matches any of the values exactly; '' if there are none. */
-export function anyOf(field: SearchField, values: readonly string[]): string {
+export function formatAnyOfTerm(field: SearchField, values: readonly string[]): string {
   if (values.length === 0) return '';
   // Without quotes, an id would also match a stream that begins with it, such as its copy.
   const terms = values.map((value) =>
-    field === 'hsm' ? quotedValueOf(value) : termOf(field, value).slice(field.length + 1),
+    field === 'hsm' ? quoteSearchValue(value) : formatTerm(field, value).slice(field.length + 1),
   );
   return `${field}:${terms.join(',')}`;
 }

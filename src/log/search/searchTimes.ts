@@ -1,5 +1,5 @@
 import {
-  isMoment,
+  isInDateRange,
   nextTimeOfDay,
   parseTimeBack,
   type TimeContext,
@@ -14,14 +14,14 @@ export interface SearchClock extends TimeContext {
 }
 
 /** The range [from, to), Unix µs. */
-export interface SearchedTime {
+export interface UsecsRange {
   readonly from: number;
   readonly to: number;
   /** Never set: see `TimeRange`. */
   readonly unit?: 'µs';
 }
 
-export const allTimes: SearchedTime = { from: -Infinity, to: Infinity };
+export const allTimes: UsecsRange = { from: -Infinity, to: Infinity };
 
 /** The reference when there is no log: times are relative to now. */
 export function clockOfNow(now: number): SearchClock {
@@ -35,7 +35,7 @@ export function clockOfLogs(times: LogTimes | undefined, now: number): SearchClo
 }
 
 /** Whether a range overlaps the time from a log's first event to its last. */
-export function reaches({ from, to }: SearchedTime, { first, last }: LogTimes): boolean {
+export function overlapsLog({ from, to }: UsecsRange, { first, last }: LogTimes): boolean {
   return from < to && first < to && last >= from;
 }
 
@@ -44,12 +44,16 @@ export function reaches({ from, to }: SearchedTime, { first, last }: LogTimes): 
  * @param since the start of the range; a time of day then means its next occurrence
  * @returns Unix µs, or undefined if invalid
  */
-export function readTime(text: string, clock: SearchClock, since?: number): number | undefined {
+export function parseSearchTime(
+  text: string,
+  clock: SearchClock,
+  since?: number,
+): number | undefined {
   const typed = text.trim();
   const usecs =
     (since === undefined ? undefined : nextTimeOfDay(typed, { ...clock, near: since })) ??
     parseTimeBack(typed, clock);
-  return usecs !== undefined && isMoment(usecs) && usecs >= 0 ? usecs : undefined;
+  return usecs !== undefined && isInDateRange(usecs) && usecs >= 0 ? usecs : undefined;
 }
 
 /**
@@ -58,23 +62,23 @@ export function readTime(text: string, clock: SearchClock, since?: number): numb
  * @param start the start as typed
  * @param from the parsed start
  */
-export function readEnd(
+export function parseSearchEnd(
   end: string,
   start: string,
   from: number,
   clock: SearchClock,
 ): number | undefined {
   if (/^\s*\+/.test(end)) {
-    return readTime(end, { ...clock, near: from, last: from });
+    return parseSearchTime(end, { ...clock, near: from, last: from });
   }
-  const last = readTime(end, clock);
-  const isDistance = isFromClock(start, clock);
-  return isDistance && last !== undefined && last > from ? last : readTime(end, clock, from);
+  const last = parseSearchTime(end, clock);
+  const isDistance = isRelativeTime(start, clock);
+  return isDistance && last !== undefined && last > from ? last : parseSearchTime(end, clock, from);
 }
 
 /** Whether a time is relative, like `2h`. */
-export function isFromClock(text: string, clock: SearchClock): boolean {
+export function isRelativeTime(text: string, clock: SearchClock): boolean {
   const later = { ...clock, near: clock.near + 1, last: clock.last + 1, now: clock.now + 1 };
-  const usecs = readTime(text, clock);
-  return usecs !== undefined && readTime(text, later) === usecs + 1;
+  const usecs = parseSearchTime(text, clock);
+  return usecs !== undefined && parseSearchTime(text, later) === usecs + 1;
 }

@@ -14,7 +14,7 @@ export function hasWildcard({ text, isQuoted }: Pick<TypedValue, 'text' | 'isQuo
 }
 
 /** One term as typed, such as `-user:"a b",c`, including a preceding NOT. */
-export interface Token {
+export interface SearchToken {
   /** Offsets in the text, including a minus or NOT. */
   readonly from: number;
   readonly to: number;
@@ -35,14 +35,14 @@ const quotedValue = /["“”]((?:\\["\\]|[^"“”])*)(["“”]?)/y;
 const escapes = /\\(?:(["\\])|u\{([\da-f]{1,6})\})/gi;
 
 /** Tokenizes a search. AND and a trailing NOT are ignored. */
-export function searchTokens(text: string): readonly Token[] {
-  const tokens: Token[] = [];
+export function tokenizeSearch(text: string): readonly SearchToken[] {
+  const tokens: SearchToken[] = [];
   let at = 0;
-  let not: Token | undefined;
+  let not: SearchToken | undefined;
   for (;;) {
     while (at < text.length && blank.test(text.charAt(at))) at++;
     if (at === text.length) return tokens;
-    const token = tokenAt(text, at);
+    const token = readToken(text, at);
     at = token.to;
     const word = text.slice(token.from, at);
     if (word === 'NOT') {
@@ -55,7 +55,7 @@ export function searchTokens(text: string): readonly Token[] {
   }
 }
 
-function tokenAt(text: string, from: number): Token {
+function readToken(text: string, from: number): SearchToken {
   const isNot = text[from] === '-' && !blank.test(text.charAt(from + 1) || ' ');
   let at = from + (isNot ? 1 : 0);
   fieldName.lastIndex = at;
@@ -67,7 +67,7 @@ function tokenAt(text: string, from: number): Token {
     if (opening.test(text.charAt(at))) {
       quotedValue.lastIndex = at;
       const [whole = '', inside = '', end] = quotedValue.exec(text) ?? [];
-      values.push({ text: unescaped(inside), isQuoted: true, typed: whole });
+      values.push({ text: unescapeValue(inside), isQuoted: true, typed: whole });
       isOpen ||= end === '';
       at += whole.length;
     } else {
@@ -88,7 +88,7 @@ function tokenAt(text: string, from: number): Token {
 }
 
 /** Other backslashes are literal: `"DOMAIN\name"`. */
-function unescaped(text: string): string {
+function unescapeValue(text: string): string {
   return text.replace(escapes, (escape, plain: string | undefined, code: string | undefined) => {
     if (plain !== undefined) return plain;
     const point = parseInt(code ?? '', 16);
@@ -96,8 +96,8 @@ function unescaped(text: string): string {
   });
 }
 
-/** Quotes a value and escapes unprintable characters. Round-trips through `searchTokens`. */
-export function quotedValueOf(text: string): string {
+/** Quotes a value and escapes unprintable characters. Round-trips through `tokenizeSearch`. */
+export function quoteSearchValue(text: string): string {
   const escaped = text
     .replace(/["\\]/g, '\\$&')
     .replace(/[“”]/g, escapeOf)

@@ -11,35 +11,35 @@ import type { ShapeFacts } from '../scan/shape';
  * The searchable text of a shape: its printed values and their descriptions, in English and in the
  * user's language. A role has only its traditional name: `officer` finds it, `admin` does not.
  */
-export function shapeWords(facts: ShapeFacts): readonly string[] {
+export function searchableTexts(facts: ShapeFacts): readonly string[] {
   const { commandType, opcode, logType, userType = '', responseText } = facts;
   const printed = [commandType, opcode, logType, userType, responseText];
-  const known = [...operationWords(facts), ...endWords(facts), ...responseWords(facts)]
+  const known = [...operationTexts(facts), ...outcomeTexts(facts), ...responseTexts(facts)]
     .concat(sentence(facts) ?? [], userTypeByName(userType)?.role ?? [])
-    .flatMap((words) => [words, l10n.t(words)])
-    .map((words) => words.replace('{0}', ''));
-  return [...printed, ...known].filter((words) => words !== undefined);
+    .flatMap((text) => [text, l10n.t(text)])
+    .map((text) => text.replace('{0}', ''));
+  return [...printed, ...known].filter((text) => text !== undefined);
 }
 
 /** An operation's category and display name. */
-export function operationWords(facts: ShapeFacts): readonly string[] {
+export function operationTexts(facts: ShapeFacts): readonly string[] {
   const { opcode = '' } = facts;
-  const all = [categoryOf(opcode), operationOf(facts)?.short, opcodeByName(opcode)?.formerly];
-  return all.filter((words) => words !== undefined);
+  const all = [categoryOf(opcode), knownOperation(facts)?.short, opcodeByName(opcode)?.formerly];
+  return all.filter((text) => text !== undefined);
 }
 
-export function operationOf({ opcode = '', isCertificate }: ShapeFacts) {
+export function knownOperation({ opcode = '', isCertificate }: ShapeFacts) {
   return isCertificate ? certificateOperationByName(opcode) : opcodeByName(opcode);
 }
 
 /** The sentence in the explorer's table. */
 function sentence(facts: ShapeFacts): string | undefined {
-  const known = operationOf(facts);
+  const known = knownOperation(facts);
   if (facts.ended !== OutcomeCode.failure) return known?.done;
   return known !== undefined && 'failed' in known ? known.failed : undefined;
 }
 
-function endWords({ ended, isCertificate }: ShapeFacts): readonly string[] {
+function outcomeTexts({ ended, isCertificate }: ShapeFacts): readonly string[] {
   if (ended === OutcomeCode.unknown) return [];
   const [word, verdict] =
     ended === OutcomeCode.success ? ['succeeded', 'HSM Return'] : ['failed', 'HSM Error'];
@@ -47,7 +47,7 @@ function endWords({ ended, isCertificate }: ShapeFacts): readonly string[] {
 }
 
 /** A response's name, whichever firmware printed it, and its short reason. */
-export function responseWords(facts: ShapeFacts): readonly string[] {
+export function responseTexts(facts: ShapeFacts): readonly string[] {
   const known = facts.isCertificate ? undefined : knownResponse(facts);
   return known === undefined
     ? []

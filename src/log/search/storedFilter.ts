@@ -1,9 +1,9 @@
 import { addTo } from '../maps';
 import { sessionBits } from '../event/sessionHandle';
 import { formatHex } from '../text/exactNumber';
-import { allOf } from './search';
+import { joinSearches } from './search';
 import type { SearchField } from './searchFields';
-import { anyOf, outcomeWords, timeTerm } from './searchText';
+import { formatAnyOfTerm, outcomeValues, timeTerm } from './searchText';
 
 /** Converts a stored value to that of a search; undefined if it is invalid. */
 type Conversion = (stored: string) => string | undefined;
@@ -14,7 +14,7 @@ function number(convert: (value: bigint) => string | undefined): Conversion {
   return (stored) => (/^-?\d{1,20}$/.test(stored) ? convert(BigInt(stored)) : undefined);
 }
 
-const outcomes: ReadonlyMap<string, string> = new Map(Object.entries(outcomeWords));
+const outcomes: ReadonlyMap<string, string> = new Map(Object.entries(outcomeValues));
 
 /** Each member of a stored filter, in the order of the search. */
 const members = new Map<string, readonly [SearchField, Conversion]>([
@@ -37,7 +37,7 @@ const members = new Map<string, readonly [SearchField, Conversion]>([
  * `outcomes=failure&users=bob` is `is:failed user:bob`.
  * @returns undefined if it is invalid
  */
-export function searchOfStoredFilter(query: string): string | undefined {
+export function convertStoredFilter(query: string): string | undefined {
   const found = new Map<string, string[]>();
   for (const part of query === '' ? [] : query.split('&')) {
     const [name = '', encoded] = part.split('=', 2);
@@ -46,10 +46,12 @@ export function searchOfStoredFilter(query: string): string | undefined {
     if (value === undefined) return undefined;
     addTo(found, name, value);
   }
-  return allOf(
+  return joinSearches(
     ...[...members].map(([name, [field]]) => {
       const values = found.get(name) ?? [];
-      return field === 'since' || field === 'until' ? (values.at(-1) ?? '') : anyOf(field, values);
+      return field === 'since' || field === 'until'
+        ? (values.at(-1) ?? '')
+        : formatAnyOfTerm(field, values);
     }),
   );
 }

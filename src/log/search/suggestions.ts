@@ -1,10 +1,10 @@
 import { editDistance } from '../text/editDistance';
 import { printable } from '../text/printable';
-import { eventCount } from '../text/quantities';
+import { formatEventCount } from '../text/quantities';
 import type { Search, TermCondition } from './search';
 import { fieldsByName, searchFieldOf, searchFields, type SearchField } from './searchFields';
-import { hasWildcard, searchTokens } from './searchTokens';
-import { termOf } from './searchTerms';
+import { hasWildcard, tokenizeSearch } from './searchTokens';
+import { formatTerm } from './searchTerms';
 import { fragmentTest, outcomeNamed, wordValue } from './valueMatching';
 
 /** A value that occurs in the logs. */
@@ -30,13 +30,13 @@ const usualTimes = ['1h', '24h', '7d', '30d'];
  * Completes the word before the caret: fields that start with it, then values that contain it, most
  * frequent first.
  */
-export function suggestions(
+export function suggestCompletions(
   text: string,
   caret: number,
   values: readonly KnownValue[],
 ): Suggestions {
-  const [token] = searchTokens(text.slice(0, caret)).slice(-1);
-  if (token === undefined || token.to < caret) return { from: caret, items: fieldsFor('') };
+  const [token] = tokenizeSearch(text.slice(0, caret)).slice(-1);
+  if (token === undefined || token.to < caret) return { from: caret, items: suggestFields('') };
   const from = token.from + (text[token.from] === '-' ? 1 : 0);
   const end = /^\s/.test(text.slice(caret)) ? '' : ' ';
   const last = token.values.at(-1) ?? wordValue('');
@@ -56,19 +56,19 @@ export function suggestions(
   const items = fitting.slice(0, maxSuggestions).map((known) => {
     // Keeps the name that was typed: `who:` does not turn into `by:`.
     const name = (field && token.field?.toLowerCase()) ?? known.field;
-    const term = `${name}${termOf(known.field, known.value).slice(known.field.length)}`;
+    const term = `${name}${formatTerm(known.field, known.value).slice(known.field.length)}`;
     return {
       label: printable(term, 80),
-      detail: [known.handles ?? [], eventCount(known.count)].flat().join(' · '),
+      detail: [known.handles ?? [], formatEventCount(known.count)].flat().join(' · '),
       insert: `${term}${end}`,
     };
   });
-  const fields = token.field === undefined ? fieldsFor(typed) : [];
+  const fields = token.field === undefined ? suggestFields(typed) : [];
   return { from, items: [...fields, ...items].slice(0, maxSuggestions) };
 }
 
 /** Suggests the fields that start with a text. An alias suggests its field: `who` gives `by:`. */
-function fieldsFor(typed: string): readonly Suggestion[] {
+function suggestFields(typed: string): readonly Suggestion[] {
   const fields = [...fieldsByName].flatMap(([name, field]) =>
     name.startsWith(typed) ? field : [],
   );
@@ -93,15 +93,15 @@ export interface Correction {
 }
 
 /** The text of a correction. A label keeps its `key:`, because a bare word does not find it. */
-export function shownCorrection({ known: { field, value, handles } }: Correction): string {
-  return printable(handles === undefined ? value : termOf(field, value), 64);
+export function formatCorrection({ known: { field, value, handles } }: Correction): string {
+  return printable(handles === undefined ? value : formatTerm(field, value), 64);
 }
 
 /** Allows one typo per this many letters. */
 const lettersPerTypo = 3;
 
 /** Corrects the first term that matches no known value but is close to one. */
-export function correctionOf(
+export function findCorrection(
   search: Search,
   values: readonly KnownValue[],
 ): Correction | undefined {
@@ -120,21 +120,21 @@ export function correctionOf(
     );
     if (isThere) continue;
     const rated = ofField
-      .map((known) => ({ known, letters: typosIn(lower, known) }))
+      .map((known) => ({ known, letters: countTypos(lower, known) }))
       .filter(({ letters }) => letters * lettersPerTypo <= lower.length)
       .sort((one, other) => one.letters - other.letters || other.known.count - one.known.count);
     const [nearest] = rated;
     if (nearest === undefined) continue;
     const { known } = nearest;
     const { text } = search;
-    const term = termOf(wanted.kind === 'by' ? 'by' : known.field, known.value);
+    const term = formatTerm(wanted.kind === 'by' ? 'by' : known.field, known.value);
     return { typed, known, search: `${text.slice(0, from)}${term}${text.slice(to)}` };
   }
   return undefined;
 }
 
 /** A part of a label counts as half a typo: it was more likely meant than another label. */
-function typosIn(lower: string, { value, handles }: KnownValue): number {
+function countTypos(lower: string, { value, handles }: KnownValue): number {
   const known = value.toLowerCase();
   if (handles !== undefined && known !== lower && known.includes(lower)) return 0.5;
   const least = Math.abs(known.length - lower.length);

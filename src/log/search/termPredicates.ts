@@ -1,27 +1,27 @@
-import { memoized } from '../maps';
+import { memoize } from '../maps';
 import { OutcomeCode } from '../event/outcome';
 import { sessionBits } from '../event/sessionHandle';
-import { printedActor } from '../event/who';
+import { printedSenderName } from '../event/who';
 import { Has, type Shape, type ShapeFacts } from '../scan/shape';
 import type { TablePiece } from '../scan/tablePiece';
 import type { Vocabulary } from '../scan/vocabulary';
 import type { EventTable } from '../table/eventTable';
-import { exactOf, type ExactNumber } from '../text/exactNumber';
+import { toExactNumber, type ExactNumber } from '../text/exactNumber';
 import { parseDecimal } from '../text/values';
 import type { FormerNames } from './formerNames';
 import {
   fragmentTest,
   hsmTest,
-  isAbout,
-  isOpcode,
+  matchesCategory,
+  matchesOpcode,
   labelledTest,
-  numberIn,
+  parsePastedNumber,
   matchesResponse,
   userTest,
   wordValue,
 } from './valueMatching';
 import type { Term, TermCondition, Search } from './search';
-import { shapeWords } from './shapeWords';
+import { searchableTexts } from './shapeWords';
 import type { LabelledKey } from '../listings/keyLabel';
 
 export interface SearchedLog {
@@ -51,12 +51,12 @@ export type RowTest = (piece: TablePiece, at: number, row: number) => boolean;
 export type TermTest = (shape: Shape) => boolean | RowTest;
 
 /** @param vocabulary the vocabulary of the pieces to be tested */
-export function termTest(
+export function compileTerm(
   { isNot, wanted }: Term,
   log: SearchedLog,
   vocabulary: Vocabulary,
 ): TermTest {
-  const test = wantedTest(wanted, log, vocabulary);
+  const test = compileCondition(wanted, log, vocabulary);
   if (!isNot) return test;
   return (shape) => {
     const result = test(shape);
@@ -64,7 +64,11 @@ export function termTest(
   };
 }
 
-function wantedTest(wanted: TermCondition, log: SearchedLog, vocabulary: Vocabulary): TermTest {
+function compileCondition(
+  wanted: TermCondition,
+  log: SearchedLog,
+  vocabulary: Vocabulary,
+): TermTest {
   const { table, textOf, by } = log;
   switch (wanted.kind) {
     case 'word':
@@ -74,26 +78,29 @@ function wantedTest(wanted: TermCondition, log: SearchedLog, vocabulary: Vocabul
       return () => textOf !== undefined && ((_piece, _at, row) => textOf(row).includes(text));
     }
     case 'user': {
-      const isOne = userTest(wanted.values);
-      const names = nameTest(vocabulary, isOne);
-      const actor = lookupTest(by, isOne);
+      const isMatch = userTest(wanted.values);
+      const names = nameTest(vocabulary, isMatch);
+      const actor = lookupTest(by, isMatch);
       return (shape) => either([names(shape), actor]);
     }
     case 'by': {
-      const actor = lookupTest(by ?? ((row) => printedActor(table, row)), userTest(wanted.values));
+      const actor = lookupTest(
+        by ?? ((row) => printedSenderName(table, row)),
+        userTest(wanted.values),
+      );
       return () => actor;
     }
     case 'hsm': {
-      const isOne = hsmTest(wanted.values, log.formerNames);
-      const test = either([streamTest(log, vocabulary, isOne), lookupTest(log.hsmOf, isOne)]);
+      const isMatch = hsmTest(wanted.values, log.formerNames);
+      const test = either([streamTest(log, vocabulary, isMatch), lookupTest(log.hsmOf, isMatch)]);
       return () => test;
     }
     case 'start': {
-      const test = startTest(vocabulary, wanted.numbers);
+      const test = bootTest(vocabulary, wanted.numbers);
       return () => test;
     }
     case 'key': {
-      const keys = wanted.numbers.map(exactOf);
+      const keys = wanted.numbers.map(toExactNumber);
       const labelled = labelTest(table, wanted.labelled ?? []);
       return (shape) => either([numberTest(table, shape, keys, { keys: true }), labelled(shape)]);
     }
@@ -102,7 +109,7 @@ function wantedTest(wanted: TermCondition, log: SearchedLog, vocabulary: Vocabul
       return () => events !== undefined && ((_piece, _at, row) => events.has(table, row));
     }
     case 'session': {
-      const sessions = wanted.numbers.map(exactOf);
+      const sessions = wanted.numbers.map(toExactNumber);
       return (shape) => numberTest(table, shape, sessions, { session: true });
     }
     case 'connection': {
@@ -113,7 +120,7 @@ function wantedTest(wanted: TermCondition, log: SearchedLog, vocabulary: Vocabul
           connections.includes((table.sessionHandle(row) ?? 0n) >> sessionBits));
     }
     case 'seq': {
-      const sequences = wanted.numbers.map(exactOf);
+      const sequences = wanted.numbers.map(toExactNumber);
       return (shape) => numberTest(table, shape, sequences, { sequence: true });
     }
     case 'is': {
@@ -121,9 +128,9 @@ function wantedTest(wanted: TermCondition, log: SearchedLog, vocabulary: Vocabul
       return ({ facts }) => ends.includes(facts.ended);
     }
     case 'what':
-      return ({ facts }) => wanted.values.some((value) => isAbout(facts, value));
+      return ({ facts }) => wanted.values.some((value) => matchesCategory(facts, value));
     case 'opcode':
-      return ({ facts }) => isOpcode(facts, wanted);
+      return ({ facts }) => matchesOpcode(facts, wanted);
     case 'response':
       return ({ facts }) =>
         isResponse(facts, wanted.numbers) ||
@@ -163,19 +170,19 @@ function wordTest(word: string, log: SearchedLog, vocabulary: Vocabulary): TermT
   const { table } = log;
   const typed = word.toLowerCase();
   const containsWord = fragmentTest(wordValue(word));
-  const isDescribed = (facts: ShapeFacts): boolean => shapeWords(facts).some(containsWord);
+  const isDescribed = (facts: ShapeFacts): boolean => searchableTexts(facts).some(containsWord);
   const names = nameTest(vocabulary, containsWord);
-  const places = [
+  const sources = [
     streamTest(log, vocabulary, containsWord),
     lookupTest(log.hsmOf, containsWord),
     lookupTest(log.by, containsWord),
   ];
-  const number = numberIn(typed);
+  const number = parsePastedNumber(typed);
   if (number === undefined) {
-    return (shape) => isDescribed(shape.facts) || either([names(shape), ...places]);
+    return (shape) => isDescribed(shape.facts) || either([names(shape), ...sources]);
   }
-  const exact = [exactOf(number)];
-  const start = startTest(vocabulary, [number]);
+  const exact = [toExactNumber(number)];
+  const boot = bootTest(vocabulary, [number]);
   const ids = nameTest(vocabulary, (id) => parseDecimal(id) === number, ['userId']);
   return (shape) => {
     const { facts } = shape;
@@ -184,10 +191,10 @@ function wordTest(word: string, log: SearchedLog, vocabulary: Vocabulary): TermT
       isDescribed(facts) ||
       either([
         names(shape),
-        ...places,
+        ...sources,
         ...(log.skipsNumberFields === true
           ? []
-          : [start, numberTest(table, shape, exact, allColumns), ids(shape)]),
+          : [boot, numberTest(table, shape, exact, allColumns), ids(shape)]),
       ])
     );
   };
@@ -196,68 +203,71 @@ function wordTest(word: string, log: SearchedLog, vocabulary: Vocabulary): TermT
 /** Tests `User Name` and `Target User Name` by default, once per distinct name. */
 function nameTest(
   vocabulary: Vocabulary,
-  isOne: (name: string) => boolean,
+  isMatch: (name: string) => boolean,
   asked: readonly ('user' | 'target' | 'userId')[] = ['user', 'target'],
 ): TermTest {
-  const answers = answersOf(vocabulary, vocabulary.nameNumbers, (number) =>
-    isOne(vocabulary.name(number) ?? ''),
+  const answers = markMatches(vocabulary, vocabulary.nameNumbers, (number) =>
+    isMatch(vocabulary.name(number) ?? ''),
   );
   if (answers === undefined) return () => false;
   return (shape) => {
-    const places = asked.map((name) => shape[name]).filter((place) => place >= 0);
+    const slots = asked.map((name) => shape[name]).filter((slot) => slot >= 0);
     return either(
-      places.map(
-        (place): RowTest =>
+      slots.map(
+        (slot): RowTest =>
           ({ extras, extrasAt }, at) =>
-            answers[extras[(extrasAt[at] ?? 0) + place] ?? 0] === 1,
+            answers[extras[(extrasAt[at] ?? 0) + slot] ?? 0] === 1,
       ),
     );
   };
 }
 
 /** Marks the matching numbers of a vocabulary; undefined if there are none. */
-function answersOf(
+function markMatches(
   { numberLimit }: Vocabulary,
   numbers: Iterable<number>,
-  isOne: (number: number) => boolean,
+  isMatch: (number: number) => boolean,
 ): Uint8Array | undefined {
   let answers: Uint8Array | undefined;
   for (const number of numbers) {
-    if (isOne(number)) (answers ??= new Uint8Array(numberLimit))[number] = 1;
+    if (isMatch(number)) (answers ??= new Uint8Array(numberLimit))[number] = 1;
   }
   return answers;
 }
 
-function lookupTest(nameOf: SearchedLog['by'], isOne: (name: string) => boolean): false | RowTest {
+function lookupTest(
+  nameOf: SearchedLog['by'],
+  isMatch: (name: string) => boolean,
+): false | RowTest {
   if (nameOf === undefined) return false;
-  const asked = memoized((text: string | undefined) => text !== undefined && isOne(text));
+  const asked = memoize((text: string | undefined) => text !== undefined && isMatch(text));
   return (_piece, _at, row) => asked(nameOf(row));
 }
 
 function streamTest(
   { name, streamOf }: SearchedLog,
   vocabulary: Vocabulary,
-  isOne: (name: string) => boolean,
+  isMatch: (name: string) => boolean,
 ): boolean | RowTest {
-  const isOther = name !== undefined && isOne(name);
-  const answers = answersOf(vocabulary, vocabulary.startNumbers, (number) => {
-    const stream = vocabulary.start(number)?.stream;
-    return stream !== undefined && isOne(stream);
+  const isOther = name !== undefined && isMatch(name);
+  const answers = markMatches(vocabulary, vocabulary.bootNumbers, (number) => {
+    const stream = vocabulary.boot(number)?.stream;
+    return stream !== undefined && isMatch(stream);
   });
   if (streamOf === undefined && answers === undefined && !isOther) return false;
-  const asked = memoized((text: string | undefined) => text !== undefined && isOne(text));
+  const asked = memoize((text: string | undefined) => text !== undefined && isMatch(text));
   return ({ reboots }, at, row) => {
     const stream = streamOf?.(row);
     if (stream !== undefined) return asked(stream);
     const number = reboots[at] ?? 0;
-    return vocabulary.start(number)?.stream === undefined ? isOther : answers?.[number] === 1;
+    return vocabulary.boot(number)?.stream === undefined ? isOther : answers?.[number] === 1;
   };
 }
 
 /** False if the vocabulary has none of these reboot counters. */
-export function startTest(vocabulary: Vocabulary, counters: readonly bigint[]): false | RowTest {
-  const answers = answersOf(vocabulary, vocabulary.startNumbers, (number) => {
-    const counter = vocabulary.start(number)?.counter;
+export function bootTest(vocabulary: Vocabulary, counters: readonly bigint[]): false | RowTest {
+  const answers = markMatches(vocabulary, vocabulary.bootNumbers, (number) => {
+    const counter = vocabulary.boot(number)?.counter;
     return counter !== undefined && counters.includes(counter);
   });
   return answers !== undefined && (({ reboots }, at) => answers[reboots[at] ?? 0] === 1);
@@ -284,7 +294,7 @@ function numberTest(
   const hasSession = asked.session === true && (facts.has & Has.session) !== 0;
   const keys =
     asked.keys === true
-      ? [shape.privateKey, shape.publicKey, shape.key].filter((place) => place >= 0)
+      ? [shape.privateKey, shape.publicKey, shape.key].filter((slot) => slot >= 0)
       : [];
   if (!hasSequence && !hasSession && keys.length === 0) return false;
   if (sequenceHigh >= 0 || sessionHigh >= 0 || wideKeys) {
@@ -296,20 +306,22 @@ function numberTest(
   }
   const [first, ...others] = wanted;
   const more = new Set(others);
-  const isOne = (number: number | undefined): boolean =>
+  const isMatch = (number: number | undefined): boolean =>
     number === first || (more.size > 0 && more.has(number ?? NaN));
   const [one = -1, two = one, three = two] = keys;
   return ({ sequences, sessions, extras, extrasAt }, at) => {
-    if (hasSequence && isOne(sequences[at])) return true;
-    if (hasSession && isOne(sessions[at])) return true;
+    if (hasSequence && isMatch(sequences[at])) return true;
+    if (hasSession && isMatch(sessions[at])) return true;
     if (one < 0) return false;
-    const place = extrasAt[at] ?? 0;
-    return isOne(extras[place + one]) || isOne(extras[place + two]) || isOne(extras[place + three]);
+    const slot = extrasAt[at] ?? 0;
+    return (
+      isMatch(extras[slot + one]) || isMatch(extras[slot + two]) || isMatch(extras[slot + three])
+    );
   };
 }
 
 /** Whether a stream passes a search's `hsm:` terms. */
-export function mayFindIn({ terms }: Search, stream: string): boolean {
+export function mayMatchStream({ terms }: Search, stream: string): boolean {
   return terms.every(
     ({ isNot, wanted }) => wanted.kind !== 'hsm' || hsmTest(wanted.values)(stream) !== isNot,
   );

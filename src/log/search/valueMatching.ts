@@ -2,28 +2,28 @@ import { categoryOf } from '../event/category';
 import type { FormerNames } from './formerNames';
 import type { Outcome } from '../event/outcome';
 import { userKey } from '../event/who';
-import { groupedBy } from '../maps';
+import { groupBy } from '../maps';
 import { opcodeByCode } from '../reference/opcodes';
 import type { ShapeFacts } from '../scan/shape';
-import { opcodeName, opcodeNames } from '../cloudwatchSearch/opcodeInput';
+import { normaliseOpcode, opcodeNames } from '../cloudwatchSearch/opcodeInput';
 import { parseDecimal, parseHex } from '../text/values';
 import { wildcardTest, type TextTest } from '../text/wildcard';
 import type { TermCondition } from './search';
 import { hasWildcard, type TypedValue } from './searchTokens';
-import { operationWords, responseWords } from './shapeWords';
+import { operationTexts, responseTexts } from './shapeWords';
 import type { LabelledKey } from '../listings/keyLabel';
 import type { ExactNumber } from '../text/exactNumber';
 
 /** Compares the values typed in a search with those of events. */
 
 /** Parses a hex or decimal number. */
-export function exactNumberOf(text: string): bigint | undefined {
+export function parseTypedNumber(text: string): bigint | undefined {
   return parseHex(text.toLowerCase()) ?? parseDecimal(text);
 }
 
 /** Parses a number that may be pasted with its punctuation: `(0xd)`. */
-export function numberIn(word: string): bigint | undefined {
-  return exactNumberOf(word.replace(/^[([]|[)\],;]+$/g, ''));
+export function parsePastedNumber(word: string): bigint | undefined {
+  return parseTypedNumber(word.replace(/^[([]|[)\],;]+$/g, ''));
 }
 
 const outcomes: ReadonlyMap<string, Outcome> = new Map([
@@ -46,7 +46,7 @@ type Value = Pick<TypedValue, 'text' | 'isQuoted'>;
 const lowerCase = (text: string): string => text.toLowerCase();
 
 /** The text between a value's wildcards. */
-export function partsOf(value: Value): readonly string[] {
+export function splitAtWildcards(value: Value): readonly string[] {
   return hasWildcard(value) ? value.text.split('*') : [value.text];
 }
 
@@ -55,7 +55,7 @@ export function partsOf(value: Value): readonly string[] {
  * @param fold makes the spellings of a name equal; by default, case is ignored
  */
 export function wholeNameTest(values: readonly Value[], fold = lowerCase): TextTest {
-  const tests = values.map((value) => wildcardTest(partsOf(value).map(fold)));
+  const tests = values.map((value) => wildcardTest(splitAtWildcards(value).map(fold)));
   return (name) => tests.some((test) => test(fold(name)));
 }
 
@@ -68,14 +68,14 @@ export function userTest(values: readonly Value[]): TextTest {
 export function labelledTest(
   keys: readonly LabelledKey[],
 ): (handle: ExactNumber, time: number) => boolean {
-  const byHandle = groupedBy(keys, ({ handle }) => handle);
+  const byHandle = groupBy(keys, ({ handle }) => handle);
   return (handle, time) =>
     byHandle.get(handle)?.some(({ from, to }) => from <= time && time < to) === true;
 }
 
 /** Matches any part of a text, ignoring case. */
 export function fragmentTest(value: Value): TextTest {
-  const test = wildcardTest(['', ...partsOf(value).map(lowerCase), '']);
+  const test = wildcardTest(['', ...splitAtWildcards(value).map(lowerCase), '']);
   return (text) => test(text.toLowerCase());
 }
 
@@ -111,16 +111,16 @@ function hsmNameTest(values: readonly Value[]): TextTest {
 const categories: ReadonlySet<string | undefined> = new Set(opcodeNames.map(categoryOf));
 
 /** Matches a category by its full name, otherwise any part of the operation's wording. */
-export function isAbout(facts: ShapeFacts, value: Value): boolean {
+export function matchesCategory(facts: ShapeFacts, value: Value): boolean {
   const typed = value.text.toLowerCase();
   if (categories.has(typed)) return categoryOf(facts.opcode ?? '') === typed;
-  return operationWords(facts).some(fragmentTest(value));
+  return operationTexts(facts).some(fragmentTest(value));
 }
 
 /**
  * Matches an opcode by number or printed name. Unquoted, a short name or a fragment also matches.
  */
-export function isOpcode(
+export function matchesOpcode(
   { opcode, opcodeCode }: ShapeFacts,
   { numbers, values }: Extract<TermCondition, { kind: 'opcode' | 'response' }>,
 ): boolean {
@@ -135,13 +135,13 @@ function isNamed(opcode: string | undefined, value: Value): boolean {
   const { text, isQuoted } = value;
   if (opcode === undefined || isQuoted || opcode === text) return opcode === text;
   if (hasWildcard(value)) return [opcode, opcode.replace(/^CN_/, '')].some(wholeNameTest([value]));
-  const name = opcodeName(text);
+  const name = normaliseOpcode(text);
   return opcodeNames.includes(name) ? opcode === name : fragmentTest(value)(opcode);
 }
 
 export function matchesResponse(facts: ShapeFacts, value: Value): boolean {
   const { responseText } = facts;
   return (
-    responseText !== undefined && [responseText, ...responseWords(facts)].some(fragmentTest(value))
+    responseText !== undefined && [responseText, ...responseTexts(facts)].some(fragmentTest(value))
   );
 }

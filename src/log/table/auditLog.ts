@@ -1,11 +1,11 @@
 import type { LogEvent } from '../event/auditEvent';
 import { decodeEvent } from '../event/decodeEvent';
 import { EventLookups } from './eventLookups';
-import type { TextPlace } from '../text/linePlaces';
+import type { TextPosition } from '../text/linePlaces';
 import { type LogText, commonPrefixLength } from '../text/logText';
-import { EventTable, Kind } from './eventTable';
+import { EventTable, RowKind } from './eventTable';
 import { indexSteps, type IndexFrom } from './indexLog';
-import { lastCertainStart } from '../scan/certainStart';
+import { findLastSplitPoint } from '../scan/certainStart';
 import { TextBytes } from '../scan/logBytes';
 import { atOnce } from '../slices';
 
@@ -39,7 +39,7 @@ export class AuditLog {
   /** Like `of`, in steps of about 1 ms. Every step yields the same log, whose table grows. */
   static *inSteps(text: LogText, before?: AuditLog): Generator<AuditLog, AuditLog, undefined> {
     if (before?.text === text) return before;
-    const from = before === undefined ? undefined : sharedRows(before, text.toString());
+    const from = before === undefined ? undefined : reuseRows(before, text.toString());
     const { table, offset, line } = from ?? { table: new EventTable(), offset: 0, line: 0 };
     const log = new AuditLog(text, table);
     const steps = indexSteps(new TextBytes(text), text.length, { table, offset, line });
@@ -56,20 +56,20 @@ export class AuditLog {
   }
 
   event(row: number): LogEvent {
-    return this.decoded(row, this.eventPlace(row));
+    return this.decode(row, this.eventPosition(row));
   }
 
   /** Like `event`, with offsets relative to the event's text. Lines stay those of the log. */
   eventAlone(row: number): LogEvent {
-    return this.decoded(row, { ...this.eventPlace(row), offset: 0 });
+    return this.decode(row, { ...this.eventPosition(row), offset: 0 });
   }
 
-  private decoded(row: number, place: TextPlace): LogEvent {
+  private decode(row: number, position: TextPosition): LogEvent {
     const { table } = this;
     if (row < 0 || row >= table.length) throw new RangeError(`no event ${row} of ${table.length}`);
     const text = this.eventText(row);
-    const kind = table.kind(row) === Kind.certificate ? 'certificate' : 'audit';
-    return decodeEvent(text, { kind, start: 0, end: text.length }, place);
+    const kind = table.kind(row) === RowKind.certificate ? 'certificate' : 'audit';
+    return decodeEvent(text, { kind, start: 0, end: text.length }, position);
   }
 
   eventText(row: number): string {
@@ -78,7 +78,7 @@ export class AuditLog {
   }
 
   /** The position at which an event starts. */
-  eventPlace(row: number): TextPlace {
+  eventPosition(row: number): TextPosition {
     const { table } = this;
     return { offset: table.start(row), line: table.line(row), column: table.column(row) };
   }
@@ -105,9 +105,9 @@ export class AuditLog {
  * Reuses the rows before the last `certainStart` in the common prefix. The event there is scanned
  * again, since it may have gained lines.
  */
-function sharedRows(before: AuditLog, text: string): IndexFrom | undefined {
+function reuseRows(before: AuditLog, text: string): IndexFrom | undefined {
   const same = commonPrefixLength(before.text, text);
-  const offset = lastCertainStart(new TextBytes(text), same);
+  const offset = findLastSplitPoint(new TextBytes(text), same);
   if (offset === undefined) return undefined;
   let rows = before.table.rowAtOrBefore(offset);
   if (rows < 0 || before.table.start(rows) < offset) rows++;

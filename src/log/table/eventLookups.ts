@@ -1,10 +1,10 @@
-import { groupedBy } from '../maps';
+import { groupBy } from '../maps';
 import type { EventTable } from './eventTable';
-import { exactOf, type ExactNumber } from '../text/exactNumber';
+import { toExactNumber, type ExactNumber } from '../text/exactNumber';
 import { Postings } from './postings';
-import { connectionOf } from '../event/sessionHandle';
+import { connectionOfSession } from '../event/sessionHandle';
 import { userKey } from '../event/who';
-import { StartOrder } from './startOrder';
+import { BootOrder } from './startOrder';
 
 /**
  * Secondary indexes by key, user, connection and sequence number. Each is built on first use
@@ -18,7 +18,7 @@ export class EventLookups {
 
   /** The events with a key or certificate handle in any field; none for handle 0. */
   onKey(handle: bigint): Uint32Array {
-    return this.byKey().of(exactOf(handle));
+    return this.byKey().of(toExactNumber(handle));
   }
 
   /** The events that name a user, in any case, as the user or as the target. */
@@ -30,12 +30,12 @@ export class EventLookups {
 
   /** The events of all sessions of a client connection: a session handle without its low 14 bits. */
   ofConnection(connection: bigint): Uint32Array {
-    return this.once('connection', () =>
+    return this.cached('connection', () =>
       Postings.of<ExactNumber>(this.table.length, (row, add) => {
         const session = this.table.exactSession(row);
-        if (session !== undefined) add(connectionOf(session));
+        if (session !== undefined) add(connectionOfSession(session));
       }),
-    ).of(exactOf(connection));
+    ).of(toExactNumber(connection));
   }
 
   /** The distinct key handles except 0, in order of first appearance. */
@@ -50,16 +50,16 @@ export class EventLookups {
 
   /** The printed names, by `userKey`. */
   private spellings(): ReadonlyMap<string, readonly string[]> {
-    return this.once('spellings', () => groupedBy(this.byUser().values(), userKey));
+    return this.cached('spellings', () => groupBy(this.byUser().values(), userKey));
   }
 
   /** The events by sequence number, for each boot of an HSM. */
-  starts(): StartOrder {
-    return this.once('starts', () => new StartOrder(this.table));
+  boots(): BootOrder {
+    return this.cached('starts', () => new BootOrder(this.table));
   }
 
   private byKey(): Postings<ExactNumber> {
-    return this.once('key', () =>
+    return this.cached('key', () =>
       Postings.of(this.table.length, (row, add) =>
         this.table.visitKeys(row, (handle) => handle !== 0 && add(handle)),
       ),
@@ -67,7 +67,7 @@ export class EventLookups {
   }
 
   private byUser(): Postings<string> {
-    return this.once('user', () =>
+    return this.cached('user', () =>
       Postings.of(this.table.length, (row, add) => {
         const user = this.table.user(row);
         if (user !== undefined) add(user);
@@ -83,7 +83,7 @@ export class EventLookups {
   }
 
   /** Keeps something derived from the table until the table grows. */
-  once<Derived>(name: string, make: () => Derived): Derived {
+  cached<Derived>(name: string, make: () => Derived): Derived {
     if (this.length !== this.table.length) {
       this.cache = new Map();
       this.length = this.table.length;

@@ -1,10 +1,10 @@
 import { appendCompactly } from '../maps';
 import { lastAtOrBefore, lastNotAbove } from '../ordering/binarySearch';
-import { exactNumber, type ExactNumber } from '../text/exactNumber';
-import { details, Has, type Detail, type Shape, type ShapeFacts } from '../scan/shape';
+import { joinHalves, type ExactNumber } from '../text/exactNumber';
+import { detailFields, Has, type DetailField, type Shape, type ShapeFacts } from '../scan/shape';
 import { TablePiece } from '../scan/tablePiece';
 
-export const Kind = { audit: 0, certificate: 1 } as const;
+export const RowKind = { audit: 0, certificate: 1 } as const;
 
 const noRows = { from: 0, to: 0 };
 
@@ -94,13 +94,13 @@ export class EventTable {
     return this.shape(row)?.facts;
   }
 
-  /** A value of `Kind`. */
+  /** A value of `RowKind`. */
   kind(row: number): number {
-    return this.shape(row)?.facts.isCertificate === true ? Kind.certificate : Kind.audit;
+    return this.shape(row)?.facts.isCertificate === true ? RowKind.certificate : RowKind.audit;
   }
 
   /** A value of `OutcomeCode`. */
-  ended(row: number): number {
+  outcome(row: number): number {
     return this.shape(row)?.facts.ended ?? 0;
   }
 
@@ -133,12 +133,12 @@ export class EventTable {
     const low = piece.sequences[row - this.first] ?? 0;
     return shape.sequenceHigh < 0
       ? low
-      : exactNumber(this.extraAt(piece, row, shape.sequenceHigh), low);
+      : joinHalves(this.extraAt(piece, row, shape.sequenceHigh), low);
   }
 
   rebootCounter(row: number): bigint | undefined {
     const piece = this.pieceOf(row);
-    return piece?.vocabulary.start(piece.reboots[row - this.first] ?? 0)?.counter;
+    return piece?.vocabulary.boot(piece.reboots[row - this.first] ?? 0)?.counter;
   }
 
   sessionHandle(row: number): bigint | undefined {
@@ -154,7 +154,7 @@ export class EventTable {
     const low = piece.sessions[row - this.first] ?? 0;
     return shape.sessionHigh < 0
       ? low
-      : exactNumber(this.extraAt(piece, row, shape.sessionHigh), low);
+      : joinHalves(this.extraAt(piece, row, shape.sessionHigh), low);
   }
 
   /**
@@ -184,9 +184,9 @@ export class EventTable {
     const piece = this.pieceOf(row);
     const shape = this.shape(row);
     if (piece === undefined || shape === undefined) return 0;
-    const place =
+    const slot =
       which === 'privateKey' ? shape.privateKey : which === 'key' ? shape.key : shape.publicKey;
-    return place < 0 ? 0 : this.exactKey(piece, shape, row, place);
+    return slot < 0 ? 0 : this.exactKey(piece, shape, row, slot);
   }
 
   privateKey(row: number): bigint | undefined {
@@ -232,20 +232,20 @@ export class EventTable {
   }
 
   /** The value of one of `details`, as printed. Untrusted. */
-  detail(row: number, id: Detail): string | undefined {
-    return this.name(row, this.shape(row)?.details[details.indexOf(id)]);
+  detail(row: number, id: DetailField): string | undefined {
+    return this.name(row, this.shape(row)?.details[detailFields.indexOf(id)]);
   }
 
   /** The log stream (HSM id), if the event's prefix names it. */
   stream(row: number): string | undefined {
     const piece = this.pieceOf(row);
-    return piece?.vocabulary.start(piece.reboots[row - this.first] ?? 0)?.stream;
+    return piece?.vocabulary.boot(piece.reboots[row - this.first] ?? 0)?.stream;
   }
 
   /** Identifies the boot that an event belongs to: stream and reboot counter. */
-  startKey(row: number): string {
+  bootKey(row: number): string {
     const piece = this.pieceOf(row);
-    return piece?.vocabulary.startKey(piece.reboots[row - this.first] ?? 0) ?? '';
+    return piece?.vocabulary.bootKey(piece.reboots[row - this.first] ?? 0) ?? '';
   }
 
   /** The last row that starts at or before the offset, or -1. */
@@ -278,32 +278,32 @@ export class EventTable {
   }
 
   /** Reads an optional value of a row. */
-  private extra(row: number, place: (shape: Shape) => number): number | undefined {
+  private extra(row: number, slot: (shape: Shape) => number): number | undefined {
     const piece = this.pieceOf(row);
     const shape = this.shape(row);
-    if (piece === undefined || shape === undefined || place(shape) < 0) return undefined;
-    return this.extraAt(piece, row, place(shape));
+    if (piece === undefined || shape === undefined || slot(shape) < 0) return undefined;
+    return this.extraAt(piece, row, slot(shape));
   }
 
-  private extraAt(piece: TablePiece, row: number, place: number): number {
-    return piece.extras[(piece.extrasAt[row - this.first] ?? 0) + place] ?? 0;
+  private extraAt(piece: TablePiece, row: number, slot: number): number {
+    return piece.extras[(piece.extrasAt[row - this.first] ?? 0) + slot] ?? 0;
   }
 
-  private keyHandle(row: number, placeOf: (shape: Shape) => number): bigint | undefined {
+  private keyHandle(row: number, slotOf: (shape: Shape) => number): bigint | undefined {
     const piece = this.pieceOf(row);
     const shape = this.shape(row);
-    if (piece === undefined || shape === undefined || placeOf(shape) < 0) return undefined;
-    return big(this.exactKey(piece, shape, row, placeOf(shape)));
+    if (piece === undefined || shape === undefined || slotOf(shape) < 0) return undefined;
+    return big(this.exactKey(piece, shape, row, slotOf(shape)));
   }
 
-  private exactKey(piece: TablePiece, shape: Shape, row: number, place: number): ExactNumber {
-    const low = this.extraAt(piece, row, place);
-    return shape.wideKeys ? exactNumber(this.extraAt(piece, row, place + 1), low) : low;
+  private exactKey(piece: TablePiece, shape: Shape, row: number, slot: number): ExactNumber {
+    const low = this.extraAt(piece, row, slot);
+    return shape.wideKeys ? joinHalves(this.extraAt(piece, row, slot + 1), low) : low;
   }
 
-  private name(row: number, place = -1): string | undefined {
-    const piece = place < 0 ? undefined : this.pieceOf(row);
-    return piece?.vocabulary.name(this.extraAt(piece, row, place));
+  private name(row: number, slot = -1): string | undefined {
+    const piece = slot < 0 ? undefined : this.pieceOf(row);
+    return piece?.vocabulary.name(this.extraAt(piece, row, slot));
   }
 }
 

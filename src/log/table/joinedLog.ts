@@ -75,12 +75,12 @@ export class JoinedTexts {
   /** Whether each text is one event. */
   get isOneToOne(): boolean {
     return (
-      this.count === this.log.length && this.starts.every((_, row) => this.textOf(row) === row)
+      this.count === this.log.length && this.starts.every((_, row) => this.textIndexOf(row) === row)
     );
   }
 
   /** The index of the text that contains a row's event. */
-  textOf(row: number): number {
+  textIndexOf(row: number): number {
     const start = this.log.table.start(row);
     // Usually each text is one event.
     return this.starts[row] === start ? row : lastAtOrBefore(this.starts, start);
@@ -143,7 +143,7 @@ export class JoinedLogs {
   }
 }
 
-export function joinedLog(logs: readonly AuditLog[]): AuditLog {
+export function joinLogs(logs: readonly AuditLog[]): AuditLog {
   const [first] = logs;
   if (first !== undefined && logs.length === 1) return first;
   const joined = new JoinedLogs();

@@ -2,7 +2,7 @@ import type { Page } from '../containers/notes/pages';
 import type { LogBytes } from '../scan/logBytes';
 import { withSpaces } from '../text/blanks';
 import type { AuditLog } from './auditLog';
-import { firstOtherLine, otherPlaces, shownOtherText } from './otherText';
+import { firstStrayLine, findStrayRanges, readStrayText } from './otherText';
 import { tallyOf } from './pieceTally';
 import type { LogText } from '../text/logText';
 
@@ -12,7 +12,7 @@ export interface LogPart {
   readonly log: AuditLog;
   /** What the table's offsets refer to. */
   readonly bytes: Pick<LogBytes, 'fill'>;
-  readonly placeOf: (row: number) => EventPlace;
+  readonly locationOf: (row: number) => EventLocation;
   /** Whether the log's text is the input itself, so that one event's location implies the next. */
   readonly isInPlace: boolean;
   /** For a part that was indexed in its file: the text of the whole file, and where the part begins. */
@@ -27,7 +27,7 @@ export interface LogPart {
 }
 
 /** Where an event is in its input. Compressed and re-encoded input has only record numbers. */
-export interface EventPlace {
+export interface EventLocation {
   /** In bytes. */
   readonly offset?: number | undefined;
   readonly length?: number | undefined;
@@ -72,21 +72,21 @@ export const strayLength = 200;
 const maxStrayTexts = 1000;
 
 /** Where a raw text begins in its input: a byte offset and zero-based line, or an event's number. */
-export type PartStart =
+export type RawPartStart =
   | { readonly offset: number; readonly line: number }
   | { readonly record: number };
 
 /** A part in the HSM's own format, which needs no unwrapping. */
-export function rawPart(
+export function createRawPart(
   log: AuditLog,
   bytes: LogPart['bytes'],
   size: number,
-  start: PartStart,
+  start: RawPartStart,
   fileText?: LogText,
 ): LogPart {
   const { table } = log;
   const isInPlace = 'offset' in start;
-  const placeOf = (row: number): EventPlace =>
+  const locationOf = (row: number): EventLocation =>
     isInPlace
       ? {
           line: start.line + table.line(row) + 1,
@@ -98,34 +98,34 @@ export function rawPart(
   return {
     log,
     bytes,
-    placeOf,
+    locationOf,
     isInPlace,
     ...(isInPlace && fileText && { inFile: { text: fileText, ...start } }),
     size,
     // Lazy, because detecting a file's form does not need it.
     get rest() {
-      return (rest ??= nonEventsOf(log, size, isInPlace ? start.line : undefined));
+      return (rest ??= collectNonEvents(log, size, isInPlace ? start.line : undefined));
     },
   };
 }
 
-function nonEventsOf(log: AuditLog, size: number, firstLine: number | undefined): NonEvents {
+function collectNonEvents(log: AuditLog, size: number, firstLine: number | undefined): NonEvents {
   let bytes = size;
   for (const { piece, rows } of log.table.parts()) bytes -= tallyOf(piece, rows).length;
   const texts: StrayText[] = [];
   let places = 0;
-  for (const place of otherPlaces(log)) {
-    if (place === undefined) continue;
-    const { row, start, end } = place;
-    const shownEnd = Math.min(end, start + strayLength);
+  for (const range of findStrayRanges(log)) {
+    if (range === undefined) continue;
+    const { row, start, end } = range;
+    const keptEnd = Math.min(end, start + strayLength);
     // A byte order mark or Unicode spaces.
-    if (withSpaces(log.content.slice(start, shownEnd)).trim() === '') continue;
+    if (withSpaces(log.content.slice(start, keptEnd)).trim() === '') continue;
     if (++places > maxStrayTexts) continue;
     const line =
       firstLine === undefined
         ? undefined
-        : firstLine + firstOtherLine(log, row, start, end).line + 1;
-    texts.push({ before: row, line, text: shownOtherText(log, row, start, shownEnd) });
+        : firstLine + firstStrayLine(log, row, start, end).line + 1;
+    texts.push({ before: row, line, text: readStrayText(log, row, start, keptEnd) });
   }
   return { bytes, places, texts, skipped: 0 };
 }

@@ -73,7 +73,7 @@ class PieceTally {
     const isWhole = this.rows === piece.rows;
     const kinds =
       (isWhole ? knownKinds.get(piece) : undefined) ??
-      this.counted(piece.shapes).map(({ number, at, events }) => {
+      this.countColumn(piece.shapes).map(({ number, at, events }) => {
         return { shape: piece.vocabulary.shape(number), at, events };
       });
     if (isWhole) knownKinds.set(piece, kinds);
@@ -81,15 +81,15 @@ class PieceTally {
   }
 
   /** Counts by boot number. */
-  get starts(): readonly Tally[] {
-    return this.counted(this.piece.reboots);
+  get boots(): readonly Tally[] {
+    return this.countColumn(this.piece.reboots);
   }
 
   /** The stream of each boot; undefined where the events name none. */
   get streams(): readonly (string | undefined)[] {
     const { vocabulary } = this.piece;
     if (!vocabulary.hasStreams) return [undefined];
-    return this.starts.map(({ number }) => vocabulary.start(number)?.stream);
+    return this.boots.map(({ number }) => vocabulary.boot(number)?.stream);
   }
 
   /** Counts by `Vocabulary.name` number, for users and target users. */
@@ -113,8 +113,8 @@ class PieceTally {
     this.memory.lengths.set(lengths);
     let sum = this.memory.exports.sumLengths(this.rows);
     for (let at = 0; hasLong && at < this.rows; at++) {
-      const place = vocabulary.shape(shapes[at] ?? 0).length;
-      if (place >= 0) sum += (extras[(extrasAt[at] ?? 0) + place] ?? 0) - (lengths[at] ?? 0);
+      const slot = vocabulary.shape(shapes[at] ?? 0).length;
+      if (slot >= 0) sum += (extras[(extrasAt[at] ?? 0) + slot] ?? 0) - (lengths[at] ?? 0);
     }
     return sum;
   }
@@ -127,7 +127,7 @@ class PieceTally {
     return { first: exports.first.value, last: exports.last.value, withoutTime };
   }
 
-  private counted(column: Uint16Array | Uint32Array): readonly Tally[] {
+  private countColumn(column: Uint16Array | Uint32Array): readonly Tally[] {
     const { memory } = this;
     memory.numbers.set(column);
     return memory.tallies(memory.exports.countNumbers(this.rows));

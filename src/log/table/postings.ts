@@ -1,4 +1,4 @@
-import { widened } from '../typedArrays';
+import { growArray } from '../typedArrays';
 
 /** Calls `add` for each value that a row has. */
 type VisitValues<Value> = (row: number, add: (value: Value) => void) => void;
@@ -43,7 +43,7 @@ export class Postings<Value> {
       lastNumber = number;
       lastRows[number] = row;
       counts[number] = (counts[number] ?? 0) + 1;
-      if (end === entries.length) entries = widened(entries, 2 * end);
+      if (end === entries.length) entries = growArray(entries, 2 * end);
       entries[end++] = row;
       entries[end++] = number;
     };
@@ -56,9 +56,9 @@ export class Postings<Value> {
     const next = starts.slice();
     for (let at = 0; at < end; at += 2) {
       const number = entries[at + 1] ?? 0;
-      const place = next[number] ?? 0;
-      rows[place] = entries[at] ?? 0;
-      next[number] = place + 1;
+      const index = next[number] ?? 0;
+      rows[index] = entries[at] ?? 0;
+      next[number] = index + 1;
     }
     return new Postings(numbers, starts, rows);
   }

@@ -5,21 +5,21 @@ import { EventTable } from './eventTable';
  * Copies some rows into a new table. Offsets still refer to the original text.
  * @param rows in ascending order
  */
-export function selectedTable(table: EventTable, rows: Uint32Array): EventTable {
+export function selectTableRows(table: EventTable, rows: Uint32Array): EventTable {
   const selected = new EventTable();
   let first = 0;
   let next = 0;
   for (const { piece, rows: ofPiece } of table.parts()) {
     const from = next;
     while ((rows[next] ?? Infinity) < first + ofPiece) next++;
-    if (next > from) selected.add(selectedPiece(piece, rows.subarray(from, next), first));
+    if (next > from) selected.add(selectPieceRows(piece, rows.subarray(from, next), first));
     first += ofPiece;
   }
   return selected;
 }
 
 /** @param first the table row at which the piece starts */
-function selectedPiece(piece: TablePiece, rows: Uint32Array, first: number): TablePiece {
+function selectPieceRows(piece: TablePiece, rows: Uint32Array, first: number): TablePiece {
   const { vocabulary, form } = piece;
   let extras = 0;
   for (const row of rows) extras += vocabulary.shape(piece.shapes[row - first] ?? 0).extras;

@@ -1,31 +1,31 @@
 import { getOrAdd } from '../maps';
 import { partitionPoint } from '../ordering/binarySearch';
 import type { EventTable } from './eventTable';
-import { exactOf, type ExactNumber } from '../text/exactNumber';
+import { toExactNumber, type ExactNumber } from '../text/exactNumber';
 import { Postings } from './postings';
 
 /** The events of each boot (stream and reboot counter), stably sorted by sequence number. */
-export class StartOrder {
-  private readonly starts: Postings<string>;
+export class BootOrder {
+  private readonly boots: Postings<string>;
   private readonly sorted = new Map<string, Uint32Array>();
 
   constructor(private readonly table: EventTable) {
-    this.starts = Postings.of(table.length, (row, add) => {
-      if (table.exactSequence(row) !== undefined) add(table.startKey(row));
+    this.boots = Postings.of(table.length, (row, add) => {
+      if (table.exactSequence(row) !== undefined) add(table.bootKey(row));
     });
   }
 
   /** The rows of the boot that a row belongs to, by sequence number. */
   rowsOf(row: number): Uint32Array {
-    const start = this.table.startKey(row);
-    return getOrAdd(this.sorted, start, () => this.inOrder(this.starts.of(start)));
+    const boot = this.table.bootKey(row);
+    return getOrAdd(this.sorted, boot, () => this.sortBySequence(this.boots.of(boot)));
   }
 
   private sequence(row: number): ExactNumber {
     return this.table.exactSequence(row) ?? 0;
   }
 
-  private inOrder(rows: Uint32Array): Uint32Array {
+  private sortBySequence(rows: Uint32Array): Uint32Array {
     let last: ExactNumber = 0;
     let isSorted = true;
     for (const row of rows) {
@@ -46,7 +46,7 @@ export class StartOrder {
 
   /** The first row with the next lower sequence number. */
   below(rows: Uint32Array, sequence: bigint): number | undefined {
-    const before = rows[this.firstFrom(rows, exactOf(sequence)) - 1];
+    const before = rows[this.firstFrom(rows, toExactNumber(sequence)) - 1];
     return before === undefined ? undefined : rows[this.firstFrom(rows, this.sequence(before))];
   }
 

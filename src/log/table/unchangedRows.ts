@@ -9,7 +9,7 @@ export interface UnchangedRows {
 }
 
 /** Compares the text of two versions of a log. A live tail appends; older pages are prepended. */
-export function unchangedRows(before: AuditLog, now: AuditLog): UnchangedRows {
+export function countUnchangedRows(before: AuditLog, now: AuditLog): UnchangedRows {
   if (before === now) return { first: now.length, last: 0 };
   const same = commonPrefixLength(before.text, now.text);
   let first = partitionPoint(before.length, (row) => before.table.end(row) < same);
@@ -17,7 +17,7 @@ export function unchangedRows(before: AuditLog, now: AuditLog): UnchangedRows {
   first = Math.min(first, now.length);
   if (first > 0 && !isSameRow(before, first - 1, now, first - 1, 0)) first = 0;
 
-  const sameEnd = commonEnd(before.text, now.text);
+  const sameEnd = commonSuffixLength(before.text, now.text);
   const shift = now.text.length - before.text.length;
   let last =
     before.length -
@@ -43,7 +43,7 @@ function isSameRow(
 /** Comparing whole blocks is fast. Only the first differing block is compared by character. */
 const piece = 1 << 16;
 
-function commonEnd(one: string, other: string): number {
+function commonSuffixLength(one: string, other: string): number {
   const length = Math.min(one.length, other.length);
   const pieceAt = (text: string, at: number): string =>
     text.slice(Math.max(0, text.length - at - piece), text.length - at);

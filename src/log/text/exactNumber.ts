@@ -2,11 +2,11 @@
 export type ExactNumber = number | bigint;
 
 /** Combines two 32-bit halves. Equal values get the same type, so they work as map keys. */
-export function exactNumber(high: number, low: number): ExactNumber {
+export function joinHalves(high: number, low: number): ExactNumber {
   return high < 0x200000 ? high * 2 ** 32 + low : (BigInt(high) << 32n) | BigInt(low);
 }
 
-export function exactOf(value: bigint): ExactNumber {
+export function toExactNumber(value: bigint): ExactNumber {
   return value < 1n << 53n ? Number(value) : value;
 }
 
@@ -18,8 +18,8 @@ export function formatHex(number: ExactNumber | undefined): string | undefined {
 }
 
 /** Parses a key reference or a handle, in hexadecimal with `0x` or in decimal. */
-export function handleIn(text: string): ExactNumber | undefined {
+export function parseKeyHandle(text: string): ExactNumber | undefined {
   if (!/^(?:0x[\da-f]{1,16}|\d{1,20})$/i.test(text)) return undefined;
   const number = Number(text);
-  return Number.isSafeInteger(number) ? number : exactOf(BigInt(text));
+  return Number.isSafeInteger(number) ? number : toExactNumber(BigInt(text));
 }

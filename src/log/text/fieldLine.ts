@@ -1,7 +1,13 @@
 import { prefixEnd, prefixStart } from '../containers/text/linePrefix';
 import type { FieldId } from '../event/auditEvent';
 import { blankClass, isBlank, withAscii } from './blanks';
-import { labelOf, labelPattern, labels, maxLabelLength, type Label } from './labels';
+import {
+  findFieldLabel,
+  labelPattern,
+  fieldLabels,
+  maxLabelLength,
+  type FieldLabel,
+} from './labels';
 
 const colon = 0x3a;
 
@@ -37,12 +43,12 @@ export function findLine(
 }
 
 /**
- * The offsets of one `Label : value` line. `readLine` overwrites it to avoid an allocation per
+ * The offsets of one `Label : value` line. `readFieldLine` overwrites it to avoid an allocation per
  * line.
  */
 export interface FieldLine {
   /** Undefined for a label that is not known. */
-  label: Label | undefined;
+  label: FieldLabel | undefined;
   labelStart: number;
   labelEnd: number;
   valueStart: number;
@@ -54,7 +60,7 @@ export function newFieldLine(): FieldLine {
 }
 
 /** The printed value, normalised to ASCII unless it is free text. */
-export function valueOf(text: string, { label, valueStart, valueEnd }: FieldLine): string {
+export function fieldLineValue(text: string, { label, valueStart, valueEnd }: FieldLine): string {
   const printed = text.slice(valueStart, valueEnd);
   return label === undefined || label.form === 'text' ? printed : withAscii(printed);
 }
@@ -88,7 +94,7 @@ function isLabelCode(code: number): boolean {
  * Reads the line [start, end) as `Label : value` into `line`; the first colon splits.
  * @returns false when the line has no label
  */
-export function readLine(text: string, start: number, end: number, line: FieldLine): boolean {
+export function readFieldLine(text: string, start: number, end: number, line: FieldLine): boolean {
   const from = skipMarkers(text, contentStart(text, start, end), end);
   const limit = Math.min(end, from + maxLabelLength);
   let at = from;
@@ -96,7 +102,7 @@ export function readLine(text: string, start: number, end: number, line: FieldLi
   if (at === from || at >= end || text.charCodeAt(at) !== colon) return false;
   const labelEnd = trimBlanks(text, from, at);
   if (labelEnd === from) return false;
-  line.label = labelOf(text.slice(from, labelEnd));
+  line.label = findFieldLabel(text.slice(from, labelEnd));
   line.labelStart = from;
   line.labelEnd = labelEnd;
   line.valueStart = skipBlanks(text, at + 1, end);
@@ -112,12 +118,12 @@ export function knownLabel(
   start: number,
   end = lineEnd(text, start),
 ): FieldId | undefined {
-  return readLine(text, start, end, scratch) ? scratch.label?.id : undefined;
+  return readFieldLine(text, start, end, scratch) ? scratch.label?.id : undefined;
 }
 
 /** Markers that people add to highlight a line: `>>> `, `* `, `## `. */
 const marks = /[>*#!=~+•→-]{1,8}[ \t]{0,4}(?=[A-SU-Z])/y;
-const firstLetters: ReadonlySet<string> = new Set(labels.map(({ text }) => text.slice(0, 3)));
+const firstLetters: ReadonlySet<string> = new Set(fieldLabels.map(({ text }) => text.slice(0, 3)));
 
 /** Skips a marker if what follows could be a known label. */
 function skipMarkers(text: string, from: number, end: number): number {
@@ -154,7 +160,7 @@ const blank = blankClass;
 const moment = String.raw`\d\d/\d\d/\d\d${blank}\d\d:\d\d:\d\d\.\d{1,6},${blank}*usecs:\d{1,19}`;
 const timeWithMore = new RegExp(`${moment}(?=${blank})`, 'y');
 const otherLabels = labelPattern(
-  labels.filter(({ id }) => id !== 'time'),
+  fieldLabels.filter(({ id }) => id !== 'time'),
   `${blank}+`,
 );
 const labelInside = new RegExp(`${blank}(${otherLabels})${blank}*:`, 'g');
@@ -173,10 +179,10 @@ const timeInside = new RegExp(
  * from a web page. Only lines with more fields after the time are searched, so a field value in an
  * intact log cannot start an event.
  */
-export function collapsedEventAfter(text: string, start: number, end: number): number | undefined {
+export function findCollapsedEnd(text: string, start: number, end: number): number | undefined {
   if (end - start < minCollapsedLength) return undefined;
   const line = newFieldLine();
-  if (!readLine(text, start, end, line) || line.label?.id !== 'time') return undefined;
+  if (!readFieldLine(text, start, end, line) || line.label?.id !== 'time') return undefined;
   timeWithMore.lastIndex = line.valueStart;
   if (!timeWithMore.test(text)) return undefined;
   const timeEnd = (labelNext.lastIndex = timeWithMore.lastIndex);
@@ -198,7 +204,7 @@ const secondLabels: ReadonlySet<string | undefined> = new Set(['sequence', 'vers
  * Finds an event that starts within [start, end) because a line break was lost: the line ends with
  * a full time, and the next line has one of `secondLabels`. The event includes any tool prefix.
  */
-export function joinedEventIn(text: string, start: number, end: number): number | undefined {
+export function findJoinedEvent(text: string, start: number, end: number): number | undefined {
   if (end - start <= minTimeLength || end + 1 >= text.length) return undefined;
   const last = text.charCodeAt(end - 1);
   if (last !== 0x0d && (last < 0x30 || last > 0x39)) return undefined; // fast path
@@ -208,7 +214,7 @@ export function joinedEventIn(text: string, start: number, end: number): number 
   if (index < 0) return undefined;
   const time = first + index;
   const line = newFieldLine();
-  if (readLine(text, start, end, line)) {
+  if (readFieldLine(text, start, end, line)) {
     if (line.label?.id === 'time') return undefined;
     // `Host Time` is a label of its own.
     const isOfLabel = line.labelEnd > time && trimBlanks(text, start, time) < time;
@@ -230,7 +236,7 @@ export function visitLines(text: string, start: number, end: number, visit: Line
   const own = text.slice(0, end);
   for (let at = start; at < end;) {
     const stop = lineEnd(own, at);
-    if (!readLine(text, at, stop, line)) visit(undefined, at, stop);
+    if (!readFieldLine(text, at, stop, line)) visit(undefined, at, stop);
     else if (line.label?.id === 'time') visitTimeLine(text, at, stop, line, visit);
     else visit(line, at, stop);
     at = stop + 1;
@@ -257,6 +263,6 @@ function visitTimeLine(
     starts.length === 0 ? valueEnd : trimBlanks(text, line.valueStart, starts[0] ?? 0);
   visit(line, start, end);
   starts.forEach((from, index) => {
-    if (readLine(text, from, starts[index + 1] ?? valueEnd, line)) visit(line, start, end);
+    if (readFieldLine(text, from, starts[index + 1] ?? valueEnd, line)) visit(line, start, end);
   });
 }

@@ -7,7 +7,7 @@ import type { LogText } from './logText';
  * The first offset in [start, end) after whitespace, dashes, commas, square brackets and
  * timestamp-only lines.
  */
-export function firstWord(text: LogText, start: number, end: number): number {
+export function skipFiller(text: LogText, start: number, end: number): number {
   for (let at = start; ;) {
     while (at < end && isFiller(text.charCodeAt(at))) at++;
     const length = at < end ? timeLength(text.slice(at, Math.min(end, at + maxTimeLength))) : 0;
@@ -16,17 +16,17 @@ export function firstWord(text: LogText, start: number, end: number): number {
   }
 }
 
-/** Like `firstWord`, but an option keeps its dashes: masking a password needs them. */
+/** Like `skipFiller`, but an option keeps its dashes: masking a password needs them. */
 export function otherTextStart(text: LogText, start: number, end: number): number {
-  const word = firstWord(text, start, end);
+  const word = skipFiller(text, start, end);
   let at = word;
   while (word < end && at > Math.max(start, word - 2) && text.charCodeAt(at - 1) === 0x2d) at--;
   return at;
 }
 
-/** Whether a line has anything that `firstWord` does not skip. */
+/** Whether a line has anything that `skipFiller` does not skip. */
 export function isOtherText(line: string): boolean {
-  return firstWord(line, 0, line.length) < line.length;
+  return skipFiller(line, 0, line.length) < line.length;
 }
 
 /** Maximum length of a timestamp with trailing whitespace. The rest of a line is not examined. */

@@ -3,7 +3,7 @@ import { blankClass, withAscii } from './blanks';
 /** How the value of a label is read. */
 export type ValueForm = 'time' | 'hex' | 'decimal' | 'named' | 'response' | 'text';
 
-export type Label = (typeof labels)[number];
+export type FieldLabel = (typeof fieldLabels)[number];
 
 /**
  * Every label seen in an audit log, of both generations of the format. They are case-sensitive: the
@@ -12,7 +12,7 @@ export type Label = (typeof labels)[number];
  * Sources: AWS CloudHSM user guide, "Interpreting HSM audit logs" (first generation); the CloudHSM
  * loader of aws-samples/siem-on-amazon-opensearch-service (second generation).
  */
-export const labels = [
+export const fieldLabels = [
   { text: 'Time', id: 'time', form: 'time' },
   { text: 'Version No', id: 'versionNo', form: 'text' },
   { text: 'Sequence No', id: 'sequence', form: 'hex' },
@@ -41,10 +41,12 @@ export const labels = [
   { text: 'UserIDs', id: 'userIds', form: 'text' },
 ] as const satisfies readonly { text: string; id: string; form: ValueForm }[];
 
-const byText: ReadonlyMap<string, Label> = new Map(labels.map((label) => [label.text, label]));
+const byText: ReadonlyMap<string, FieldLabel> = new Map(
+  fieldLabels.map((label) => [label.text, label]),
+);
 
 /** Looks up a trimmed label without its colon. Inner whitespace is normalised. */
-export function labelOf(text: string): Label | undefined {
+export function findFieldLabel(text: string): FieldLabel | undefined {
   return byText.get(text) ?? byText.get(withAscii(text).replace(blanks, ' '));
 }
 
@@ -54,7 +56,7 @@ const blanks = new RegExp(`${blankClass}+`, 'g');
  * A regex alternation of labels, longest first.
  * @param blank the pattern for a space within a label
  */
-export function labelPattern(some: readonly Label[], blank = ' '): string {
+export function labelPattern(some: readonly FieldLabel[], blank = ' '): string {
   return some
     .map(({ text }) => text.replace(/[()/]/g, '\\$&').replaceAll(' ', blank))
     .sort((a, b) => b.length - a.length)

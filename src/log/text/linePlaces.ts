@@ -1,14 +1,14 @@
-import type { Span } from '../event/auditEvent';
+import type { TextSpan } from '../event/auditEvent';
 
 /** A text position. Zero-based and in UTF-16 code units. */
-export interface TextPlace {
+export interface TextPosition {
   readonly offset: number;
   readonly line: number;
   readonly column: number;
 }
 
 /** Converts offsets in an excerpt that contains an event to spans in the whole log. */
-export class LinePlaces {
+export class SpanLocator {
   /** The line starts found so far, from the event's first line. */
   private readonly starts: number[];
   /** How far the text has been scanned for newlines. */
@@ -16,28 +16,28 @@ export class LinePlaces {
 
   /**
    * @param start where the event begins in `text`
-   * @param place where it begins in the log
+   * @param position where it begins in the log
    */
   constructor(
     private readonly text: string,
     private readonly start: number,
-    private readonly place: TextPlace,
+    private readonly position: TextPosition,
   ) {
-    this.starts = [start - place.column];
+    this.starts = [start - position.column];
     this.seen = start;
   }
 
   /** The span of [start, end). Scans lazily, and never the same text twice. */
-  span(start: number, end: number): Span {
+  span(start: number, end: number): TextSpan {
     for (; this.seen < start; this.seen++) {
       if (this.text.charCodeAt(this.seen) === 0x0a) this.starts.push(this.seen + 1);
     }
     let index = this.starts.length - 1;
     while (index > 0 && (this.starts[index] ?? 0) > start) index--;
     return {
-      offset: this.place.offset + start - this.start,
+      offset: this.position.offset + start - this.start,
       length: end - start,
-      line: this.place.line + index,
+      line: this.position.line + index,
       column: start - (this.starts[index] ?? 0),
     };
   }
@@ -53,7 +53,7 @@ export function countLineEnds(text: string, start: number, end: number): number 
 }
 
 /** Tracks the line number for increasing offsets in a single pass. */
-export class LineCount {
+export class LineCounter {
   /** Zero-based. */
   line = 0;
   lineStart = 0;

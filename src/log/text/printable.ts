@@ -54,10 +54,10 @@ const maxFileNameLength = 120;
  * Makes a portable file name. Invisible characters and those that Windows forbids become `_`.
  * Truncation keeps the extension.
  */
-export function safeFileName(words: string): string {
-  const extension = /\.\w{1,12}$/.exec(words)?.[0] ?? '';
-  const name = words
-    .slice(0, words.length - extension.length)
+export function safeFileName(text: string): string {
+  const extension = /\.\w{1,12}$/.exec(text)?.[0] ?? '';
+  const name = text
+    .slice(0, text.length - extension.length)
     .replace(unprintable, '_')
     .replace(/[<>:"/\\|?*]/g, '_');
   return `${name.slice(0, maxFileNameLength)}${extension}`;

@@ -65,15 +65,15 @@ function formatRate(value: number): string {
 }
 
 /** Translates one of three forms: `no keys`, `1 key`, `{0} keys`. */
-export function countedOrNone(count: number, none: string, one: string, many: string): string {
-  return count === 0 ? l10n.t(none) : counted(count, one, many);
+export function pluraliseOrNone(count: number, none: string, one: string, many: string): string {
+  return count === 0 ? l10n.t(none) : pluralise(count, one, many);
 }
 
 /** Translates one of two forms. `{0}` is the count, and `more` follows it. */
-export function counted(count: number, one: string, many: string, ...more: string[]): string {
+export function pluralise(count: number, one: string, many: string, ...more: string[]): string {
   return l10n.t(count === 1 ? one : many, formatInteger(count), ...more);
 }
 
-export function eventCount(count: number): string {
-  return counted(count, '1 event', '{0} events');
+export function formatEventCount(count: number): string {
+  return pluralise(count, '1 event', '{0} events');
 }

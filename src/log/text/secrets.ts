@@ -1,6 +1,6 @@
 import { withoutColours } from './printable';
 
-const hidden = '****';
+const mask = '****';
 
 /** What continues a command on the next line in sh, PowerShell and cmd. */
 const continuation = '[\\\\`^]';
@@ -259,22 +259,22 @@ const loginOption = secretAfter(String.raw`\s-p\s*`, 'g');
  * transcript. Such text also loses its colours, which can stand between a command's words.
  * @param above the line before the text, or its `announcer`
  */
-export function withoutSecrets(text: string, above = ''): string {
+export function maskSecrets(text: string, above = ''): string {
   const plain = withoutColours(text);
-  const shown = plain.includes('\n')
-    ? maskedLines(plain, above)
-    : masked(maskedBelow(above, plain));
-  return shown === plain ? text : shown;
+  const result = plain.includes('\n')
+    ? maskLines(plain, above)
+    : maskLine(maskAnnounced(above, plain));
+  return result === plain ? text : result;
 }
 
-function maskedLines(text: string, first: string): string {
+function maskLines(text: string, first: string): string {
   let above: string | undefined = first;
   return text
     .split('\n')
     .map((line) => {
-      const shown = masked(maskedBelow(above ?? '', line));
-      above = announcer(line, above);
-      return shown;
+      const result = maskLine(maskAnnounced(above ?? '', line));
+      above = nextMaskContext(line, above);
+      return result;
     })
     .join('\n');
 }
@@ -292,16 +292,16 @@ const pinShape =
 const colonName =
   /^[au]rn:|^jdbc:|::|:\/|\.[a-z]\w*:\d|^[\w-]+:[\da-f]{1,4}:[\da-f:]+$|:\d+\.\d+\.|\d:\d\d:\d\d|:$|^(?:routines|module|library):/i;
 
-function maskedPin(found: string, user: string): string {
-  return found.includes(':', user.length) && colonName.test(found) ? found : user + hidden;
+function maskPin(found: string, user: string): string {
+  return found.includes(':', user.length) && colonName.test(found) ? found : user + mask;
 }
 
-function masked(text: string): string {
-  const line = library.test(text) ? text.replace(pinShape, maskedPin) : text;
+function maskLine(text: string): string {
+  const line = library.test(text) ? text.replace(pinShape, maskPin) : text;
   if (!clue.test(line)) return line;
-  let shown = /loginHSM|pkpspeed/.test(line) ? line.replace(loginOption, `$1${hidden}`) : line;
-  for (const pattern of secrets) shown = shown.replace(pattern, `$1${hidden}`);
-  return shown;
+  let result = /loginHSM|pkpspeed/.test(line) ? line.replace(loginOption, `$1${mask}`) : line;
+  for (const pattern of secrets) result = result.replace(pattern, `$1${mask}`);
+  return result;
 }
 
 /** How a line announces a secret on the next one. */
@@ -333,12 +333,12 @@ const openValue = new RegExp(
   'i',
 );
 
-function announcement(line: string): Announcement | undefined {
+function findAnnouncement(line: string): Announcement | undefined {
   if (line === '') return undefined;
   const tail = withoutColours(line).trimEnd().slice(-tailLength);
   if (!clue.test(`${tail} `)) return undefined;
   if (continued.test(tail))
-    return masked(`${tail.slice(0, -1)}word`).endsWith('word') ? undefined : 'argument';
+    return maskLine(`${tail.slice(0, -1)}word`).endsWith('word') ? undefined : 'argument';
   if (tail.endsWith('-hpswd')) return undefined; // a prompt follows
   if (openArgument.test(tail)) return 'argument';
   if (openEntry.test(tail)) return 'entry';
@@ -351,26 +351,26 @@ function announcement(line: string): Announcement | undefined {
 
 /** Whether a line ends with an option or name whose secret value may be on the next line. */
 export function announcesSecret(line: string): boolean {
-  return announcement(line) !== undefined;
+  return findAnnouncement(line) !== undefined;
 }
 
 /**
  * The context that masking the next line needs, itself masked; undefined if no secret can follow.
  * @param above the result for the line before
  */
-export function announcer(line: string, above: string | undefined): string | undefined {
+export function nextMaskContext(line: string, above: string | undefined): string | undefined {
   if (above === undefined && !clue.test(`${withoutColours(line).trimEnd()} `)) return undefined;
   const goingOn = above === undefined ? undefined : stillAnnounced(line, above);
   if (goingOn !== undefined || !announcesSecret(line)) return goingOn ?? openedValue(line, above);
-  const shown = withoutSecrets(line, above);
+  const result = maskSecrets(line, above);
   // A mask may have taken the backslash.
-  return announcesSecret(shown) ? shown : `${shown} --password`;
+  return announcesSecret(result) ? result : `${result} --password`;
 }
 
 /** The `announcer` after `password: …`, or after the `value: …` of such an entry. */
 function openedValue(line: string, above: string | undefined): string | undefined {
   const found = clue.test(line) ? openValue.exec(withoutColours(line)) : null;
-  if (found === null || withoutSecrets(line, above) === line) return undefined;
+  if (found === null || maskSecrets(line, above) === line) return undefined;
   const [, before = '', openQuote] = found;
   return ' '.repeat(found.index + before.length) + (openQuote === undefined ? inValue : inBlock);
 }
@@ -379,10 +379,10 @@ function openedValue(line: string, above: string | undefined): string | undefine
 function stillAnnounced(line: string, above: string): string | undefined {
   const announced = announcementFor(line, above);
   const isOpen = announced === 'indented' || announced === 'folded';
-  if (isOpen && goesOn(line, above, announced)) return above;
+  if (isOpen && continuesValue(line, above, announced)) return above;
   if (valueBlock.test(line)) return line.replace('value:', 'password:');
   if (announced === 'entry') return betweenNameAndValue.test(line) ? above : undefined;
-  if (announced === 'dump') return below.dump.test(line) ? above : undefined;
+  if (announced === 'dump') return announcedPatterns.dump.test(line) ? above : undefined;
   const column = announced === 'block' ? withoutColours(above).search(blockName) : -1;
   return column < 0 ? undefined : ' '.repeat(column) + inBlock;
 }
@@ -392,7 +392,7 @@ const blockName = new RegExp(String.raw`(?<!\S)\S+: *(?:${blockMark})?\s*$`);
 
 /** In YAML, text that is indented below a bare name is a block too, unless it is a map or a list. */
 function announcementFor(line: string, above: string): Announcement | undefined {
-  const announced = announcement(above);
+  const announced = findAnnouncement(above);
   const column = announced === 'label' ? withoutColours(above).search(blockName) : -1;
   const isText = column >= 0 && /^\s+(?![\s{[]|- |\S+:(?!\S))/.test(line.slice(column));
   return isText && isIndented(line, column) ? 'block' : announced;
@@ -404,7 +404,7 @@ function isIndented(line: string, column: number): boolean {
 }
 
 /** Whether a line belongs to the block or value that `above` stands for. */
-function goesOn(line: string, above: string, announced: 'indented' | 'folded'): boolean {
+function continuesValue(line: string, above: string, announced: 'indented' | 'folded'): boolean {
   const column = above.lastIndexOf('(');
   const isOther = announced === 'folded' && /^\t|:(?!\S)/.test(line.slice(column));
   return !isOther && isIndented(line, column);
@@ -412,7 +412,7 @@ function goesOn(line: string, above: string, announced: 'indented' | 'folded'): 
 
 /** A shell's or SQL*Plus's second prompt, or the dash of a YAML list. */
 const lineStart = String.raw`^\s*(?:(?:>{1,2}|More\?|\d{1,2}|-)\s+)?`;
-const below: Readonly<Record<Exclude<Announcement, 'indented' | 'folded'>, RegExp>> = {
+const announcedPatterns: Readonly<Record<Exclude<Announcement, 'indented' | 'folded'>, RegExp>> = {
   // Not an error or a record that follows a command without its argument.
   argument: secretAfter(String.raw`${lineStart}(?!--[a-z]|\{|\d{4}-\d\d-\d\dT)`, ''),
   entry: new RegExp(
@@ -426,17 +426,19 @@ const below: Readonly<Record<Exclude<Announcement, 'indented' | 'folded'>, RegEx
   label: new RegExp(String.raw`(${lineStart})(?:["'].*|[^\s{[]\S*(?<!:)\s*$)`),
 };
 
-function maskedBelow(above: string, line: string): string {
+function maskAnnounced(above: string, line: string): string {
   const announced = announcementFor(line, above);
   if (announced === undefined) return line;
   if (announced === 'indented' || announced === 'folded') {
-    if (!goesOn(line, above, announced)) return line;
+    if (!continuesValue(line, above, announced)) return line;
     const column = above.lastIndexOf('(');
-    return line.slice(0, column) + line.slice(column).replace(/\S.*/, hidden);
+    return line.slice(0, column) + line.slice(column).replace(/\S.*/, mask);
   }
   const isWhole = announced === 'entry' || announced === 'dump';
   const prefix = isWhole ? 0 : sharedPrefix(withoutColours(above), line);
-  return line.slice(0, prefix) + line.slice(prefix).replace(below[announced], `$1${hidden}`);
+  return (
+    line.slice(0, prefix) + line.slice(prefix).replace(announcedPatterns[announced], `$1${mask}`)
+  );
 }
 
 /** The length of what a log puts before both lines: the same words, apart from their digits. */

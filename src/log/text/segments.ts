@@ -1,10 +1,10 @@
 import { readPrefix } from '../containers/text/linePrefix';
 import type { FieldId } from '../event/auditEvent';
 import {
-  collapsedEventAfter,
+  findCollapsedEnd,
   contentStart,
   isEventStart,
-  joinedEventIn,
+  findJoinedEvent,
   knownLabel,
   lineEnd,
   skipBlanks,
@@ -42,7 +42,7 @@ function isCertificateStart(text: string, at: number): boolean {
  * unrecognised prefix before a time belongs to no event.
  * @param from the start of a line outside any event
  */
-export function* segments(text: string, from = 0): Generator<Segment, void, undefined> {
+export function* splitSegments(text: string, from = 0): Generator<Segment, void, undefined> {
   let between = from;
   let end = -1; // end of the current line, cached because a line may hold many events
   let before: Segment['kind'] = 'between';
@@ -73,7 +73,7 @@ function segmentAt(
 ): Segment | undefined {
   const content = skipListBlanks(text, at, end);
   if (isCertificateStart(text, content)) {
-    return { kind: 'certificate', start: content, end: certificateEnd(text, content) };
+    return { kind: 'certificate', start: content, end: findCertificateEnd(text, content) };
   }
   if (at > 0 && text.charCodeAt(at - 1) !== 0x0a) {
     // Mid-line, an audit event can only start right after another event.
@@ -82,25 +82,25 @@ function segmentAt(
     const own = [skipBlanks(text, at, end), content].find((from) => isEventStart(text, from, end));
     return own === undefined
       ? undefined
-      : { kind: 'audit', start: own, end: auditEnd(text, own, end) };
+      : { kind: 'audit', start: own, end: findAuditEnd(text, own, end) };
   }
   // A tool's prefix belongs to the event.
   const behind = contentStart(text, at, end);
   if (isCertificateStart(text, behind)) {
-    return { kind: 'certificate', start: at, end: certificateEnd(text, behind) };
+    return { kind: 'certificate', start: at, end: findCertificateEnd(text, behind) };
   }
   const isFirst = isEventStart(text, at, end) || knownLabel(text, at, end) !== undefined;
-  const start = isFirst ? at : joinedEventIn(text, at, end);
+  const start = isFirst ? at : findJoinedEvent(text, at, end);
   return start === undefined
     ? undefined
-    : { kind: 'audit', start, end: auditEnd(text, start, end) };
+    : { kind: 'audit', start, end: findAuditEnd(text, start, end) };
 }
 
 /**
  * Whether the line [start, end) starts an event regardless of what precedes it. Not valid for the
  * last line of the text.
  */
-export function surelyBegins(text: string, start: number, end: number): boolean {
+export function alwaysStartsEvent(text: string, start: number, end: number): boolean {
   return isEventStart(text, start, end) || isCertificateStart(text, skipBlanks(text, start, end));
 }
 
@@ -142,7 +142,8 @@ function endBeforeObject(text: string, start: number, end: number): number | und
   const object = start + index + 1;
   if (!isCertificateStart(text, object)) return undefined;
   // The text may be truncated right after the brace.
-  const isObject = object + 1 === last || certificateEnd(text, object) - object >= minObjectLength;
+  const isObject =
+    object + 1 === last || findCertificateEnd(text, object) - object >= minObjectLength;
   return isObject ? object - 1 : undefined;
 }
 
@@ -162,10 +163,10 @@ function trimLineEnd(text: string, end: number): number {
 const afterOpcode: readonly FieldId[] = ['response', 'userName', 'privateKey', 'key'];
 
 /** The end of the audit event whose first line is [start, firstEnd). */
-function auditEnd(text: string, start: number, firstEnd: number): number {
-  const next = collapsedEventAfter(text, start, firstEnd);
+function findAuditEnd(text: string, start: number, firstEnd: number): number {
+  const next = findCollapsedEnd(text, start, firstEnd);
   if (next !== undefined) return next;
-  const joined = joinedEventIn(text, start, firstEnd);
+  const joined = findJoinedEvent(text, start, firstEnd);
   const behind = endBeforeObject(text, start, joined ?? firstEnd) ?? joined;
   if (behind !== undefined) return trimBlanks(text, start, behind);
   const seen = new Set([knownLabel(text, start, firstEnd)]);
@@ -191,7 +192,7 @@ function auditEnd(text: string, start: number, firstEnd: number): number {
       if (label === 'opcode' && !seen.has('time') && afterOpcode.some((id) => seen.has(id))) break;
       seen.add(label);
       blank = false;
-      const joined = joinedEventIn(text, at, end);
+      const joined = findJoinedEvent(text, at, end);
       // Unlabelled text before the next event's time is an unrecognised prefix.
       if (joined !== undefined && label === undefined) break;
       before = at;
@@ -208,7 +209,7 @@ function auditEnd(text: string, start: number, firstEnd: number): number {
  * The end of the JSON object at `start`: after its closing brace or, if it is truncated, after the
  * last text before the next event.
  */
-function certificateEnd(text: string, start: number): number {
+function findCertificateEnd(text: string, start: number): number {
   let quoted = false;
   let depth = 1;
   let content = start + 1;

@@ -7,7 +7,7 @@ export interface TableCell<Column> {
 }
 
 /** Splits a line of a table at runs of two or more spaces, which no cell contains. */
-export function cellsOf<Column>(
+export function splitTableLine<Column>(
   columns: readonly Column[],
   line: string,
 ): readonly TableCell<Column>[] {
@@ -23,7 +23,7 @@ export function cellInLine<Column>(
   line: string,
   character: number,
 ): TableCell<Column> | undefined {
-  return cellsOf(columns, line).find(
+  return splitTableLine(columns, line).find(
     ({ start, text }) => character >= start && character <= start + text.length,
   );
 }

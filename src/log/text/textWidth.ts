@@ -21,14 +21,14 @@ export function padToWidth(text: string, width: number): string {
 /** Truncates with `…` if the text is too wide. */
 export function cutToWidth(text: string, width: number): string {
   if (textWidth(text) <= width) return text;
-  let shown = '';
+  let kept = '';
   let left = width - 1;
   for (const character of text) {
     left -= characterWidth(character);
     if (left < 0) break;
-    shown += character;
+    kept += character;
   }
-  return `${shown}…`;
+  return `${kept}…`;
 }
 
 function characterWidth(character: string): number {

@@ -10,7 +10,7 @@ export function wildcardTest(parts: readonly string[]): TextTest {
   const [first = '', ...others] = parts;
   const last = others.pop();
   if (last === undefined) return (text) => text === first;
-  const finders = others.filter((part) => part !== '').map(finderOf);
+  const finders = others.filter((part) => part !== '').map(createFinder);
   return (text) => {
     const end = text.length - last.length;
     if (end < first.length || !text.startsWith(first) || !text.endsWith(last)) return false;
@@ -28,7 +28,7 @@ export function wildcardTest(parts: readonly string[]): TextTest {
  * Finds where a part first ends in [from, to), or -1, by Knuth-Morris-Pratt. `indexOf` can take the
  * product of the two lengths.
  */
-function finderOf(part: string): (text: string, from: number, to: number) => number {
+function createFinder(part: string): (text: string, from: number, to: number) => number {
   /** By the length matched so far, the length that still matches after a mismatch. */
   const fallbacks = new Uint32Array(part.length + 1);
   const advance = (matched: number, code: number): number => {

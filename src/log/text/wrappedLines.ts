@@ -1,5 +1,5 @@
 /** Breaks a text at its spaces. A word that does not fit gets a line of its own. */
-export function wrappedLines(text: string, fits: (line: string) => boolean): string[] {
+export function wrapAtSpaces(text: string, fits: (line: string) => boolean): string[] {
   const lines: string[] = [];
   for (const word of text.split(' ')) {
     const line = lines.at(-1);

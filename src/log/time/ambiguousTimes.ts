@@ -84,9 +84,9 @@ export function ambiguousTimeMessage(text: string): string | undefined {
       zone,
     );
   }
-  for (const [form, words] of ambiguousForms) {
+  for (const [form, describe] of ambiguousForms) {
     for (const [found, ...parts] of typed.matchAll(form)) {
-      const message = words(found, ...parts);
+      const message = describe(found, ...parts);
       if (message !== undefined) return message;
     }
   }

@@ -1,7 +1,7 @@
-import type { TimeSpan } from './timeRange';
+import type { InclusiveUsecsRange } from './timeRange';
 
 /** A month, quarter or year in UTC. */
-export interface CalendarPeriod extends TimeSpan {
+export interface CalendarPeriod extends InclusiveUsecsRange {
   /** `2026-03`, `2026-Q1` or `2026`. */
   readonly name: string;
 }

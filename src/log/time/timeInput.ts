@@ -1,7 +1,7 @@
 import { zoneAbbreviation } from './ambiguousTimes';
 import { addDuration, parseDuration } from './duration';
 import { isRealDay } from '../text/values';
-import { normaliseTimeText, type TypedDate, typedDate } from './typedDate';
+import { normaliseTimeText, type TypedDate, parseTypedDate } from './typedDate';
 
 /** The reference points for parsing a typed or pasted time. */
 export interface TimeContext {
@@ -48,7 +48,7 @@ const epoch = /^@?(\d{9,19})(?:\.(\d{1,6}))?$/;
 
 /**
  * Parses a typed or pasted time:
- * - a date, a time of day or both, in any form that `typedDate` accepts
+ * - a date, a time of day or both, in any form that `parseTypedDate` accepts
  * - the log's own format: `03/12/26 03:12:07.140812, usecs:1773285127140812`
  * - Unix seconds, ms, µs or ns, depending on the number of digits
  * - relative to `near`: `-2h`, `+1d 30m`
@@ -62,24 +62,24 @@ const epoch = /^@?(\d{9,19})(?:\.(\d{1,6}))?$/;
  * @returns Unix µs, or undefined
  */
 export function parseTimeInput(text: string, context: TimeContext): number | undefined {
-  return namedTime(text, context)?.from;
+  return parseNamedTime(text, context)?.from;
 }
 
 /** Whether Unix µs are within the range of `Date`. */
-export function isMoment(usecs: number): boolean {
+export function isInDateRange(usecs: number): boolean {
   return Math.abs(usecs) <= 8.64e18;
 }
 
 /** Like `parseTimeInput`, but returns the whole period that the text names. */
-export function namedTime(text: string, given: TimeContext): NamedTime | undefined {
+export function parseNamedTime(text: string, given: TimeContext): NamedTime | undefined {
   if (text.length > maxTimeLength) return undefined;
   const context = zoned(text, given);
   const typed = withDate(bareTime(text), context);
-  const known = fromLog(typed, context) ?? fromDistance(typed, context);
-  const date = known === undefined ? typedDate(typed) : undefined;
-  if (date !== undefined) return lastTime(date, context);
+  const known = parseLogTime(typed, context) ?? parseRelative(typed, context);
+  const date = known === undefined ? parseTypedDate(typed) : undefined;
+  if (date !== undefined) return resolveNearLog(date, context);
   // Tried after dates, because a date can be all digits too.
-  const from = known ?? fromEpoch(typed);
+  const from = known ?? parseEpoch(typed);
   return from === undefined ? undefined : { from, to: from + usecsPerSecond - 1, isDay: false };
 }
 
@@ -101,16 +101,16 @@ export function parseDurationBack(text: string, from: number): number | undefine
 export function nextTimeOfDay(text: string, given: TimeContext): number | undefined {
   if (text.length > maxTimeLength) return undefined;
   const context = zoned(text, given);
-  const date = typedDate(bareTime(text));
+  const date = parseTypedDate(bareTime(text));
   if (date === undefined || date.month !== undefined) return undefined;
-  const { from } = timeOf(date, context);
-  return from >= context.near ? from : timeOf(date, context, -1).from;
+  const { from } = resolveDate(date, context);
+  return from >= context.near ? from : resolveDate(date, context, -1).from;
 }
 
 /** The zone that a text names (`local` or a UTC offset), if any. */
-export function zoneOf(text: string, context: TimeContext): ZoneOffset | undefined {
+export function parseZone(text: string, context: TimeContext): ZoneOffset | undefined {
   if (localZone.test(text)) return zoned(text, context).clock;
-  const offset = typedDate(bareTime(text))?.offset;
+  const offset = parseTypedDate(bareTime(text))?.offset;
   return offset === undefined ? undefined : () => offset;
 }
 
@@ -155,10 +155,10 @@ function withDate(typed: string, { now, clock }: Zoned): string {
 }
 
 /** Resolves a date or time. A time of day after the end of the log may mean the previous day. */
-function lastTime(date: TypedDate, context: Zoned): NamedTime {
-  const time = timeOf(date, context);
+function resolveNearLog(date: TypedDate, context: Zoned): NamedTime {
+  const time = resolveDate(date, context);
   if (date.month !== undefined || time.from <= context.last) return time;
-  const before = timeOf(date, context, 1);
+  const before = resolveDate(date, context, 1);
   return time.from - context.last < context.first - before.from ? time : before;
 }
 
@@ -166,7 +166,7 @@ function lastTime(date: TypedDate, context: Zoned): NamedTime {
  * Resolves a parsed date or time to a period.
  * @param daysBack for a time without a date: days before the date of `near`
  */
-function timeOf(date: TypedDate, context: Zoned, daysBack = 0): NamedTime {
+function resolveDate(date: TypedDate, context: Zoned, daysBack = 0): NamedTime {
   const { month, day, hour, minute, second, micros, offset } = date;
   const clock = offset === undefined ? context.clock : () => offset;
   /** Look up the offset twice to get the right one near a daylight saving change. */
@@ -205,7 +205,7 @@ function nearestYear(month: number, day: number, { near, now = Infinity }: TimeC
     .reduce((best, one) => (away(one) < away(best) ? one : best));
 }
 
-function fromLog(typed: string, { first, last, now }: TimeContext): number | undefined {
+function parseLogTime(typed: string, { first, last, now }: TimeContext): number | undefined {
   if (/^now$/i.test(typed)) return now;
   if (/^(?:start|first)$/i.test(typed)) return first;
   if (/^(?:end|last)$/i.test(typed)) return last;
@@ -214,7 +214,7 @@ function fromLog(typed: string, { first, last, now }: TimeContext): number | und
 }
 
 /** 9 to 11 digits are seconds, up to 14 ms, up to 17 µs, more ns: roughly 1973 to 5138. */
-function fromEpoch(text: string): number | undefined {
+function parseEpoch(text: string): number | undefined {
   const [, digits, fraction = ''] = epoch.exec(text) ?? [];
   if (digits === undefined) return undefined;
   if (digits.length <= 11) {
@@ -226,7 +226,7 @@ function fromEpoch(text: string): number | undefined {
 }
 
 /** `-2h` from the event; `now-2h` and `2h ago` from now. */
-function fromDistance(typed: string, { near, now }: TimeContext): number | undefined {
+function parseRelative(typed: string, { near, now }: TimeContext): number | undefined {
   const [, ago] = /^(.+) ago$/i.exec(typed) ?? [];
   const [, isNow, sign, amounts = ago ?? ''] = /^(now ?)?([+-]) ?(.+)$/i.exec(typed) ?? [];
   const from = (isNow ?? ago) === undefined ? near : now;
@@ -253,8 +253,8 @@ export function parseMoment(text: string, now: number, log?: LogTimes): number |
   // A missing date or year is taken from the log.
   const context = { near: last, first, last, now: now * 1000 };
   const usecs = parseDurationBack(typed, now * 1000) ?? parseTimeInput(typed, context);
-  if (usecs === undefined || !isMoment(usecs) || usecs < 0) return undefined;
-  const named = /\d/.test(typed) ? namedTime(typed, context) : undefined;
+  if (usecs === undefined || !isInDateRange(usecs) || usecs < 0) return undefined;
+  const named = /\d/.test(typed) ? parseNamedTime(typed, context) : undefined;
   if (named?.from !== usecs || named.to - named.from >= usecsPerSecond) return usecs;
   const step = usecs % usecsPerSecond === 0 ? usecsPerSecond : usecs % 1000 === 0 ? 1000 : 1;
   return usecs + step - 1;

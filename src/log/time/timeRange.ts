@@ -1,16 +1,16 @@
-import { normaliseTimeText, typedDate } from './typedDate';
+import { normaliseTimeText, parseTypedDate } from './typedDate';
 import {
-  zoneOf,
-  isMoment,
+  parseZone,
+  isInDateRange,
   parseDurationBack,
   maxTimeLength,
-  namedTime,
+  parseNamedTime,
   nextTimeOfDay,
   type TimeContext,
 } from './timeInput';
 
 /** Unix µs, inclusive. */
-export interface TimeSpan {
+export interface InclusiveUsecsRange {
   readonly from: number;
   readonly to: number;
   /** Never set: see `TimeRange`. */
@@ -29,35 +29,43 @@ export interface TimeSpan {
  * the system's zone.
  * @returns undefined if the text is invalid or the end is before the start
  */
-export function parseTimeRange(text: string, context: TimeContext): TimeSpan | undefined {
+export function parseTimeRange(
+  text: string,
+  context: TimeContext,
+): InclusiveUsecsRange | undefined {
   if (text.length > maxTimeLength) return undefined;
   const typed = normaliseTimeText(text);
   const [, start, end] =
     /^(?:from )?(.+?)(?: (?:to|until|till) | ?\.\.+ ?| - |\/(?=\d{4}-))(.+)$/i.exec(typed) ?? [];
-  if (start !== undefined && end !== undefined) return between(start, end, context);
+  if (start !== undefined && end !== undefined) return parseBothEnds(start, end, context);
   // Ambiguous: a UTC offset or the end of a range.
   if (/T\d\d:\d\d-\d\d(?::\d\d)?$/i.test(typed)) return undefined;
-  return oneTime(typed, context) ?? aroundDash(typed, context);
+  return parseSingleTime(typed, context) ?? splitAtDash(typed, context);
 }
 
 /** No valid range has more dashes. */
 const maxDashes = 9;
 
 /** `03:00-04:00`, `2026-03-12-2026-03-13`: the first dash that has a time on both sides. */
-function aroundDash(typed: string, context: TimeContext): TimeSpan | undefined {
+function splitAtDash(typed: string, context: TimeContext): InclusiveUsecsRange | undefined {
   for (const { index } of [...typed.matchAll(/(?<=\S)-(?=\S)/g)].slice(0, maxDashes)) {
-    const span = between(typed.slice(0, index), typed.slice(index + 1), context);
+    const span = parseBothEnds(typed.slice(0, index), typed.slice(index + 1), context);
     if (span !== undefined) return span;
   }
   return undefined;
 }
 
-function between(start: string, end: string, given: TimeContext): TimeSpan | undefined {
-  const clock = zoneOf(start, given) ?? zoneOf(end, given);
+function parseBothEnds(
+  start: string,
+  end: string,
+  given: TimeContext,
+): InclusiveUsecsRange | undefined {
+  const clock = parseZone(start, given) ?? parseZone(end, given);
   const context = { ...given, ...(clock && { clock }) };
-  const last = namedTime(end, context);
-  const isOfItsYear = typedDate(start)?.year === undefined && typedDate(end)?.year !== undefined;
-  const first = namedTime(
+  const last = parseNamedTime(end, context);
+  const isOfItsYear =
+    parseTypedDate(start)?.year === undefined && parseTypedDate(end)?.year !== undefined;
+  const first = parseNamedTime(
     start,
     isOfItsYear && last !== undefined ? { ...context, near: last.from, now: last.from } : context,
   );
@@ -65,19 +73,19 @@ function between(start: string, end: string, given: TimeContext): TimeSpan | und
   const fromThere = { ...context, near: first.from };
   const time = nextTimeOfDay(end, fromThere);
   if (time !== undefined) return span(first.from, time);
-  const to = namedTime(end, fromThere);
+  const to = parseNamedTime(end, fromThere);
   return to && span(first.from, to.isDay ? to.to : to.from);
 }
 
-function oneTime(typed: string, context: TimeContext): TimeSpan | undefined {
+function parseSingleTime(typed: string, context: TimeContext): InclusiveUsecsRange | undefined {
   const start = parseDurationBack(typed, Math.max(context.near, context.last));
   if (start !== undefined) return span(start, context.last);
-  const time = namedTime(typed, context);
+  const time = parseNamedTime(typed, context);
   if (time === undefined) return undefined;
   return span(time.from, time.isDay ? time.to : context.last);
 }
 
 /** The bounds are not finite if the log has no times. */
-function span(from: number, to: number): TimeSpan | undefined {
-  return isMoment(from) && isMoment(to) && from <= to ? { from, to } : undefined;
+function span(from: number, to: number): InclusiveUsecsRange | undefined {
+  return isInDateRange(from) && isInDateRange(to) && from <= to ? { from, to } : undefined;
 }

@@ -1,5 +1,5 @@
 import { isRealDay } from '../text/values';
-import { isWeekday, monthOf } from './calendarNames';
+import { isWeekday, parseMonthName } from './calendarNames';
 
 /** The parts of a date and time. Those missing from the text are undefined. */
 export interface TypedDate {
@@ -83,7 +83,7 @@ export function normaliseTimeText(text: string): string {
 }
 
 /** Parses a date, a time of day or both into parts. Returns undefined for other text. */
-export function typedDate(text: string): TypedDate | undefined {
+export function parseTypedDate(text: string): TypedDate | undefined {
   const parts = new Map<string, string>();
   for (let at = 0, count = 0; at < text.length; count++) {
     const blank = matchAt(between, text, at)?.[0].length ?? 0;
@@ -91,7 +91,7 @@ export function typedDate(text: string): TypedDate | undefined {
     if (blank === 0 && piece === undefined) return undefined;
     at += blank + (piece?.[0].length ?? 0);
     const { word, numeric, ...groups } = groupsOf(piece);
-    if (word !== undefined && !takesWord(word, parts)) return undefined;
+    if (word !== undefined && !takeWord(word, parts)) return undefined;
     if (numeric !== undefined) {
       const [date, other] = numericDates(numeric);
       if (date === undefined || other !== undefined || parts.has('month')) return undefined;
@@ -102,7 +102,7 @@ export function typedDate(text: string): TypedDate | undefined {
       if (value !== undefined) parts.set(name, value);
     }
   }
-  return dateOf(parts);
+  return assembleDate(parts);
 }
 
 /** The first match at `at` that sets no group twice. */
@@ -132,8 +132,8 @@ function matchAt(pattern: RegExp, text: string, at: number): RegExpExecArray | u
 }
 
 /** Consumes a month, weekday or filler word. Returns false for any other word. */
-function takesWord(word: string, parts: Map<string, string>): boolean {
-  const month = monthOf(word);
+function takeWord(word: string, parts: Map<string, string>): boolean {
+  const month = parseMonthName(word);
   const isDay = isWeekday(word);
   // French and Spanish have a word that is both: mar. 10 mars
   const isFree = !parts.has('month') || parts.get('weekday') === parts.get('month');
@@ -144,7 +144,7 @@ function takesWord(word: string, parts: Map<string, string>): boolean {
 
 const dateParts = ['year', 'month', 'day', 'weekday'];
 
-function dateOf(parts: ReadonlyMap<string, string>): TypedDate | undefined {
+function assembleDate(parts: ReadonlyMap<string, string>): TypedDate | undefined {
   const number = (name: string): number | undefined =>
     parts.has(name) ? Number(parts.get(name)) : undefined;
   const [year, month, day, minute, second] = ['year', 'month', 'day', 'minute', 'second'].map(
@@ -152,10 +152,11 @@ function dateOf(parts: ReadonlyMap<string, string>): TypedDate | undefined {
   );
   const hour = hourOf(number('hour'), parts.get('half'));
   const offset =
-    parts.has('offset') || parts.has('zone') ? minutesOf(parts.get('offset')) : undefined;
+    parts.has('offset') || parts.has('zone') ? parseOffsetMinutes(parts.get('offset')) : undefined;
   const isTimeAlone = hour !== undefined && !dateParts.some((name) => parts.has(name));
   if (!isTimeAlone && !isDate(year, month, day)) return undefined;
-  if (!isTimeOfDay(hour, minute, second) || Math.abs(offset ?? 0) > maxAhead) return undefined;
+  if (!isTimeOfDay(hour, minute, second) || Math.abs(offset ?? 0) > maxOffsetMinutes)
+    return undefined;
   const micros = Number((parts.get('fraction') ?? '').slice(0, 6).padEnd(6, '0'));
   const fullYear = year !== undefined && year < 100 ? 2000 + year : year;
   return { year: fullYear, month, day, hour, minute, second, micros, offset };
@@ -179,9 +180,9 @@ function hourOf(hour: number | undefined, half: string | undefined): number | un
 }
 
 /** The largest UTC offset in either direction, in minutes. */
-const maxAhead = 14 * 60;
+const maxOffsetMinutes = 14 * 60;
 
-export function minutesOf(offset = '+00'): number {
+export function parseOffsetMinutes(offset = '+00'): number {
   const [, sign, hours, minutes = '0'] = /^([+-])(\d\d?):?(\d\d)?$/.exec(offset) ?? [];
   const ahead = Number(hours) * 60 + Number(minutes);
   return sign === '-' ? -ahead : ahead;

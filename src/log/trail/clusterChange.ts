@@ -3,7 +3,7 @@
  * Source: the API models of AWS CloudHSM (2017-04-28) and AWS RAM (2018-01-04). Names and parameters
  * are documented. That CloudTrail records them unchanged is inferred: no real share has been seen.
  */
-import { type Members, textsAt, valuesAt } from '../containers/json/parsedJson';
+import { type JsonMembers, textsAt, valuesAt } from '../containers/json/parsedJson';
 
 export const shareEventSource = 'ram.amazonaws.com';
 export const shareCallNames = ['CreateResourceShare', 'AssociateResourceShare'] as const;
@@ -34,7 +34,7 @@ export interface ClusterChange {
 }
 
 /** @returns undefined for a call with another name */
-export function clusterChange(called: string, record: Members): ClusterChange | undefined {
+export function parseClusterChange(called: string, record: JsonMembers): ClusterChange | undefined {
   const name = [...clusterCallNames, ...shareCallNames].find((one) => one === called);
   if (name === undefined) return undefined;
   const asked = (...path: readonly string[]) => textsAt(record, 'requestParameters', ...path);

@@ -11,7 +11,7 @@ import { trailEventByName, trailSource } from '../reference/trailEvents';
 import { joinPhrases, type Phrase } from '../text/phrase';
 import { printable } from '../text/printable';
 import { isCloudHsmEvent, type TrailEvent } from './trailEvent';
-import { trailTime, type TrailColumn } from './trailText';
+import { formatTrailTime, type TrailColumn } from './trailText';
 
 /** Explains a cell in the decoded CloudTrail view. */
 export function describeTrail(event: TrailEvent, column: TrailColumn): HoverDescription {
@@ -19,7 +19,7 @@ export function describeTrail(event: TrailEvent, column: TrailColumn): HoverDesc
   switch (column) {
     case 'time':
       return describeCell(
-        hoverTitle(l10n.t('Time'), trailTime(event)),
+        hoverTitle(l10n.t('Time'), formatTrailTime(event)),
         listValues([l10n.t('Event ID'), event.id]),
         'When the request was completed, in UTC. CloudTrail shows an event some minutes later.',
       );

@@ -2,9 +2,9 @@
  * The CloudTrail events of KMS keys whose material is in a CloudHSM cluster.
  * Source: AWS KMS Developer Guide, ct-createkey, ct-delete-key and fix-keystore.
  */
-import { type Members, textsAt } from '../containers/json/parsedJson';
+import { type JsonMembers, textsAt } from '../containers/json/parsedJson';
 import { kmsKeyId } from '../listings/keyLabel';
-import { type ExactNumber, handleIn } from '../text/exactNumber';
+import { type ExactNumber, parseKeyHandle } from '../text/exactNumber';
 
 export const kmsEventSource = 'kms.amazonaws.com';
 export const keyStoreCallNames = ['CreateKey', 'DeleteKey'] as const;
@@ -24,9 +24,9 @@ export interface KeyStoreCall {
 }
 
 /** @returns undefined for any other record */
-export function keyStoreCall(
+export function parseKeyStoreCall(
   called: string,
-  record: Members,
+  record: JsonMembers,
   ms: number,
 ): KeyStoreCall | undefined {
   const name = keyStoreCallNames.find((one) => one === called);
@@ -40,5 +40,5 @@ export function keyStoreCall(
   const results = 'backingKeysDeletionStatus';
   const [handle = ''] = [...details(results, 'keyHandle'), ...details('backingKey', 'keyHandle')];
   const isMaterialLeft = details(results, 'deletionStatus').includes('FAILURE');
-  return { name, time: ms * 1000, arn, cluster, handle: handleIn(handle), isMaterialLeft };
+  return { name, time: ms * 1000, arn, cluster, handle: parseKeyHandle(handle), isMaterialLeft };
 }

@@ -27,7 +27,7 @@ export function retentionDaysOf(call: TrailEvent): number {
  * Leaves out the calls on account policies that cannot have applied to a log group.
  * @param applied the policy that applies to it now
  */
-export function affecting(
+export function filterRetentionCalls(
   calls: readonly TrailEvent[],
   logGroup: string,
   applied: string | undefined,

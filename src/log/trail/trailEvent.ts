@@ -1,15 +1,20 @@
 import { plainName } from '../containers/fields/fieldNames';
-import { utcMs } from '../containers/fields/valueText';
-import { leafText, type Members, textsAt, valuesAt } from '../containers/json/parsedJson';
+import { parseUtcMs } from '../containers/fields/valueText';
+import { leafText, type JsonMembers, textsAt, valuesAt } from '../containers/json/parsedJson';
 import { trailEventSource } from '../reference/trailEvents';
 import {
   type ClusterChange,
   clusterCallNames,
-  clusterChange,
+  parseClusterChange,
   shareCallNames,
   shareEventSource,
 } from './clusterChange';
-import { type KeyStoreCall, keyStoreCall, keyStoreCallNames, kmsEventSource } from './keyStoreCall';
+import {
+  type KeyStoreCall,
+  parseKeyStoreCall,
+  keyStoreCallNames,
+  kmsEventSource,
+} from './keyStoreCall';
 
 /** A CloudTrail event. All text is untrusted: callers choose user agents, names and parameters. */
 export interface TrailEvent {
@@ -80,7 +85,7 @@ const auditedCalls = new Map<string | undefined, readonly string[]>([
 ]);
 
 /** The name of a call that an audit rule uses, in AWS's spelling: a query may have changed its case. */
-export function auditedName(record: Members): string | undefined {
+export function auditedName(record: JsonMembers): string | undefined {
   const name = plainName(textsAt(record, 'eventName')[0] ?? '');
   return auditedCalls
     .get(textsAt(record, 'eventSource')[0])
@@ -91,7 +96,7 @@ export function auditedName(record: Members): string | undefined {
  * The log group and stream that a call deletes or sets the retention of. A call that IAM denies has
  * no parameters, only their ARN in its message.
  */
-export function logOf(
+export function affectedLogOf(
   call: TrailEvent,
 ): Record<'group' | 'stream', string | undefined> | undefined {
   if (call.source !== logsEventSource || !auditedCalls.get(logsEventSource)?.includes(call.name))
@@ -105,26 +110,26 @@ export function logOf(
 }
 
 /** Parses a record leniently: missing members become undefined. */
-export function trailEvent(record: Members): TrailEvent {
+export function parseTrailEvent(record: JsonMembers): TrailEvent {
   const text = (...path: readonly string[]): string | undefined => textsAt(record, ...path)[0];
   const audited = auditedName(record);
   const [name = '', source = ''] = [audited ?? text('eventName'), text('eventSource')];
-  const time = utcMs(text('eventTime') ?? '');
+  const time = parseUtcMs(text('eventTime') ?? '');
   const isServiceEvent = text('eventType') === 'AwsServiceEvent';
   // A failed sign-in has no error code, only a message or an outcome keyed by the event name.
   // Source: CloudTrail User Guide, "AWS Management Console sign-in events".
   const outcomes = [text('responseElements', name), text('serviceEventDetails', name)];
   const errorMessage = text('errorMessage');
   const rejection = text('errorCode') ?? errorMessage ?? outcomes.find((one) => one === 'Failure');
-  const parameters = leavesOf(valuesAt(record, 'requestParameters')[0]).slice(0, maxParameters);
-  const keyStore = source === kmsEventSource ? keyStoreCall(name, record, time) : undefined;
+  const parameters = flattenValue(valuesAt(record, 'requestParameters')[0]).slice(0, maxParameters);
+  const keyStore = source === kmsEventSource ? parseKeyStoreCall(name, record, time) : undefined;
   const user = (...path: readonly string[]): string | undefined => text('userIdentity', ...path);
   const event: TrailEvent = {
     time,
     name,
     source,
     isServiceEvent,
-    who: whoOf(user) ?? text('userName'),
+    who: formatCaller(user) ?? text('userName'),
     identity: {
       type: user('type'),
       arn: user('arn'),
@@ -134,7 +139,7 @@ export function trailEvent(record: Members): TrailEvent {
     address: text('sourceIPAddress'),
     agent: text('userAgent'),
     region: text('awsRegion'),
-    targets: targetsOf(record),
+    targets: findTargets(record),
     parameters,
     rejection,
     errorMessage,
@@ -147,12 +152,12 @@ export function trailEvent(record: Members): TrailEvent {
 }
 
 /** Adds what an audited call changed, and whether its record is complete. */
-function withAuditDetails(call: TrailEvent, record: Members): TrailEvent {
+function withAuditDetails(call: TrailEvent, record: JsonMembers): TrailEvent {
   const isDone = call.rejection === undefined;
   const lacksParameters = isDone && record.requestParameters !== null && !call.parameters[0]?.[0];
   // Without its parameters, such a call cannot be told from a harmless one.
   const isUnclear = lacksParameters && /^(?:CreateCluster|Modify)/.test(call.name);
-  const change = isUnclear ? undefined : clusterChange(call.name, record);
+  const change = isUnclear ? undefined : parseClusterChange(call.name, record);
   return {
     ...call,
     isPartial: (lacksParameters && !call.keyStore) || Number.isNaN(call.time),
@@ -161,7 +166,9 @@ function withAuditDetails(call: TrailEvent, record: Members): TrailEvent {
 }
 
 /** `HsmAdmin/operator` for a role and its session; a user's name; a service. */
-function whoOf(user: (...path: readonly string[]) => string | undefined): string | undefined {
+function formatCaller(
+  user: (...path: readonly string[]) => string | undefined,
+): string | undefined {
   const arn = user('arn');
   const role = user('sessionContext', 'sessionIssuer', 'userName');
   const sessionName = arn?.includes(':assumed-role/') === true ? arn.split('/').pop() : undefined;
@@ -185,18 +192,18 @@ const maxDepth = 6;
 const maxParameters = 12;
 
 /** Flattens a value to dotted paths: `destinationRegion`, `tagList.0.key`. */
-function leavesOf(value: unknown, path = '', depth = 0): TrailEvent['parameters'] {
+function flattenValue(value: unknown, path = '', depth = 0): TrailEvent['parameters'] {
   const text = leafText(value);
   if (text) return [[path, text]];
   if (typeof value !== 'object' || value === null || depth >= maxDepth) return [];
   return Object.entries(value).flatMap(([name, own]) =>
-    leavesOf(own, path === '' ? name : `${path}.${name}`, depth + 1),
+    flattenValue(own, path === '' ? name : `${path}.${name}`, depth + 1),
   );
 }
 
-function targetsOf(record: Members): readonly string[] {
+function findTargets(record: JsonMembers): readonly string[] {
   const ids = ['requestParameters', 'responseElements', 'serviceEventDetails', 'resources']
-    .flatMap((part) => valuesAt(record, part).flatMap((value) => leavesOf(value)))
+    .flatMap((part) => valuesAt(record, part).flatMap((value) => flattenValue(value)))
     .flatMap(([, text]) => (cloudHsmId.test(text) ? text : (cloudHsmArn.exec(text)?.[1] ?? [])));
   return ['hsm-', 'backup-', 'cluster-'].flatMap((kind) =>
     [...new Set(ids)].filter((id) => id.startsWith(kind)),

@@ -1,19 +1,23 @@
-import { hasEvents } from '../client/indexing/clientIndex';
-import { type Members, textsAt } from '../containers/json/parsedJson';
-import { type Contents, unwrapObjects } from '../containers/wrappedObjects';
-import { trailEvent, type TrailEvent } from './trailEvent';
+import { hasAuditEvents } from '../client/indexing/clientIndex';
+import { type JsonMembers, textsAt } from '../containers/json/parsedJson';
+import { type UnwrappedObjects, unwrapObjects } from '../containers/wrappedObjects';
+import { parseTrailEvent, type TrailEvent } from './trailEvent';
 
 const mark = /event[ _]?source/i;
 
 /** Finds CloudTrail records in any wrapping. */
-export function trailContents(text: string): Contents & { readonly records: readonly Members[] } {
+export function findTrailRecords(
+  text: string,
+): UnwrappedObjects & { readonly records: readonly JsonMembers[] } {
   const contents = unwrapObjects(text, { mark, is: isRecord });
   return { ...contents, records: contents.parts.filter((part) => typeof part !== 'string') };
 }
 
-export function trailRecords(text: string): Contents & { readonly events: readonly TrailEvent[] } {
-  const contents = trailContents(text);
-  return { ...contents, events: contents.records.map(trailEvent) };
+export function parseTrailEvents(
+  text: string,
+): UnwrappedObjects & { readonly events: readonly TrailEvent[] } {
+  const contents = findTrailRecords(text);
+  return { ...contents, events: contents.records.map(parseTrailEvent) };
 }
 
 const recordOrTable =
@@ -32,11 +36,11 @@ export function looksLikeTrail(head: string): boolean {
 /** The members in which a caller could imitate a record. */
 const ofCaller = /^(?:user|error|request|response|resources|additional|service)/i;
 
-function isRecord(row: Members): boolean {
+function isRecord(row: JsonMembers): boolean {
   if (!textsAt(row, 'eventSource')[0]?.includes('.amazonaws.com')) return false;
   if (['eventName', 'eventTime'].some((name) => textsAt(row, name).length === 0)) return false;
   if (typeof row.userIdentity === 'object' && typeof row.readOnly === 'boolean') return true;
   // Beside the whole record, or an audit event, these members are only an excerpt.
   const rest = JSON.stringify(Object.entries(row).filter(([name]) => !ofCaller.test(name)));
-  return !/eventTime\\*":/.test(rest) && !hasEvents(rest);
+  return !/eventTime\\*":/.test(rest) && !hasAuditEvents(rest);
 }

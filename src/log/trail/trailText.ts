@@ -29,7 +29,10 @@ export interface TrailText {
 }
 
 /** @param notes displayed above the events */
-export function trailText(events: readonly TrailEvent[], notes: readonly string[] = []): TrailText {
+export function renderTrailText(
+  events: readonly TrailEvent[],
+  notes: readonly string[] = [],
+): TrailText {
   const sorted = [...events].sort((one, other) => order(one.time) - order(other.time));
   const rows = [header(), ...sorted.map(cells)];
   const widths = trailColumns.map((column) =>
@@ -55,7 +58,7 @@ export function trailText(events: readonly TrailEvent[], notes: readonly string[
  * The offset of an event's line, in UTF-16 code units.
  * @param id the CloudTrail event id
  */
-export function trailPlace(
+export function trailEventOffset(
   { text, eventOfLine }: Pick<TrailText, 'text' | 'eventOfLine'>,
   id: string | undefined,
 ): number | undefined {
@@ -85,7 +88,7 @@ function header(): Cells {
 
 function cells(event: TrailEvent): Cells {
   return {
-    time: trailTime(event),
+    time: formatTrailTime(event),
     outcome: event.rejection === undefined ? 'ok' : `REJECTED ${cell(event.rejection)}`,
     event: isCloudHsmEvent(event) ? cell(event.name) : `${serviceName(event)}:${cell(event.name)}`,
     on: event.targets.map((target) => cell(target)).join(' ') || none,
@@ -107,7 +110,7 @@ function meaning(event: TrailEvent): string {
 }
 
 /** `2026-03-26T06:47:52Z` */
-export function trailTime({ time }: Pick<TrailEvent, 'time'>): string {
+export function formatTrailTime({ time }: Pick<TrailEvent, 'time'>): string {
   return Number.isNaN(time) ? none : isoTime(time);
 }
 

@@ -2,29 +2,29 @@ import { mkdir } from 'node:fs/promises';
 import * as path from 'node:path';
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
-import { eventCount } from '../../log/text/quantities';
+import { formatEventCount } from '../../log/text/quantities';
 import { isoTime } from '../../log/time/moments';
-import { mergedEvents, type StreamEvent } from '../fetch/eventMerge';
+import { mergeCachedStreams, type StreamEvent } from '../fetch/eventMerge';
 import type { FetchTarget } from '../fetch/lanePlan';
-import { lateParts, maxLateMs } from '../fetch/lateParts';
-import { type FetchOptions, RangeFetch, type Unread } from '../fetch/rangeFetch';
+import { planRefetch, maxLateMs } from '../fetch/lateParts';
+import { type FetchOptions, RangeFetch, type UnreadRange } from '../fetch/rangeFetch';
 import { type DeletedStream, identityOf, StreamFolders } from '../fetch/streamFolders';
 import type { Cluster, KnownStream, LogStream, StoredEvent } from '../logGroup';
 import { type DirectoryOptions, diskDirectory } from '../spool/spoolDirectory';
-import { durableSpoolFiles, type SpoolFiles } from '../spool/spoolFiles';
+import { durableCacheFiles, type CacheFiles } from '../spool/spoolFiles';
 import { allTime, endOfTime } from '../timeRange';
 import { EventArchive, explainArchiveError } from './eventArchive';
 import { findLapses, findLastSeen, type Lapse, markExpired } from './lapses';
 import { checkLeftovers, findLoss } from './losses';
 import { cacheFolder } from '../files/pathNames';
 
-export interface CacheOptions extends Pick<
+export interface ArchivedStreamsOptions extends Pick<
   FetchOptions,
   'source' | 'clock' | 'random' | 'signal' | 'onTrouble'
 > {
   readonly folder: string;
   /** Defaults to the real disk. */
-  readonly files?: SpoolFiles;
+  readonly files?: CacheFiles;
   /** The region and every endpoint that is set, which begin each stream's `alias` in the cache. */
   readonly key: readonly string[];
   readonly cluster: Cluster;
@@ -49,16 +49,16 @@ export interface ArchiveDamage {
  * Reads whole streams through an archive, and fetches only what it lacks. `unread`, `deleted`, `lapses` and `damage`
  * are set before the first event is yielded, because the caller may stop early.
  */
-export class CachedStreams {
-  unread: readonly Unread[] = [];
+export class ArchivedStreams {
+  unread: readonly UnreadRange[] = [];
   deleted: readonly DeletedStream[] = [];
   readonly lapses: Lapse[] = [];
   readonly damage: ArchiveDamage[] = [];
   private readonly directory: DirectoryOptions;
   private readonly archive: EventArchive;
 
-  constructor(private readonly options: CacheOptions) {
-    const { folder, clock, files = durableSpoolFiles } = options;
+  constructor(private readonly options: ArchivedStreamsOptions) {
+    const { folder, clock, files = durableCacheFiles } = options;
     this.directory = { ...diskDirectory(path.resolve(folder, cacheFolder)), clock, files };
     this.archive = new EventArchive(this.directory);
   }
@@ -69,7 +69,7 @@ export class CachedStreams {
    */
   async *events(): AsyncGenerator<readonly StreamEvent[], void, undefined> {
     try {
-      yield* mergedEvents(await this.update(), allTime);
+      yield* mergeCachedStreams(await this.update(), allTime);
     } catch (error) {
       throw explainArchiveError(error, this.options.folder);
     }
@@ -89,7 +89,7 @@ export class CachedStreams {
         ),
       );
     // First, so that a run which fails still names the folders that must be kept.
-    this.deleted = await folders.deleted(listed, clock.now());
+    this.deleted = await folders.findDeleted(listed, clock.now());
     const targets: FetchTarget[] = [];
     for (const stream of streams) targets.push(await this.open(stream, folders));
     if (archive.hasNewDamage)
@@ -100,7 +100,7 @@ export class CachedStreams {
       );
     await this.fetchNew(targets);
     for (const target of targets) {
-      await archive.consolidate(target.spool);
+      await archive.consolidate(target.cache);
       if (this.unread.some(({ stream }) => stream === target.stream)) continue;
       await this.reportLapses(target, folders);
       await this.reportLosses(target);
@@ -117,17 +117,17 @@ export class CachedStreams {
 
   private async open(stream: KnownStream, folders: StreamFolders): Promise<FetchTarget> {
     const { refetchMs } = this.options;
-    const folder = await folders.folderOf(stream);
+    const folder = await folders.findFolder(stream);
     // Write the label before any event. Without it, a later run could not report that the stream was deleted.
-    await folders.label(folder, stream);
-    const spool = await this.archive.openVerified(folder);
-    const late = await lateParts(stream, spool, allTime, { refetchMs, isThorough: true });
-    const lastSeen = await findLastSeen(spool);
+    await folders.writeLabel(folder, stream);
+    const cache = await this.archive.openVerified(folder);
+    const late = await planRefetch(stream, cache, allTime, { refetchMs, isThorough: true });
+    const lastSeen = await findLastSeen(cache);
     const onExpired = async (events: readonly StoredEvent[]): Promise<void> => {
       for (const { timestamp } of events)
-        if (lastSeen.has(timestamp)) await markExpired(this.directory.files, spool, timestamp);
+        if (lastSeen.has(timestamp)) await markExpired(this.directory.files, cache, timestamp);
     };
-    return { stream, spool, ...late, onExpired };
+    return { stream, cache, ...late, onExpired };
   }
 
   /**
@@ -160,11 +160,11 @@ export class CachedStreams {
   }
 
   private async reportLapses(
-    { stream, spool }: FetchTarget,
+    { stream, cache }: FetchTarget,
     folders: StreamFolders,
   ): Promise<void> {
-    const labelled = folders.labelledLapses(path.basename(spool.folder));
-    for (const { from, to } of await findLapses(this.directory.files, spool, labelled)) {
+    const labelled = folders.labelledLapses(path.basename(cache.folder));
+    for (const { from, to } of await findLapses(this.directory.files, cache, labelled)) {
       this.lapses.push({ stream: stream.name, from, to });
       this.options.tell(
         l10n.t(
@@ -177,19 +177,19 @@ export class CachedStreams {
     }
   }
 
-  private async reportLosses({ stream, spool }: FetchTarget): Promise<void> {
+  private async reportLosses({ stream, cache }: FetchTarget): Promise<void> {
     const name = printable(stream.name, 64);
-    const loss = await findLoss(this.directory.files, spool);
+    const loss = await findLoss(this.directory.files, cache);
     if (loss !== undefined) {
       const sentence = l10n.t(
         'The cache is damaged, and up to {0} of {1} could not be fetched again. Restore {2} from a backup, or move its *.damaged files elsewhere to accept the loss.',
-        eventCount(loss.events),
+        formatEventCount(loss.events),
         name,
-        printable(spool.folder, 1024),
+        printable(cache.folder, 1024),
       );
       this.damage.push({ hsm: stream.name, sentence, sha256: loss.sha256 });
     }
-    for (const file of await checkLeftovers(this.directory, spool)) {
+    for (const file of await checkLeftovers(this.directory, cache)) {
       this.options.tell(
         l10n.t(
           'Some expired events of {0} are left out, because their file has no index: {1}. Keep it elsewhere as evidence.',
@@ -202,13 +202,13 @@ export class CachedStreams {
 }
 
 /** Whether the list of streams shows a delivery since a cached stream was last read. */
-function hasNewDelivery({ stream, spool, topUps }: FetchTarget): boolean {
-  const lastReadAt = spool.readAt({ from: endOfTime - 1, to: endOfTime });
+function hasNewDelivery({ stream, cache, topUps }: FetchTarget): boolean {
+  const lastReadAt = cache.readAt({ from: endOfTime - 1, to: endOfTime });
   return topUps !== undefined && (stream.lastIngestionTime ?? 0) > lastReadAt;
 }
 
-async function countTopUps({ spool, topUps = [] }: FetchTarget): Promise<number> {
+async function countTopUps({ cache, topUps = [] }: FetchTarget): Promise<number> {
   let sum = 0;
-  for (const range of topUps) sum += await spool.count(range);
+  for (const range of topUps) sum += await cache.count(range);
   return sum;
 }

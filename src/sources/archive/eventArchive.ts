@@ -9,24 +9,24 @@ import {
   setAsideSuffix,
   textFileName,
 } from '../spool/segment';
-import { inUseMs, SpoolDirectory } from '../spool/spoolDirectory';
+import { inUseMs, CacheDirectory } from '../spool/spoolDirectory';
 import { ifMissing, isDiskFull } from '../spool/spoolFiles';
 import { DamagedLabel, labelFileName, readLabel, type StreamLabel } from '../spool/streamLabel';
-import type { StreamSpool } from '../spool/streamSpool';
+import type { StreamCache } from '../spool/streamSpool';
 
 /**
  * The folder of `--cache`. It never evicts, because it has the only copy of expired events: a segment is deleted only
  * after all its events are found in others, and a file that cannot be opened is an error. Losses and lapses are
  * derived from the files in every run, so a killed run forgets none.
  */
-export class EventArchive extends SpoolDirectory {
+export class EventArchive extends CacheDirectory {
   /** The paths of the folders whose label is damaged, and has not been written again. */
   readonly unidentified = new Set<string>();
   /** Whether this run has found a damaged segment. */
   hasNewDamage = false;
 
   /** Opens a stream's folder, after setting aside the segments that fail their checksum. */
-  async openVerified(name: string): Promise<StreamSpool> {
+  async openVerified(name: string): Promise<StreamCache> {
     const { files } = this.options;
     const folder = path.join(this.options.folder, name);
     const names = await files.list(folder);
@@ -42,11 +42,11 @@ export class EventArchive extends SpoolDirectory {
   }
 
   /** Makes every stored event readable, and then removes the segments that hold only duplicates. */
-  async consolidate(spool: StreamSpool): Promise<void> {
-    await spool.restoreSuperseded();
+  async consolidate(cache: StreamCache): Promise<void> {
+    await cache.restoreSuperseded();
     try {
-      await spool.compact();
-      await spool.sweep(this.options.clock.now() - inUseMs);
+      await cache.compact();
+      await cache.sweep(this.options.clock.now() - inUseMs);
     } catch {
       // Compacting only saves space, so ignore a full disk or a concurrent run.
     }

@@ -7,12 +7,12 @@
 import * as path from 'node:path';
 import { rebootCounterOf, sequenceOf } from '../eventOrder';
 import type { StoredEvent } from '../logGroup';
-import type { SpoolFiles } from '../spool/spoolFiles';
-import type { StreamSpool } from '../spool/streamSpool';
-import { allTime, endOfTime, type TimeRange } from '../timeRange';
+import type { CacheFiles } from '../spool/spoolFiles';
+import type { StreamCache } from '../spool/streamSpool';
+import { allTime, endOfTime, type MsRange } from '../timeRange';
 
 /** A time in which a stream's events expired before the cache could fetch them. Unix ms. */
-export interface Lapse extends TimeRange {
+export interface Lapse extends MsRange {
   readonly stream: string;
 }
 
@@ -22,41 +22,43 @@ const markerName = /^expired-(\d+)$/;
  * Returns the times of the events at which earlier runs ended. There are several if a run failed
  * after it had fetched the newest events.
  */
-export async function findLastSeen(spool: StreamSpool): Promise<Set<number>> {
+export async function findLastSeen(cache: StreamCache): Promise<Set<number>> {
   // A time that no segment covers was damaged or deleted, and must not pass for a lapse.
-  const outdated = spool.wanted(allTime, () => 0).flatMap((part) => spool.covered(part));
+  const outdated = cache
+    .rangesToFetch(allTime, () => 0)
+    .flatMap((part) => cache.cachedRanges(part));
   const times = new Set<number>();
   for (const { to } of outdated) {
-    const time = await spool.lastTime(to);
+    const time = await cache.lastTime(to);
     if (time !== undefined) times.add(time);
   }
   return times;
 }
 
 /** @param time of an expired event that `findLastSeen` returned, in Unix ms */
-export function markExpired(files: SpoolFiles, spool: StreamSpool, time: number): Promise<void> {
-  return files.append(path.join(spool.folder, `expired-${time}`), new Uint8Array());
+export function markExpired(files: CacheFiles, cache: StreamCache, time: number): Promise<void> {
+  return files.append(path.join(cache.folder, `expired-${time}`), new Uint8Array());
 }
 
 /** @param labelled the lapses in the stream's label, where releases up to 0.5.0 recorded them */
 export async function findLapses(
-  files: SpoolFiles,
-  spool: StreamSpool,
-  labelled: readonly TimeRange[],
-): Promise<readonly TimeRange[]> {
-  const names = await files.list(spool.folder);
+  files: CacheFiles,
+  cache: StreamCache,
+  labelled: readonly MsRange[],
+): Promise<readonly MsRange[]> {
+  const names = await files.list(cache.folder);
   const marked = names.flatMap((name) => markerName.exec(name)?.[1] ?? []).map(Number);
-  const lapses: TimeRange[] = [];
+  const lapses: MsRange[] = [];
   for (const from of new Set([...labelled.map((lapse) => lapse.from), ...marked])) {
-    const last = (await spool.collect({ from, to: from + 1 })).at(-1);
-    const next = await firstEventAfter(spool, from);
+    const last = (await cache.collect({ from, to: from + 1 })).at(-1);
+    const next = await firstEventAfter(cache, from);
     if (last && next && !isSuccessor(last, next)) lapses.push({ from, to: next.timestamp });
   }
   return lapses;
 }
 
-async function firstEventAfter(spool: StreamSpool, time: number): Promise<StoredEvent | undefined> {
-  for await (const [event] of spool.events({ from: time + 1, to: endOfTime })) return event;
+async function firstEventAfter(cache: StreamCache, time: number): Promise<StoredEvent | undefined> {
+  for await (const [event] of cache.events({ from: time + 1, to: endOfTime })) return event;
   return undefined;
 }
 
@@ -64,7 +66,7 @@ async function firstEventAfter(spool: StreamSpool, time: number): Promise<Stored
 function isSuccessor(event: StoredEvent, next: StoredEvent): boolean {
   const sequence = sequenceOf(event);
   if (sequence === undefined) return true;
-  const restarts = (rebootCounterOf(next) ?? 0) - (rebootCounterOf(event) ?? 0);
-  if (sequenceOf(next) === 0n) return restarts <= 1;
-  return restarts === 0 && sequenceOf(next) === sequence + 1n;
+  const reboots = (rebootCounterOf(next) ?? 0) - (rebootCounterOf(event) ?? 0);
+  if (sequenceOf(next) === 0n) return reboots <= 1;
+  return reboots === 0 && sequenceOf(next) === sequence + 1n;
 }

@@ -1,7 +1,7 @@
 /** Checks whether the events in an archive's unusable files have been fetched again. */
 import { createHash } from 'node:crypto';
 import * as path from 'node:path';
-import { withoutKnown } from '../knownEvents';
+import { createKnownEventFilter } from '../knownEvents';
 import {
   parseIndexFileName,
   readIndex,
@@ -15,9 +15,9 @@ import {
   inUseMs,
   uncommittedFiles,
 } from '../spool/spoolDirectory';
-import { ifMissing, readWholeText, type SpoolFiles } from '../spool/spoolFiles';
-import type { StreamSpool } from '../spool/streamSpool';
-import { allTime, type TimeRange } from '../timeRange';
+import { ifMissing, readWholeText, type CacheFiles } from '../spool/spoolFiles';
+import type { StreamCache } from '../spool/streamSpool';
+import { allTime, type MsRange } from '../timeRange';
 
 /** Events that only the damaged segments of a stream had. */
 export interface ArchiveLoss {
@@ -31,16 +31,16 @@ const printedTime = /usecs?[ \t]*:[ \t]*\d+(?=\D)/g;
 
 /** Call once the stream is up to date. Returns undefined if nothing is lost. */
 export async function findLoss(
-  files: SpoolFiles,
-  spool: StreamSpool,
+  files: CacheFiles,
+  cache: StreamCache,
 ): Promise<ArchiveLoss | undefined> {
-  const names = (await files.list(spool.folder)).filter((name) => name.endsWith(setAsideSuffix));
+  const names = (await files.list(cache.folder)).filter((name) => name.endsWith(setAsideSuffix));
   const lostBySegment = new Map<string, number>();
   for (const index of names) {
     const segment = parseIndexFileName(index.split('.', 2).join('.'));
     if (segment === undefined) continue;
     const text = names.find((name) => name.startsWith(textFileName(segment)));
-    const lost = await countLost(files, spool, segment, { index, text });
+    const lost = await countLost(files, cache, segment, { index, text });
     if (lost > 0) lostBySegment.set(segment.id, lost);
   }
   if (lostBySegment.size === 0) return undefined;
@@ -53,29 +53,29 @@ export async function findLoss(
 
 /** Counts a damaged segment's events that the cache lacks. Usually its index or its text still identifies them. */
 async function countLost(
-  files: SpoolFiles,
-  spool: StreamSpool,
+  files: CacheFiles,
+  cache: StreamCache,
   segment: SegmentName,
   names: { readonly index: string; readonly text: string | undefined },
 ): Promise<number> {
   const counts: number[] = [];
-  const text = names.text && (await readWholeText(files, path.join(spool.folder, names.text)));
+  const text = names.text && (await readWholeText(files, path.join(cache.folder, names.text)));
   const printed = text?.match(printedTime) ?? [];
-  if (printed.length === segment.events) counts.push(await countAbsent(spool, segment, printed));
+  if (printed.length === segment.events) counts.push(await countAbsent(cache, segment, printed));
 
-  const index = await readIndex(files, spool.folder, segment, names.index).catch(() => undefined);
+  const index = await readIndex(files, cache.folder, segment, names.index).catch(() => undefined);
   if (index?.timestamps.every((time) => time >= Math.max(1, segment.from) && time < segment.to)) {
     const timeOnly = (timestamp: number) => ({ timestamp, message: '' });
-    const dropIndexed = withoutKnown(Array.from(index.timestamps, timeOnly));
+    const dropIndexed = createKnownEventFilter(Array.from(index.timestamps, timeOnly));
     let lost = segment.events;
-    for await (const events of spool.events(segment))
+    for await (const events of cache.events(segment))
       lost -= events.length - dropIndexed(events.map((one) => timeOnly(one.timestamp))).length;
     counts.push(lost);
   }
   if (counts.length > 0) return Math.min(...counts);
   // Only the name is left, which says how many events the range had when it was read.
   const to = Math.min(segment.to, segment.readAt + 1);
-  return segment.events - (await spool.count({ from: segment.from, to }));
+  return segment.events - (await cache.count({ from: segment.from, to }));
 }
 
 /**
@@ -84,11 +84,11 @@ async function countLost(
  */
 export async function checkLeftovers(
   { files, clock }: Pick<DirectoryOptions, 'files' | 'clock'>,
-  spool: StreamSpool,
+  cache: StreamCache,
 ): Promise<readonly string[]> {
   const unique: string[] = [];
-  for (const name of uncommittedFiles(await files.list(spool.folder))) {
-    const file = path.join(spool.folder, name);
+  for (const name of uncommittedFiles(await files.list(cache.folder))) {
+    const file = path.join(cache.folder, name);
     const ageMs = clock.now() - (await files.touched(file));
     if (ageMs < inUseMs) continue;
     const text = name.endsWith('.text')
@@ -97,7 +97,7 @@ export async function checkLeftovers(
     const printed = text.match(printedTime) ?? [];
     // The lines of a client log cannot be recognised, so they stay.
     if (text !== '' && printed.length === 0) continue;
-    if ((await countAbsent(spool, allTime, printed)) > 0) unique.push(file);
+    if ((await countAbsent(cache, allTime, printed)) > 0) unique.push(file);
     else if (ageMs > abandonedAfterMs) await files.remove(file);
   }
   return unique;
@@ -105,12 +105,12 @@ export async function checkLeftovers(
 
 /** Counts the printed times that no event in a range has. */
 async function countAbsent(
-  spool: StreamSpool,
-  range: TimeRange,
+  cache: StreamCache,
+  range: MsRange,
   printed: readonly string[],
 ): Promise<number> {
   const absent = new Set(printed);
-  for await (const events of spool.events(range)) {
+  for await (const events of cache.events(range)) {
     if (absent.size === 0) break;
     for (const time of events.flatMap(({ message }) => message.match(printedTime) ?? []))
       absent.delete(time);

@@ -23,7 +23,7 @@ export function parseLogGroupArn(text: string): LogGroupArn | undefined {
 }
 
 /** @param logGroup a name or an ARN */
-export function groupName(logGroup: string): string {
+export function logGroupNameOf(logGroup: string): string {
   return parseLogGroupArn(logGroup)?.logGroup ?? logGroup;
 }
 
@@ -53,12 +53,12 @@ export function consoleLink(arn: string): string | undefined {
   const host = consoles[partition]?.(region);
   if (host === undefined) return undefined;
   const [, group = '', stream] = /^(.*?)(?::\*|:log-stream:(.*))?$/s.exec(rest) ?? [];
-  const page = `logsV2:log-groups/log-group/${escaped(group)}`;
-  const events = stream === undefined ? '' : `/log-events/${escaped(stream)}`;
+  const page = `logsV2:log-groups/log-group/${escapeForConsole(group)}`;
+  const events = stream === undefined ? '' : `/log-events/${escapeForConsole(stream)}`;
   return `https://${host}/cloudwatch/home?region=${region}#${page}${events}`;
 }
 
 /** The console expects names in the fragment to be escaped twice, with `$` instead of `%`. */
-function escaped(name: string): string {
+function escapeForConsole(name: string): string {
   return encodeURIComponent(encodeURIComponent(name)).replaceAll('%', '$');
 }

@@ -16,25 +16,25 @@ import {
   type TrailPage,
   type AlarmTime,
 } from '../clusterHealth/healthSource';
-import { type ListPage, firstItem } from '../listPage';
+import { type ListPage, findInPages } from '../listPage';
 import type { Cluster } from '../logGroup';
 import { accountOf } from './arn';
 import { awsCauseOf } from './errors/awsErrorKind';
 import { type ClustersApi, openClustersApi, clusterFacts } from './health/clustersApi';
 import { MetricPoints } from './health/metricPoints';
 import { ClusterAlarms } from './health/clusterAlarms';
-import { metricIds, maxQueries, periodFor } from './health/metricQueries';
+import { selectMetrics, maxQueries, choosePeriodMs } from './health/metricQueries';
 import { type MetricsApi, openMetricsApi } from './health/metricsApi';
 import { openRolesApi, type RolesApi } from './health/rolesApi';
 import type { ApiRates } from './calls/requestRates';
 import { ServiceClient, type ServiceClientOptions } from './calls/serviceClient';
 import { openTrailApi, type TrailApi } from './health/trailApi';
 import { Retries } from '../fetch/retries';
-import type { TimeRange } from '../timeRange';
+import type { MsRange } from '../timeRange';
 
 /** CloudTrail allows two requests per second, per account and region. */
 const lookupSpacingMs = 500;
-const lookupPage = 50;
+const lookupPageSize = 50;
 const day = 24 * 60 * 60 * 1000;
 
 const sdkApis = {
@@ -84,13 +84,13 @@ export class CloudWatchHealth implements HealthSource {
     return this.options.clock?.() ?? Date.now();
   }
 
-  async metrics(cluster: Cluster, range: TimeRange, signal?: AbortSignal): Promise<ClusterMetrics> {
+  async metrics(cluster: Cluster, range: MsRange, signal?: AbortSignal): Promise<ClusterMetrics> {
     const [listed, hsms] = await Promise.all([
-      this.listedMetrics(cluster, signal),
+      this.listMetrics(cluster, signal),
       this.options.hsms(cluster, range.from, signal).catch(() => []), // optional: live HSMs are listed anyway
     ]);
-    const ids = metricIds(listed, clusterId(cluster), hsms);
-    const periodMs = periodFor(range, Math.min(ids.length, maxQueries), this.now());
+    const ids = selectMetrics(listed, clusterId(cluster), hsms);
+    const periodMs = choosePeriodMs(range, Math.min(ids.length, maxQueries), this.now());
     const parts: MetricPoints[] = [];
     for (let start = 0; start < ids.length; start += maxQueries) {
       const part = ids.slice(start, start + maxQueries);
@@ -111,8 +111,8 @@ export class CloudWatchHealth implements HealthSource {
   }
 
   async published(cluster: Cluster, signal?: AbortSignal): Promise<readonly PublishedMetric[]> {
-    const listed = await this.listedMetrics(cluster, signal);
-    return metricIds(listed, clusterId(cluster), []).map(({ metric, hsm, dimensions }) => ({
+    const listed = await this.listMetrics(cluster, signal);
+    return selectMetrics(listed, clusterId(cluster), []).map(({ metric, hsm, dimensions }) => ({
       metric,
       hsm,
       dimensions: Object.fromEntries(
@@ -122,12 +122,12 @@ export class CloudWatchHealth implements HealthSource {
   }
 
   alarms(cluster: Cluster, signal?: AbortSignal): Promise<readonly ClusterAlarm[]> {
-    return this.clusterAlarms.of(cluster, signal);
+    return this.clusterAlarms.list(cluster, signal);
   }
 
   alarmTimes(
     alarms: readonly ClusterAlarm[],
-    range: TimeRange,
+    range: MsRange,
     signal?: AbortSignal,
   ): Promise<readonly AlarmTime[]> {
     return this.clusterAlarms.times(alarms, range, signal);
@@ -136,7 +136,7 @@ export class CloudWatchHealth implements HealthSource {
   async facts(cluster: Cluster, signal?: AbortSignal): Promise<ClusterFacts | undefined> {
     const id = clusterId(cluster);
     const pages = this.clusterPages({ Filters: { clusterIds: [id] } }, signal);
-    return firstItem(pages, (facts) => facts.id === id);
+    return findInPages(pages, (facts) => facts.id === id);
   }
 
   allFacts(signal?: AbortSignal): AsyncIterable<ListPage<ClusterFacts>> {
@@ -173,7 +173,7 @@ export class CloudWatchHealth implements HealthSource {
       ],
       StartTime: new Date(from),
       EndTime: new Date(range?.to ?? now),
-      MaxResults: lookupPage,
+      MaxResults: lookupPageSize,
     };
     const found = this.cloudTrail.pages(
       { operation: 'LookupEvents' },
@@ -187,7 +187,7 @@ export class CloudWatchHealth implements HealthSource {
 
   private async readPoints(
     points: MetricPoints,
-    { from, to }: TimeRange,
+    { from, to }: MsRange,
     signal: AbortSignal | undefined,
   ): Promise<void> {
     const request = {
@@ -217,7 +217,7 @@ export class CloudWatchHealth implements HealthSource {
     return this.connection.linkedAccounts === true ? accountOf(arn) : undefined;
   }
 
-  private async listedMetrics(
+  private async listMetrics(
     cluster: Cluster,
     signal: AbortSignal | undefined,
   ): Promise<readonly Metric[]> {

@@ -6,14 +6,14 @@ import {
   type QueryState,
   type ResultPage,
   type StoredLogs,
-  maxRows,
+  maxQueryRows,
   type InsightsQuery,
 } from '../insights/insightsSource';
 import type { InsightsRow } from '../insights/insightsTable';
 import type { LogLists } from './logLists';
 import type { LogsApi } from './logsApi';
 import { nextPageToken, type ServiceClient } from './calls/serviceClient';
-import { ifGone, isQueryOver, queryError } from './errors/queryErrors';
+import { ifGone, isQueryOver, explainQueryError } from './errors/queryErrors';
 
 /** Logs Insights for one account and region. */
 export class CloudWatchInsights implements InsightsSource {
@@ -29,11 +29,11 @@ export class CloudWatchInsights implements InsightsSource {
   }
 
   async start(
-    { logGroups, text, range, limit = maxRows }: InsightsQuery,
+    { logGroups, text, range, limit = maxQueryRows }: InsightsQuery,
     signal?: AbortSignal,
   ): Promise<string> {
     const request = {
-      ...(await this.lists.queried(logGroups, signal)),
+      ...(await this.lists.queryParameter(logGroups, signal)),
       queryString: text,
       startTime: Math.floor(range.from / 1000),
       // The service includes only the first millisecond of this second.
@@ -45,7 +45,7 @@ export class CloudWatchInsights implements InsightsSource {
       const { queryId = '' } = await this.client.call(what, request, signal);
       return queryId;
     } catch (error) {
-      throw queryError(error, text);
+      throw explainQueryError(error, text);
     }
   }
 
@@ -73,7 +73,7 @@ export class CloudWatchInsights implements InsightsSource {
   }
 
   async stored(logGroup: string, signal?: AbortSignal): Promise<StoredLogs | undefined> {
-    const group = await this.lists.group(logGroup, signal);
+    const group = await this.lists.findGroup(logGroup, signal);
     if (group === undefined) return undefined;
     const { storedBytes, retentionInDays } = group;
     return {

@@ -9,28 +9,28 @@ import {
   maxStreamNames,
   newestFirstSince,
   type ReadingPace,
-  type ReadOptions,
+  type StreamReadOptions,
   type SearchOptions,
   seemsActiveSince,
 } from '../logSource';
-import { type OnTrouble, Retries } from '../fetch/retries';
-import { allItems, type ListPage } from '../listPage';
+import { type RetryListener, Retries } from '../fetch/retries';
+import { collectPages, type ListPage } from '../listPage';
 import type { Cluster, GroupSettings, KnownStream, LogStream } from '../logGroup';
 import { endOfTime } from '../timeRange';
 import { accountOf } from './arn';
 import type { HealthSource } from '../clusterHealth/healthSource';
 import type { InsightsSource } from '../insights/insightsSource';
-import { endpointOverrides } from './calls/serviceConnection';
+import { listEndpointOverrides } from './calls/serviceConnection';
 import { type GroupChoice, LogLists } from './logLists';
 import { type LogsApi, type LogsApiListener, openLogsApi } from './logsApi';
 import { StreamPager } from './streamPager';
 import { CloudWatchInsights } from './cloudWatchInsights';
-import { awsCauseOf, awsErrorKind } from './errors/awsErrorKind';
+import { awsCauseOf, classifyAwsError } from './errors/awsErrorKind';
 import { mayBeLogClassError, insightsOnlyError } from './errors/queryErrors';
-import { liveUpdates, refusedLiveTail, unavailableLiveTail } from './liveTail';
+import { liveUpdates, explainLiveTailRefusal, checkLiveTailRegion } from './liveTail';
 import { type ApiRates, RequestRates } from './calls/requestRates';
 import {
-  type AnswerOf,
+  type ResponseOf,
   type CallTarget,
   nextPageToken,
   type RequestOf,
@@ -47,7 +47,7 @@ export interface CloudWatchOptions extends ServiceClientOptions, GroupChoice {
   /** Rate limiters, shared by all sources in the process. */
   readonly rates?: RequestRates;
   /** Turns on retries of list requests, and is called when they fail repeatedly. */
-  readonly onListTrouble?: OnTrouble | undefined;
+  readonly onListTrouble?: RetryListener | undefined;
 }
 
 /** Reads the clusters of one account and region from CloudWatch Logs, on demand. */
@@ -55,7 +55,7 @@ export class CloudWatchSource implements LogSource {
   private readonly client: ServiceClient<LogsApi>;
   private readonly rates: ApiRates;
   private readonly lists: LogLists;
-  private ahead = 0;
+  private clockSkewMs = 0;
   private healthSource: Promise<HealthSource> | undefined;
   readonly insights: InsightsSource;
   readonly hasLinkedAccounts: boolean;
@@ -70,7 +70,7 @@ export class CloudWatchSource implements LogSource {
     this.hasLinkedAccounts = connection.linkedAccounts === true;
     const listener: LogsApiListener = {
       onThrottled: (operation, at) => this.rates.of(operation).throttled(at),
-      onClock: (ahead) => (this.ahead = ahead),
+      onClock: (ahead) => (this.clockSkewMs = ahead),
     };
     this.client = new ServiceClient(
       connection,
@@ -97,7 +97,7 @@ export class CloudWatchSource implements LogSource {
   }
 
   endpoints(): Promise<readonly EndpointOverride[]> {
-    return endpointOverrides(this.connection);
+    return listEndpointOverrides(this.connection);
   }
 
   service(): Promise<AwsConnection> {
@@ -105,7 +105,7 @@ export class CloudWatchSource implements LogSource {
   }
 
   get clockAhead(): number {
-    return Math.abs(this.ahead) < minSkewMs ? 0 : this.ahead;
+    return Math.abs(this.clockSkewMs) < minSkewMs ? 0 : this.clockSkewMs;
   }
 
   get pace(): ReadingPace {
@@ -115,7 +115,7 @@ export class CloudWatchSource implements LogSource {
   }
 
   async settings({ logGroup }: Cluster, signal?: AbortSignal): Promise<GroupSettings | undefined> {
-    const group = await this.lists.group(logGroup, signal);
+    const group = await this.lists.findGroup(logGroup, signal);
     if (group === undefined) return undefined;
     return {
       retentionDays: group.retentionInDays,
@@ -140,7 +140,7 @@ export class CloudWatchSource implements LogSource {
    * Yields the service's pages, up to 1 MB each. Most empty pages are skipped, but not the last, whose
    * `next` is undefined. A `next` token is valid for 24 hours.
    */
-  read(stream: KnownStream, options: ReadOptions): AsyncIterable<EventPage> {
+  read(stream: KnownStream, options: StreamReadOptions): AsyncIterable<EventPage> {
     return new StreamPager(this, stream, options, (range, from) =>
       this.requestEvents(stream, { ...options, range, from }),
     ).pages();
@@ -148,21 +148,21 @@ export class CloudWatchSource implements LogSource {
 
   private async requestEvents(
     { cluster: { logGroup }, name }: KnownStream,
-    { direction, range, pageEvents, signal, from: place }: ReadOptions,
+    { direction, range, pageEvents, signal, from: token }: StreamReadOptions,
   ): Promise<EventPage> {
     const older = direction === 'older';
     const request = {
-      ...(await this.lists.named(logGroup, signal)),
+      ...(await this.lists.groupParameter(logGroup, signal)),
       logStreamName: name,
       startFromHead: !older,
       ...(pageEvents !== undefined && { limit: pageEvents }),
       ...(range !== undefined && range.from > 0 && { startTime: range.from }),
       ...(range !== undefined && range.to < endOfTime && { endTime: range.to }),
-      ...(place !== undefined && { nextToken: place }),
+      ...(token !== undefined && { nextToken: token }),
     };
-    const what = { operation: 'GetLogEvents', logGroup, logStream: name } as const;
-    const answer = await this.page(what, request, signal);
-    const next = nextPageToken(older ? answer.nextBackwardToken : answer.nextForwardToken, place);
+    const target = { operation: 'GetLogEvents', logGroup, logStream: name } as const;
+    const answer = await this.requestPage(target, request, signal);
+    const next = nextPageToken(older ? answer.nextBackwardToken : answer.nextForwardToken, token);
     const events = (answer.events ?? []).map(({ timestamp = 0, message = '' }) => ({
       timestamp,
       message,
@@ -174,30 +174,30 @@ export class CloudWatchSource implements LogSource {
     { arn, logGroup }: Cluster,
     { streams, pattern = '', signal }: LiveOptions,
   ): AsyncIterable<LiveUpdate> {
-    const unavailable = unavailableLiveTail(await this.client.connection());
+    const unavailable = checkLiveTailRegion(await this.client.connection());
     if (unavailable !== undefined) throw unavailable;
     const request = {
       // StartLiveTail needs an ARN. If there is none, the service rejects the name.
-      logGroupIdentifiers: [await this.lists.identifier(logGroup, signal, arn)],
+      logGroupIdentifiers: [await this.lists.resolveArn(logGroup, signal, arn)],
       // With more streams than the limit, the caller filters.
       ...(streams !== undefined &&
         streams.length <= maxStreamNames && { logStreamNames: [...streams] }),
       ...(pattern !== '' && { logEventFilterPattern: pattern }),
     };
-    const what = { operation: 'StartLiveTail', logGroup } as const;
+    const target = { operation: 'StartLiveTail', logGroup } as const;
     const ending = new AbortController();
     const until = signal === undefined ? ending.signal : AbortSignal.any([ending.signal, signal]);
     let answer;
     try {
-      answer = await this.client.call(what, request, until);
+      answer = await this.client.call(target, request, until);
     } catch (error) {
-      throw refusedLiveTail(error);
+      throw explainLiveTailRefusal(error);
     }
     try {
       yield* liveUpdates(answer.responseStream);
     } catch (error) {
       signal?.throwIfAborted();
-      throw await this.client.failure(error, what);
+      throw await this.client.explainError(error, target);
     } finally {
       ending.abort();
     }
@@ -212,7 +212,7 @@ export class CloudWatchSource implements LogSource {
     // With more streams than the limit, the caller filters.
     const named = streams !== undefined && streams.length <= maxStreamNames ? streams : undefined;
     const request = {
-      ...(await this.lists.named(logGroup, signal)),
+      ...(await this.lists.groupParameter(logGroup, signal)),
       // The service's range is inclusive at both ends.
       startTime: range.from,
       ...(range.to < endOfTime && { endTime: range.to - 1 }),
@@ -221,20 +221,20 @@ export class CloudWatchSource implements LogSource {
       ...(pattern !== '' && { filterPattern: pattern }),
       ...(named !== undefined && { logStreamNames: [...named] }),
     };
-    const what = {
+    const target = {
       operation: 'FilterLogEvents',
       logGroup,
       ...(named !== undefined && { logStream: named.join(', ') }),
     } as const;
     let nextToken = from;
     do {
-      const place = nextToken === undefined ? {} : { nextToken };
-      const answer = await this.page(what, { ...request, ...place }, signal).catch(
+      const paging = nextToken === undefined ? {} : { nextToken };
+      const answer = await this.requestPage(target, { ...request, ...paging }, signal).catch(
         async (error: unknown) => {
-          const kind = awsErrorKind(awsCauseOf(error), this.connection);
+          const kind = classifyAwsError(awsCauseOf(error), this.connection);
           this.isSearchDenied = kind === 'accessDenied';
           if (kind !== 'logStreamGone') throw error;
-          throw await this.missingStream(error, cluster, named, signal);
+          throw await this.explainMissingStreams(error, cluster, named, signal);
         },
       );
       this.isSearchDenied = false;
@@ -252,22 +252,22 @@ export class CloudWatchSource implements LogSource {
   }
 
   /** Adds the names of the missing streams to a "stream not found" error, which has none. */
-  private async missingStream(
+  private async explainMissingStreams(
     error: unknown,
     cluster: Cluster,
     names: readonly string[] = [],
     signal?: AbortSignal,
   ): Promise<unknown> {
     if (names.length < 2) return error;
-    const listed = await allItems(this.streams(cluster, signal));
+    const listed = await collectPages(this.streams(cluster, signal));
     const missing = names.filter((name) => !listed.some((stream) => stream.name === name));
     if (missing.length === 0) return error;
-    const what = {
+    const target = {
       operation: 'FilterLogEvents',
       logGroup: cluster.logGroup,
       logStream: missing.join(', '),
     } as const;
-    return this.client.failure((error as Error).cause, what);
+    return this.client.explainError((error as Error).cause, target);
   }
 
   private async openHealth(): Promise<HealthSource> {
@@ -303,19 +303,19 @@ export class CloudWatchSource implements LogSource {
    * Requests a page of events.
    * @throws HumanError suggesting a query if the log class supports only Logs Insights
    */
-  private async page<Name extends 'GetLogEvents' | 'FilterLogEvents'>(
-    what: CallTarget<Name> & { readonly logGroup: string },
+  private async requestPage<Name extends 'GetLogEvents' | 'FilterLogEvents'>(
+    target: CallTarget<Name> & { readonly logGroup: string },
     request: RequestOf<LogsApi[Name]>,
     signal: AbortSignal | undefined,
-  ): Promise<AnswerOf<LogsApi[Name]>> {
-    const { logGroup } = what;
+  ): Promise<ResponseOf<LogsApi[Name]>> {
+    const { logGroup } = target;
     const known = this.lists.insightsOnlyClass(logGroup);
     if (known !== undefined) throw insightsOnlyError(logGroup, known);
     try {
-      return await this.client.call(what, request, signal);
+      return await this.client.call(target, request, signal);
     } catch (error) {
       if (!mayBeLogClassError(error)) throw error;
-      await this.lists.group(logGroup, signal).catch(() => undefined); // report the first error
+      await this.lists.findGroup(logGroup, signal).catch(() => undefined); // report the first error
       const found = this.lists.insightsOnlyClass(logGroup);
       throw found === undefined ? error : insightsOnlyError(logGroup, found, error.cause);
     }

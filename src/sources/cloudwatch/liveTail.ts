@@ -10,7 +10,7 @@ import { awsCauseOf, awsErrorOf } from './errors/awsErrorKind';
 const withoutLiveTail = /^(?:cn|us-gov)-/;
 
 /** Returns an error if the region is known to have no live tail. */
-export function unavailableLiveTail({ region, endpoint }: AwsConnection): HumanError | undefined {
+export function checkLiveTailRegion({ region, endpoint }: AwsConnection): HumanError | undefined {
   if ((endpoint !== undefined && !isLogsEndpoint(endpoint)) || !withoutLiveTail.test(region))
     return undefined;
   return unavailable(l10n.t('CloudWatch Logs has no Live Tail in region {0}.', region), undefined);
@@ -20,7 +20,7 @@ export function unavailableLiveTail({ region, endpoint }: AwsConnection): HumanE
  * Explains why a session did not start: the endpoint lacks the operation, a policy denies it, the
  * log class does not support it, or the network cannot reach the live tail host.
  */
-export function refusedLiveTail(error: unknown): unknown {
+export function explainLiveTailRefusal(error: unknown): unknown {
   if (!(error instanceof HumanError)) return error;
   const cause = awsCauseOf(error);
   if (cause.code === 'ENOTFOUND') {

@@ -5,20 +5,20 @@ import { clusterId } from '../clusterHealth/healthSource';
 import { type AwsConnection, defaultLogGroupPrefix } from '../connections/connection';
 import type { Retries } from '../fetch/retries';
 import { HumanError } from '../humanError';
-import { type ListPage, allItems } from '../listPage';
+import { type ListPage, collectPages } from '../listPage';
 import type { Cluster, LogStream } from '../logGroup';
 import {
   accountOf,
   type LogGroupArn,
   logStreamArn,
   withoutWildcard,
-  groupName,
+  logGroupNameOf,
   parseLogGroupArn,
 } from './arn';
 import type { ServiceClient } from './calls/serviceClient';
-import { awsCauseOf, awsErrorKind } from './errors/awsErrorKind';
+import { awsCauseOf, classifyAwsError } from './errors/awsErrorKind';
 import type { LogsApi } from './logsApi';
-import { groupedBy } from '../../log/maps';
+import { groupBy } from '../../log/maps';
 
 /** The service's maximum. */
 const listPageSize = 50;
@@ -63,11 +63,11 @@ export class LogLists {
 
   async *clusters(signal?: AbortSignal, start = ''): AsyncIterable<ListPage<Cluster>> {
     const { prefix } = this;
-    const typed = groupName(start);
+    const typed = logGroupNameOf(start);
     // A pasted full name already has the prefix.
-    const pages = this.groups(typed.startsWith(prefix) ? typed : `${prefix}${typed}`, signal);
+    const pages = this.listGroups(typed.startsWith(prefix) ? typed : `${prefix}${typed}`, signal);
     for await (const { items: groups, hasMore } of pages) {
-      const byName = groupedBy(groups, ({ logGroupName }) => logGroupName);
+      const byName = groupBy(groups, ({ logGroupName }) => logGroupName);
       const items = groups.flatMap((group): Cluster | [] => {
         const { logGroupName, retentionInDays, retentionPolicyName, storedBytes } = group;
         if (logGroupName === undefined) return [];
@@ -95,7 +95,7 @@ export class LogLists {
   ): AsyncIterable<ListPage<LogStream>> {
     const { logGroup } = cluster;
     const request = {
-      ...(await this.named(logGroup, signal)),
+      ...(await this.groupParameter(logGroup, signal)),
       // The service cannot order by time when filtering by prefix.
       ...(start === ''
         ? { orderBy: 'LastEventTime' as const, descending: true }
@@ -107,13 +107,13 @@ export class LogLists {
       logStreams.flatMap((stream): LogStream | [] => {
         const { logStreamName: name, arn, creationTime, lastIngestionTime } = stream;
         if (name === undefined) return [];
-        if (arn !== undefined) this.learn(arn);
-        const made = cluster.arn === undefined ? undefined : logStreamArn(cluster.arn, name);
+        if (arn !== undefined) this.reportArn(arn);
+        const derivedArn = cluster.arn === undefined ? undefined : logStreamArn(cluster.arn, name);
         return {
           cluster,
           name,
           kind: streamKind(name, cluster.name),
-          arn: arn ?? made,
+          arn: arn ?? derivedArn,
           lastEventTime: stream.lastEventTimestamp,
           ...(creationTime !== undefined && { creationTime }),
           ...(lastIngestionTime !== undefined && { lastIngestionTime }),
@@ -123,22 +123,22 @@ export class LogLists {
   }
 
   /** Returns the request parameter for a log group. Linked accounts require the ARN. */
-  async named(
+  async groupParameter(
     logGroup: string,
     signal?: AbortSignal,
   ): Promise<{ readonly logGroupName: string } | { readonly logGroupIdentifier: string }> {
     return this.needsArn(logGroup)
-      ? { logGroupIdentifier: await this.identifier(logGroup, signal) }
+      ? { logGroupIdentifier: await this.resolveArn(logGroup, signal) }
       : { logGroupName: logGroup };
   }
 
   /** Returns the StartQuery parameter for several log groups. */
-  async queried(
+  async queryParameter(
     logGroups: readonly string[],
     signal?: AbortSignal,
   ): Promise<{ readonly logGroupNames: string[] } | { readonly logGroupIdentifiers: string[] }> {
     if (!logGroups.some((one) => this.needsArn(one))) return { logGroupNames: [...logGroups] };
-    const identifiers = logGroups.map((one) => this.identifier(one, signal));
+    const identifiers = logGroups.map((one) => this.resolveArn(one, signal));
     return { logGroupIdentifiers: await Promise.all(identifiers) };
   }
 
@@ -151,19 +151,19 @@ export class LogLists {
    * @param logGroup a name or an ARN
    * @throws HumanError if the group is one of `choice.arns`, and the connection does not see it
    */
-  async group(logGroup: string, signal?: AbortSignal): Promise<LogGroup | undefined> {
-    const name = groupName(logGroup);
+  async findGroup(logGroup: string, signal?: AbortSignal): Promise<LogGroup | undefined> {
+    const name = logGroupNameOf(logGroup);
     let named: readonly LogGroup[] = [];
-    for await (const { items } of this.groups(name, signal, { logGroup })) {
+    for await (const { items } of this.listGroups(name, signal, { logGroup })) {
       named = items.filter(({ logGroupName }) => logGroupName === name);
       break; // an exact match sorts first
     }
-    const pin = this.pinOf(logGroup);
+    const explicit = this.explicitArnOf(logGroup);
     // Resolve a name to the same account as before, as long as that account has the log group.
     const earlier = named.map(arnOfGroup).find((arn) => arn === this.arns.get(name));
-    const wanted = (pin ?? parseLogGroupArn(logGroup))?.arn ?? earlier;
+    const wanted = (explicit ?? parseLogGroupArn(logGroup))?.arn ?? earlier;
     const group = named.find((one) => !wanted || [wanted, undefined].includes(arnOfGroup(one)));
-    if (pin !== undefined && group === undefined) throw this.notSeen(pin, named);
+    if (explicit !== undefined && group === undefined) throw this.notFoundError(explicit, named);
     if (group !== undefined) this.remember(logGroup, group);
     const [first = '', ...others] = new Set(named.flatMap((one) => arnOfGroup(one) ?? []));
     if (wanted === undefined && others.length > 0)
@@ -175,29 +175,31 @@ export class LogLists {
    * The ARN of a log group, or its name if it has none.
    * @param listed its ARN from an earlier list
    */
-  async identifier(logGroup: string, signal?: AbortSignal, listed?: string): Promise<string> {
+  async resolveArn(logGroup: string, signal?: AbortSignal, listed?: string): Promise<string> {
     if (parseLogGroupArn(logGroup) !== undefined) return withoutWildcard(logGroup);
-    const pin = this.pinOf(logGroup);
-    const known = (pin === undefined ? listed : undefined) ?? this.arns.get(logGroup);
+    const explicit = this.explicitArnOf(logGroup);
+    const known = (explicit === undefined ? listed : undefined) ?? this.arns.get(logGroup);
     if (known !== undefined) return known;
-    if (pin === undefined)
-      return arnOfGroup((await this.group(logGroup, signal)) ?? {}) ?? logGroup;
+    if (explicit === undefined)
+      return arnOfGroup((await this.findGroup(logGroup, signal)) ?? {}) ?? logGroup;
     try {
-      await this.group(logGroup, signal);
+      await this.findGroup(logGroup, signal);
     } catch (error) {
       // Reading needs no permission to list, and the service checks the ARN too.
-      if (awsErrorKind(awsCauseOf(error), this.connection) !== 'accessDenied') throw error;
+      if (classifyAwsError(awsCauseOf(error), this.connection) !== 'accessDenied') throw error;
     }
-    this.arns.set(logGroup, pin.arn);
-    return pin.arn;
+    this.arns.set(logGroup, explicit.arn);
+    return explicit.arn;
   }
 
   private needsArn(logGroup: string): boolean {
-    return this.isLinked || (this.pinOf(logGroup) ?? parseLogGroupArn(logGroup)) !== undefined;
+    return (
+      this.isLinked || (this.explicitArnOf(logGroup) ?? parseLogGroupArn(logGroup)) !== undefined
+    );
   }
 
   /** With linked accounts, yields all groups as one page, so that the caller can detect shared names. */
-  private async *groups(
+  private async *listGroups(
     logGroupNamePrefix: string,
     signal: AbortSignal | undefined,
     target?: { readonly logGroup: string },
@@ -212,16 +214,16 @@ export class LogLists {
       ({ logGroups = [] }) => logGroups,
       this.newRetries(),
     );
-    if (this.isLinked) yield { items: await allItems(pages), hasMore: false };
+    if (this.isLinked) yield { items: await collectPages(pages), hasMore: false };
     else yield* pages;
   }
 
-  private pinOf(name: string): LogGroupArn | undefined {
+  private explicitArnOf(name: string): LogGroupArn | undefined {
     return this.choice.arns?.find(({ logGroup }) => logGroup === name);
   }
 
   /** @param named the groups of that name that the connection sees */
-  private notSeen({ arn, account }: LogGroupArn, named: readonly LogGroup[]): HumanError {
+  private notFoundError({ arn, account }: LogGroupArn, named: readonly LogGroup[]): HumanError {
     const [seen] = named.flatMap((one) => accountOf(arnOfGroup(one) ?? '') ?? []);
     const fact =
       seen === undefined || seen === account
@@ -241,7 +243,7 @@ export class LogLists {
   }
 
   /** Quotas apply to the calling account, not to a linked one. */
-  private learn(arn: string): void {
+  private reportArn(arn: string): void {
     if (!this.isLinked) this.onArn(arn);
   }
 
@@ -251,8 +253,8 @@ export class LogLists {
     if (className !== undefined) this.insightsOnlyClasses.set(logGroup, className);
     const arn = arnOfGroup(group);
     if (arn === undefined) return;
-    this.learn(arn);
-    if (this.pinOf(logGroup) === undefined) this.arns.set(logGroup, arn);
+    this.reportArn(arn);
+    if (this.explicitArnOf(logGroup) === undefined) this.arns.set(logGroup, arn);
   }
 }
 

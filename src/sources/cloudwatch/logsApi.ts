@@ -6,12 +6,12 @@ import type {
 } from '@aws-sdk/client-cloudwatch-logs';
 import type { Readable } from 'node:stream';
 import { awsErrorOf, isThrottling } from './errors/awsErrorKind';
-import { takeEvents } from './calls/eventPages';
+import { interceptEvents } from './calls/eventPages';
 import {
-  operationOf,
-  send,
+  bindSdkCommand,
+  sendSdkCommand,
   type ClientOptions,
-  clientSettings,
+  buildClientSettings,
   rejectEmptyResponses,
 } from './calls/clientSettings';
 import { isLogsEndpoint, type ServiceConnection } from './calls/serviceConnection';
@@ -51,12 +51,12 @@ export async function openLogsApi(
   const { TolerantJson1_1 } = await import(
     /* webpackChunkName: "aws-logs" */ './calls/tolerantJson.js'
   );
-  const clientOf = async (reached: ServiceConnection) => {
+  const createClient = async (target: ServiceConnection) => {
     const client = new CloudWatchLogsClient({
-      ...(await clientSettings(reached, options)),
+      ...(await buildClientSettings(target, options)),
       protocol: TolerantJson1_1,
       // AWS serves live tail from a separate host. A custom endpoint has only one.
-      disableHostPrefix: reached.endpoint !== undefined,
+      disableHostPrefix: target.endpoint !== undefined,
     });
     rejectEmptyResponses(client.middlewareStack);
     // Innermost, so it sees every attempt. The caller sees only the last.
@@ -86,22 +86,22 @@ export async function openLogsApi(
     );
     return client;
   };
-  const client = await clientOf(connection);
+  const client = await createClient(connection);
   const { endpoint, ...atAws } = connection;
   // A Logs VPC endpoint does not serve live tail. That has its own endpoint, reached through the
   // public host name.
   const liveClient =
-    endpoint !== undefined && isLogsEndpoint(endpoint) ? await clientOf(atAws) : client;
+    endpoint !== undefined && isLogsEndpoint(endpoint) ? await createClient(atAws) : client;
   return {
-    DescribeLogGroups: operationOf(client, DescribeLogGroupsCommand),
-    DescribeLogStreams: operationOf(client, DescribeLogStreamsCommand),
+    DescribeLogGroups: bindSdkCommand(client, DescribeLogGroupsCommand),
+    DescribeLogStreams: bindSdkCommand(client, DescribeLogStreamsCommand),
     GetLogEvents: async (
       request: GetLogEventsRequest,
       signal?: AbortSignal,
     ): Promise<GetLogEventsResponse> => {
       const command = new GetLogEventsCommand(request);
-      const events = takeEvents(command);
-      const answer = await send(client, command, signal);
+      const events = interceptEvents(command);
+      const answer = await sendSdkCommand(client, command, signal);
       return { ...answer, events: events() };
     },
     StartLiveTail: (request: StartLiveTailRequest, signal?: AbortSignal) => {
@@ -117,13 +117,14 @@ export async function openLogsApi(
         },
         { step: 'deserialize', priority: 'low', name: 'liveTailEnd' },
       );
-      return send(liveClient, command, signal);
+      return sendSdkCommand(liveClient, command, signal);
     },
-    FilterLogEvents: operationOf(client, FilterLogEventsCommand),
+    FilterLogEvents: bindSdkCommand(client, FilterLogEventsCommand),
     // Not abortable once sent: the query would keep running with no ID to stop it by.
-    StartQuery: (request: StartQueryRequest) => send(client, new StartQueryCommand(request)),
-    GetQueryResults: operationOf(client, GetQueryResultsCommand),
-    StopQuery: operationOf(client, StopQueryCommand),
-    GetLogRecord: operationOf(client, GetLogRecordCommand),
+    StartQuery: (request: StartQueryRequest) =>
+      sendSdkCommand(client, new StartQueryCommand(request)),
+    GetQueryResults: bindSdkCommand(client, GetQueryResultsCommand),
+    StopQuery: bindSdkCommand(client, StopQueryCommand),
+    GetLogRecord: bindSdkCommand(client, GetLogRecordCommand),
   };
 }

@@ -9,8 +9,8 @@ import {
   hasExportedSession,
   type SignInListener,
 } from './credentials/environmentFallback';
-import type { Transport } from './credentials/profileCredentials';
-import { profileInUse, type ProfileInUse, profileKey } from './profiles';
+import type { SignInTransport } from './credentials/profileCredentials';
+import { findProfileInUse, type ProfileInUse, profileKey } from './profiles';
 
 /**
  * Prompts for an MFA code.
@@ -20,7 +20,7 @@ import { profileInUse, type ProfileInUse, profileKey } from './profiles';
 export type AskForMfaCode = (profile: string, device: string) => Promise<string | undefined>;
 
 /** Parses a six-digit code, ignoring whitespace. */
-export function mfaCode(typed: string): string | undefined {
+export function parseMfaCode(typed: string): string | undefined {
   return /^\d{6}$/.exec(typed.replace(/\s/g, ''))?.[0];
 }
 
@@ -53,12 +53,12 @@ export class MfaSessions {
   }
 
   /** @param renewals when it changes, a credential process runs again, unless it leads to MFA */
-  async credentials(connection: AwsConnection, transport: Transport, renewals = 0) {
-    const inUse = await profileInUse(connection.profile);
-    const { profileCredentials, environmentKeys } = await loadSignIn();
-    const fresh = await profileCredentials(connection, transport, {
+  async credentials(connection: AwsConnection, transport: SignInTransport, renewals = 0) {
+    const inUse = await findProfileInUse(connection.profile);
+    const { createCredentialProvider, environmentKeys } = await loadSignIn();
+    const fresh = await createCredentialProvider(connection, transport, {
       input: this.input,
-      mfaCodeProvider: this.ask && ((device) => this.code(inUse.name, device)),
+      mfaCodeProvider: this.ask && ((device) => this.promptForCode(inUse.name, device)),
       warn: this.warn,
     });
     const provider = await this.share(fresh, inUse, renewals);
@@ -93,7 +93,7 @@ export class MfaSessions {
    */
   async forget(connection: AwsConnection, generation: number): Promise<void> {
     const { profile } = connection;
-    const { name } = await profileInUse(profile);
+    const { name } = await findProfileInUse(profile);
     if (generation !== this.generation(connection)) return;
     this.ended.set(profile, generation + 1);
     this.sessions.delete(name);
@@ -105,7 +105,7 @@ export class MfaSessions {
     this.warned.add(message);
   };
 
-  private async code(profile: string, device: string): Promise<string> {
+  private async promptForCode(profile: string, device: string): Promise<string> {
     const code = this.dismissed.has(profile) ? undefined : await this.ask?.(profile, device);
     if (code !== undefined) return code;
     this.dismissed.add(profile);

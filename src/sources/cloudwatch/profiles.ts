@@ -1,7 +1,11 @@
-import { type Configuration, type Profile, readConfiguration } from './credentials/configuration';
+import {
+  type AwsConfiguration,
+  type MergedProfile,
+  readAwsConfiguration,
+} from './credentials/configuration';
 
 /** Where credentials come from. Determines the advice when they are missing. */
-export type SignIn =
+export type SignInMethod =
   | 'keys'
   | 'webIdentity'
   | 'process'
@@ -16,7 +20,7 @@ export interface AwsProfile {
   readonly name: string;
   readonly region: string | undefined;
   /** For a role, refers to the source credentials. */
-  readonly signIn: SignIn | undefined;
+  readonly signIn: SignInMethod | undefined;
   /** The source profile that holds the credentials, if different. */
   readonly signInProfile?: string;
   /** Whether this profile or one of its source profiles assumes a role with MFA. */
@@ -27,10 +31,10 @@ export interface AwsProfile {
 export type Environment = Readonly<Record<string, string | undefined>>;
 
 /** Lists the profiles, sorted by name. */
-export async function profiles(): Promise<readonly AwsProfile[]> {
-  const files = await readConfiguration();
+export async function listProfiles(): Promise<readonly AwsProfile[]> {
+  const files = await readAwsConfiguration();
   return [...files.profiles.keys()].sort().map((name) => {
-    const { roles, source } = roleChain(name, files);
+    const { roles, source } = findRoleChain(name, files);
     const asksForMfa = roles.some(({ values }) => values.mfa_serial);
     const last = source?.name ?? name;
     return {
@@ -44,13 +48,13 @@ export async function profiles(): Promise<readonly AwsProfile[]> {
 }
 
 /** Returns the environment's region, else the profile's. An explicit profile takes precedence. */
-export async function defaultRegion(
+export async function findDefaultRegion(
   profileName?: string,
   environment: Environment = process.env,
 ): Promise<string | undefined> {
   const fromEnvironment = environmentRegion(environment);
   if (profileName === undefined && fromEnvironment !== undefined) return fromEnvironment;
-  return (await profileInUse(profileName, environment)).found?.region ?? fromEnvironment;
+  return (await findProfileInUse(profileName, environment)).found?.region ?? fromEnvironment;
 }
 
 export function environmentRegion(environment: Environment = process.env): string | undefined {
@@ -69,17 +73,17 @@ export interface ProfileInUse {
   /** Undefined when no configuration file has it. */
   readonly found: AwsProfile | undefined;
   /** From the profile or the environment. */
-  readonly signIn: SignIn | undefined;
+  readonly signIn: SignInMethod | undefined;
 }
 
 /** @param profileName defaults to `AWS_PROFILE`, then `default` */
-export async function profileInUse(
+export async function findProfileInUse(
   profileName?: string,
   environment: Environment = process.env,
 ): Promise<ProfileInUse> {
   const given = profileName ?? nonEmpty(environment.AWS_PROFILE);
   const name = given ?? 'default';
-  const found = (await profiles()).find((profile) => profile.name === name);
+  const found = (await listProfiles()).find((profile) => profile.name === name);
   const named = given !== undefined;
   const signIn = (await usesEnvironmentKeys(profileName, environment))
     ? 'environment'
@@ -94,12 +98,12 @@ export async function usesEnvironmentKeys(
 ): Promise<boolean> {
   if (profileName !== undefined || !hasKeys(environment)) return false;
   if (!environment.AWS_PROFILE) return true;
-  const profile = (await readConfiguration()).profiles.get(environment.AWS_PROFILE);
+  const profile = (await readAwsConfiguration()).profiles.get(environment.AWS_PROFILE);
   return profile !== undefined && !profile.values.role_arn && signInOf(profile) === undefined;
 }
 
 /** The SDK's fallbacks after profiles. */
-function environmentSignIn(environment: Environment): SignIn | undefined {
+function environmentSignIn(environment: Environment): SignInMethod | undefined {
   if (nonEmpty(environment.AWS_WEB_IDENTITY_TOKEN_FILE)) return 'webIdentity';
   const container =
     nonEmpty(environment.AWS_CONTAINER_CREDENTIALS_RELATIVE_URI) ??
@@ -111,18 +115,18 @@ function environmentSignIn(environment: Environment): SignIn | undefined {
  * A profile's raw settings. May contain secrets: never store or display them.
  * @param profileName defaults to `AWS_PROFILE`, then `default`
  */
-export async function profileSettings(
+export async function readProfileSettings(
   profileName?: string,
   environment: Environment = process.env,
 ) {
-  const files = await readConfiguration();
+  const files = await readAwsConfiguration();
   const name = profileName ?? nonEmpty(environment.AWS_PROFILE) ?? 'default';
   return { name, own: files.profiles.get(name)?.values ?? {}, services: files.services };
 }
 
 /** Changes whenever a profile or one of its source profiles does. Contains secrets. */
 export async function profileKey(name: string): Promise<string> {
-  const { roles, source } = roleChain(name, await readConfiguration());
+  const { roles, source } = findRoleChain(name, await readAwsConfiguration());
   return JSON.stringify([name, ...[...roles, source].map((one) => one?.values)]);
 }
 
@@ -135,7 +139,7 @@ export function nonEmpty(variable: string | undefined): string | undefined {
  * Returns the roles to assume and the profile that has credentials. If there is none, a role's own
  * credential process stands in: helpers such as aws-vault assume the role themselves.
  */
-export function roleChain(name: string, files: Configuration) {
+export function findRoleChain(name: string, files: AwsConfiguration) {
   const { roles, source } = followSourceProfiles(name, files);
   const helper = roles.find(
     (role) => signInOf(role) === 'process' && role.values.source_profile !== role.name,
@@ -146,8 +150,8 @@ export function roleChain(name: string, files: Configuration) {
 }
 
 /** There is no source if the chain is broken, ambiguous or circular. */
-function followSourceProfiles(name: string, files: Configuration) {
-  const roles: Profile[] = [];
+function followSourceProfiles(name: string, files: AwsConfiguration) {
+  const roles: MergedProfile[] = [];
   let source = files.profiles.get(name);
   while (source?.values.role_arn && !source.values.web_identity_token_file) {
     const { aws_access_key_id, credential_source, source_profile = '' } = source.values;
@@ -161,14 +165,17 @@ function followSourceProfiles(name: string, files: Configuration) {
 }
 
 /** Values of `credential_source`. */
-const credentialSources: Readonly<Record<string, SignIn>> = {
+const credentialSources: Readonly<Record<string, SignInMethod>> = {
   Environment: 'environment',
   EcsContainer: 'container',
   Ec2InstanceMetadata: 'instance',
 };
 
 /** Follows the AWS CLI's precedence. Source: botocore, `ProfileProviderBuilder`. */
-export function signInOf({ values, hasKeysInCredentials }: Profile): SignIn | undefined {
+export function signInOf({
+  values,
+  hasKeysInCredentials,
+}: MergedProfile): SignInMethod | undefined {
   const { role_arn, credential_source = '' } = values;
   if (role_arn && values.web_identity_token_file) return 'webIdentity';
   if (role_arn && credential_source) return credentialSources[credential_source];

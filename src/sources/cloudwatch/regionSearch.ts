@@ -1,12 +1,12 @@
 import { type Clock, systemClock } from '../clock';
 import type { AwsConnection } from '../connections/connection';
-import { allItems } from '../listPage';
+import { collectPages } from '../listPage';
 import type { Cluster } from '../logGroup';
-import { type ClientOptions, clientSettings } from './calls/clientSettings';
+import { type ClientOptions, buildClientSettings } from './calls/clientSettings';
 import { CloudWatchSource } from './cloudWatchSource';
-import { awsCauseOf, awsErrorKind, type AwsErrorKind } from './errors/awsErrorKind';
-import { humanAwsError } from './errors/awsErrors';
-import { profileInUse } from './profiles';
+import { awsCauseOf, classifyAwsError, type AwsErrorKind } from './errors/awsErrorKind';
+import { explainAwsError } from './errors/awsErrors';
+import { findProfileInUse } from './profiles';
 
 /** The SDK's own attempts would wait four times as long for a region that a firewall blocks. */
 const regionTimeoutMs = 20_000;
@@ -48,12 +48,12 @@ export async function openRegionSearch(
     const ending = new AbortController();
     const until = AbortSignal.any([signal, ending.signal]);
     try {
-      const listing = allItems(source.clusters(until));
+      const listing = collectPages(source.clusters(until));
       const clusters = await Promise.race([listing, clock.sleep(regionTimeoutMs, until)]);
       return { region, outcome: clusters ? 'checked' : 'silent', clusters: clusters ?? [] };
     } catch (error) {
       if (signal.aborted) return { region, outcome: 'cancelled', clusters: [] };
-      const outcome = outcomes[awsErrorKind(awsCauseOf(error), regional)] ?? 'failed';
+      const outcome = outcomes[classifyAwsError(awsCauseOf(error), regional)] ?? 'failed';
       return { region, outcome, clusters: [], error };
     } finally {
       ending.abort();
@@ -63,12 +63,12 @@ export async function openRegionSearch(
 
 async function resolveCredentials(connection: AwsConnection, options: ClientOptions) {
   try {
-    const { credentials } = await clientSettings(connection, options);
+    const { credentials } = await buildClientSettings(connection, options);
     const region = () => Promise.resolve(connection.region);
     const identity = await credentials({ callerClientConfig: { region } });
     return () => Promise.resolve(identity);
   } catch (error) {
     const call = { operation: 'DescribeLogGroups', connection } as const;
-    throw humanAwsError(error, call, await profileInUse(connection.profile));
+    throw explainAwsError(error, call, await findProfileInUse(connection.profile));
   }
 }

@@ -8,9 +8,9 @@
 import * as l10n from '@vscode/l10n';
 import { HumanError } from '../humanError';
 import type { KnownStream, StoredEvent } from '../logGroup';
-import { type EventPage, type LogSource, type ReadOptions, withListing } from '../logSource';
+import { type EventPage, type LogSource, type StreamReadOptions, lookUpStream } from '../logSource';
 import { EndlessPagesError } from '../pageGuard';
-import { allTime, type TimeRange } from '../timeRange';
+import { allTime, type MsRange } from '../timeRange';
 
 const emptyPagesBeforeSearch = 3;
 /** A search that failed is repeated after this many more empty pages. */
@@ -24,12 +24,12 @@ const dayMs = 86_400_000;
 const maxAgeDays = 3650;
 
 /** Sends one GetLogEvents request. The page's `next` is the service's token. */
-export type PageRequester = (range: TimeRange, token: string | undefined) => Promise<EventPage>;
+export type PageRequester = (range: MsRange, token: string | undefined) => Promise<EventPage>;
 
 /** The pager's state. Callers get it as JSON, in each page's `next`. */
 interface PagePosition {
   /** The range to request. A token is valid only with the range for which it was issued. */
-  range: TimeRange;
+  range: MsRange;
   token?: string | undefined;
   /** The furthest timestamp received, and how many events had it. The next page may have more of them. */
   edge?: { readonly time: number; readonly events: number } | undefined;
@@ -47,7 +47,7 @@ export class StreamPager {
   constructor(
     private readonly source: LogSource & Required<Pick<LogSource, 'search'>>,
     private stream: KnownStream,
-    private readonly options: ReadOptions,
+    private readonly options: StreamReadOptions,
     private readonly requestPage: PageRequester,
   ) {
     const { from, range = allTime, direction } = options;
@@ -95,7 +95,7 @@ export class StreamPager {
   }
 
   /** What is left to read, including the millisecond of the edge. */
-  private get rest(): TimeRange {
+  private get rest(): MsRange {
     const { range, edge } = this.position;
     if (edge === undefined) return range;
     return this.isForward ? { ...range, from: edge.time } : { ...range, to: edge.time + 1 };
@@ -116,7 +116,7 @@ export class StreamPager {
   private async skipEmptyTime(): Promise<void> {
     const { source, position, rest } = this;
     if (this.stream.creationTime === undefined)
-      this.stream = await withListing(source, this.stream, this.options.signal);
+      this.stream = await lookUpStream(source, this.stream, this.options.signal);
     if (source.isSearchDenied === true) return;
     try {
       const range = this.isForward ? await this.trimStart(rest) : await this.trimEnd(rest);
@@ -129,12 +129,12 @@ export class StreamPager {
     }
   }
 
-  private async trimStart(range: TimeRange): Promise<TimeRange> {
+  private async trimStart(range: MsRange): Promise<MsRange> {
     return { ...range, from: Math.min(range.to, ...(await this.searchUnreadTimes(range))) };
   }
 
   /** Cuts off the empty end of a range. Searches until nothing later is found, because results may be unsorted. */
-  private async trimEnd(range: TimeRange): Promise<TimeRange> {
+  private async trimEnd(range: MsRange): Promise<MsRange> {
     let end = this.listedEnd ?? range.from;
     for (let round = 0; round < searchLimits.rounds && end < range.to; round++) {
       const times = await this.searchUnreadTimes({ from: end, to: range.to });
@@ -148,7 +148,7 @@ export class StreamPager {
    * Returns the timestamps of the first few events that no page has brought; none only if there are none.
    * @throws HumanError if the search fails or does not end
    */
-  private async searchUnreadTimes(range: TimeRange): Promise<readonly number[]> {
+  private async searchUnreadTimes(range: MsRange): Promise<readonly number[]> {
     const { edge } = this.position;
     let known = edge?.events ?? 0;
     let pages = 0;

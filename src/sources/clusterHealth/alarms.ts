@@ -1,5 +1,5 @@
 import type { Metric } from '../../log/reference/metrics';
-import { joined, type TimeRange } from '../timeRange';
+import { mergeRanges, type MsRange } from '../timeRange';
 import type { ClusterAlarm, MetricSeries, AlarmTime } from './healthSource';
 
 export interface AlarmChange {
@@ -17,7 +17,7 @@ export interface AlarmChange {
 export function alarmTimesFromHistory(
   alarm: ClusterAlarm,
   changes: readonly AlarmChange[],
-  range: TimeRange,
+  range: MsRange,
 ): readonly AlarmTime[] {
   const ordered = [...changes].sort((one, other) => one.time - other.time);
   const times: AlarmTime[] = [];
@@ -51,15 +51,15 @@ const comparisons: Readonly<Record<string, Comparison>> = {
  * @param own the series of the alarm's metric
  * @param periodMs the period of one point
  */
-export function computedAlarmTimes(
+export function estimateAlarmTimes(
   alarm: ClusterAlarm,
   own: readonly Pick<MetricSeries, 'hsm' | 'times' | 'values'>[],
   periodMs: number,
-  range: TimeRange,
+  range: MsRange,
 ): readonly AlarmTime[] {
   const { threshold, changed, state, name, expression, compares } = alarm;
   const isBeyond = comparisons[alarm.comparison]?.isBeyond;
-  const spans: TimeRange[] = [];
+  const spans: MsRange[] = [];
   if (state === 'ALARM' && changed !== undefined && changed < range.to) {
     spans.push({ from: Math.max(changed, range.from), to: range.to });
   }
@@ -69,7 +69,7 @@ export function computedAlarmTimes(
       if (isBeyond(value, threshold)) spans.push({ from: time, to: time + periodMs });
     }
   }
-  return joined(spans).map((span) => ({ alarm: name, ...span }));
+  return mergeRanges(spans).map((span) => ({ alarm: name, ...span }));
 }
 
 /** Returns the points of the alarm's HSM, or the worst across the cluster. */
@@ -99,7 +99,7 @@ export function comparisonSign({ comparison }: Pick<ClusterAlarm, 'comparison'>)
  * Returns the alarm's threshold if it is fixed and applies to the displayed value, which for a
  * counter is its rate.
  */
-export function shownThreshold(
+export function displayedThreshold(
   { threshold, compares }: Pick<ClusterAlarm, 'threshold' | 'compares'>,
   { isCounter }: Pick<Metric, 'isCounter'>,
 ): number | undefined {

@@ -2,18 +2,22 @@ import * as l10n from '@vscode/l10n';
 import { isoTime } from '../../log/time/moments';
 import { clusterCallNames, shareCallNames } from '../../log/trail/clusterChange';
 import { keyStoreCallNames } from '../../log/trail/keyStoreCall';
-import { affecting, retentionCallNames, retentionPolicyOf } from '../../log/trail/retentionCall';
-import { logOf, type TrailEvent } from '../../log/trail/trailEvent';
-import { trailRecords } from '../../log/trail/trailRecords';
+import {
+  filterRetentionCalls,
+  retentionCallNames,
+  retentionPolicyOf,
+} from '../../log/trail/retentionCall';
+import { affectedLogOf, type TrailEvent } from '../../log/trail/trailEvent';
+import { parseTrailEvents } from '../../log/trail/trailRecords';
 import { awsCauseOf } from '../cloudwatch/errors/awsErrorKind';
 import { HumanError } from '../humanError';
-import { type LogSource, allStreams } from '../logSource';
+import { type LogSource, listAllStreams } from '../logSource';
 import type { Cluster, GroupSettings, LogStream } from '../logGroup';
 import { clusterId, type HealthSource, trailDays } from './healthSource';
-import { groupName } from '../cloudwatch/arn';
+import { logGroupNameOf } from '../cloudwatch/arn';
 
 /** The result of an AWS call, which may be incomplete. */
-interface Asked<Value> {
+interface CallResult<Value> {
   readonly value: Value;
   /** Why it is incomplete, in printable sentences. */
   readonly unread?: string;
@@ -28,17 +32,17 @@ interface Asked<Value> {
 /** The settings and CloudTrail calls that show whether a log group may have lost events. */
 export interface GroupSafety {
   readonly logGroup: string;
-  readonly settings: Asked<GroupSettings | undefined>;
-  readonly streams: Asked<readonly LogStream[]>;
+  readonly settings: CallResult<GroupSettings | undefined>;
+  readonly streams: CallResult<readonly LogStream[]>;
   /** Where CloudTrail's event history begins, Unix ms. */
   readonly historyFrom: number;
   /** Calls on this log group in CloudTrail's event history. */
-  readonly deletions: Asked<readonly TrailEvent[]>;
-  readonly retentionChanges: Asked<readonly TrailEvent[]>;
+  readonly deletions: CallResult<readonly TrailEvent[]>;
+  readonly retentionChanges: CallResult<readonly TrailEvent[]>;
   /** Calls on the HSMs and backups of all clusters in the region. */
-  readonly clusterCalls: Asked<readonly TrailEvent[]>;
+  readonly clusterCalls: CallResult<readonly TrailEvent[]>;
   /** Calls of AWS KMS on the keys in this cluster; undefined if they were not asked for. */
-  readonly keyStore?: Asked<readonly TrailEvent[]> | undefined;
+  readonly keyStore?: CallResult<readonly TrailEvent[]> | undefined;
 }
 
 /** The history has the calls on all log groups of a region, 50 to a page and two pages a second. */
@@ -61,18 +65,18 @@ export async function readGroupSafety(
 ): Promise<GroupSafety | undefined> {
   const health = await source.health?.();
   if (source.settings === undefined || health === undefined) return undefined;
-  const logGroup = groupName(cluster.logGroup);
+  const logGroup = logGroupNameOf(cluster.logGroup);
   const linked =
     source.hasLinkedAccounts === true
       ? l10n.t(
           'CloudTrail does not show calls in linked accounts. Use a connection to the cluster’s own account.',
         )
       : undefined;
-  const whyNot = asksTrail ? linked : l10n.t('CloudTrail was not asked.');
+  const skipReason = asksTrail ? linked : l10n.t('CloudTrail was not asked.');
   const [settings, streams, calls] = await Promise.all([
-    asked(source.settings(cluster, signal), undefined),
-    asked(allStreams(source, cluster, signal), []),
-    callsOn(cluster, hasKeyStore, health, signal, whyNot),
+    tryCall(source.settings(cluster, signal), undefined),
+    tryCall(listAllStreams(source, cluster, signal), []),
+    lookUpCalls(cluster, hasKeyStore, health, signal, skipReason),
   ]);
   signal?.throwIfAborted();
   const { retentionChanges, clusterCalls } = calls;
@@ -88,7 +92,11 @@ export async function readGroupSafety(
     clusterCalls: { ...clusterCalls, ...(mayBeGone && { mayBeCopy: true }) },
     retentionChanges: {
       ...retentionChanges,
-      value: affecting(retentionChanges.value, logGroup, settings.value?.retentionPolicy),
+      value: filterRetentionCalls(
+        retentionChanges.value,
+        logGroup,
+        settings.value?.retentionPolicy,
+      ),
     },
   };
 }
@@ -101,7 +109,10 @@ function areEventsArriving(streams: readonly LogStream[], nowMs: number): boolea
   );
 }
 
-async function asked<Value>(answer: Promise<Value>, otherwise: Value): Promise<Asked<Value>> {
+async function tryCall<Value>(
+  answer: Promise<Value>,
+  otherwise: Value,
+): Promise<CallResult<Value>> {
   try {
     return { value: await answer };
   } catch (error) {
@@ -113,19 +124,19 @@ async function asked<Value>(answer: Promise<Value>, otherwise: Value): Promise<A
 
 /**
  * Source of the names: https://docs.aws.amazon.com/AmazonCloudWatch/latest/logs/logging_cw_api_calls_cwl.html
- * @param whyNot why CloudTrail is not to be asked
+ * @param skipReason why CloudTrail is not to be asked
  */
-async function callsOn(
+async function lookUpCalls(
   cluster: Cluster,
   hasKeyStore: boolean,
   health: Pick<HealthSource, 'trail' | 'facts'>,
   signal: AbortSignal | undefined,
-  whyNot: string | undefined,
+  skipReason: string | undefined,
 ): Promise<Pick<GroupSafety, 'deletions' | 'retentionChanges' | 'keyStore' | 'clusterCalls'>> {
-  const logGroup = groupName(cluster.logGroup);
+  const logGroup = logGroupNameOf(cluster.logGroup);
   const isOwn = (call: TrailEvent): boolean =>
     call.keyStore?.cluster === clusterId({ logGroup }) ||
-    logOf(call)?.group === logGroup ||
+    affectedLogOf(call)?.group === logGroup ||
     retentionPolicyOf(call) !== undefined;
   /** @returns why it stopped early */
   const collect = async (
@@ -139,7 +150,7 @@ async function callsOn(
       ...(name && { name }),
       ...(signal && { signal }),
     })) {
-      const events = records.flatMap((record) => trailRecords(record).events);
+      const events = records.flatMap((record) => parseTrailEvents(record).events);
       into.push(...events.filter((event) => event.change !== undefined || isOwn(event)));
       oldest = events.findLast(({ time }) => time > 0)?.time ?? oldest;
       if (hasMore && ++pages >= maxPages)
@@ -152,22 +163,22 @@ async function callsOn(
     return undefined;
   };
   /** After a refusal, further lookups would only be refused too. */
-  let failure: Asked<unknown> | undefined;
-  if (whyNot !== undefined) failure = { value: [], unread: whyNot };
+  let failure: CallResult<unknown> | undefined;
+  if (skipReason !== undefined) failure = { value: [], unread: skipReason };
   const lookUp = async (
     ...names: readonly (string | undefined)[]
-  ): Promise<Asked<readonly TrailEvent[]>> => {
+  ): Promise<CallResult<readonly TrailEvent[]>> => {
     const value: TrailEvent[] = [];
     let cut: string | undefined;
     for (const name of names) {
       if (failure !== undefined) break;
-      const answer = await asked(collect(name, value), undefined);
+      const answer = await tryCall(collect(name, value), undefined);
       if (answer.unread === undefined) cut ??= answer.value;
       else failure = answer;
     }
     return { ...(cut !== undefined && { unread: cut }), ...failure, value };
   };
-  const onClusters = async (): Promise<Asked<readonly TrailEvent[]>> => {
+  const onClusters = async (): Promise<CallResult<readonly TrailEvent[]>> => {
     // Look up all CloudHSM calls at once. If a monitor's DescribeClusters calls fill the pages, go by name.
     const { value, unread } = await lookUp(undefined);
     const rest = await lookUp(...(unread === undefined ? [] : clusterCallNames), ...shareCallNames);
@@ -179,7 +190,7 @@ async function callsOn(
   const keyStore = hasKeyStore ? await lookUp(...keyStoreCallNames) : undefined;
   const clusterCalls = await onClusters();
   const calls = [...clusterCalls.value, ...(keyStore?.value ?? [])];
-  const doubt = failure ? undefined : await whyNotOwn(cluster, calls, health, signal);
+  const doubt = failure ? undefined : await checkOwnership(cluster, calls, health, signal);
   return {
     deletions: { ...deletions, ...doubt },
     retentionChanges: { ...retentionChanges, ...doubt },
@@ -193,19 +204,19 @@ async function callsOn(
  * under the same name. Source: CloudWatch Logs User Guide, CloudWatchLogs_Centralization.
  * @returns undefined if the cluster is known to be in the caller's account and region
  */
-async function whyNotOwn(
+async function checkOwnership(
   cluster: Cluster,
   calls: readonly TrailEvent[],
   health: Pick<HealthSource, 'facts'>,
   signal: AbortSignal | undefined,
-): Promise<Omit<Asked<unknown>, 'value'> | undefined> {
+): Promise<Omit<CallResult<unknown>, 'value'> | undefined> {
   // The copy of a backup names its cluster in another region too.
   const namesIt = ({ name, change, keyStore, rejection }: TrailEvent): boolean =>
     (change ?? keyStore)?.cluster === clusterId(cluster) &&
     rejection === undefined &&
     !/^(?:Delete|Modify)Backup/.test(name);
   if (calls.some(namesIt)) return undefined;
-  const listed = await asked(health.facts(cluster, signal), undefined);
+  const listed = await tryCall(health.facts(cluster, signal), undefined);
   if (listed.value !== undefined) return undefined;
   if (listed.unread !== undefined) {
     const unread = l10n.t(

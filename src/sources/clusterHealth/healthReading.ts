@@ -1,12 +1,12 @@
 import {
-  limitOf,
+  metricLimitOf,
   metricNames,
   metrics,
   newerHsmType,
-  type Threshold,
+  type MetricThreshold,
   type Metric,
-  type MetricName,
-  rates,
+  type HsmMetricName,
+  computeRates,
 } from '../../log/reference/metrics';
 import { asHumanError, HumanError } from '../humanError';
 import {
@@ -18,7 +18,7 @@ import {
   type MetricSeries,
 } from './healthSource';
 import type { Cluster } from '../logGroup';
-import { settled } from './settled';
+import { settleRequest } from './settled';
 
 /**
  * - `alarm`: a CloudWatch alarm is firing
@@ -59,7 +59,7 @@ export interface MetricReading {
   /** HSMs in service that have no recent data. */
   readonly silent: readonly string[];
   readonly limit: number | undefined;
-  readonly concern: Threshold | undefined;
+  readonly concern: MetricThreshold | undefined;
   readonly alarms: readonly ClusterAlarm[];
   /** Whether the service returned incomplete data. */
   readonly isUnread: boolean;
@@ -80,7 +80,7 @@ export interface ClusterHealth {
 /** HSMs publish every minute. After this long without data, their health is unknown. */
 const freshMs = 20 * 60 * 1000;
 
-const otherKeys: ReadonlyMap<MetricName, MetricName> = new Map([
+const otherKeys: ReadonlyMap<HsmMetricName, HsmMetricName> = new Map([
   ['HsmKeysSessionOccupied', 'HsmKeysTokenOccupied'],
   ['HsmKeysTokenOccupied', 'HsmKeysSessionOccupied'],
 ]);
@@ -96,9 +96,9 @@ export async function readHealth(
 ): Promise<ClusterHealth> {
   const now = health.now();
   const [points, alarms, facts] = await Promise.all([
-    settled(health.metrics(cluster, { from: now - lookBackMs, to: now }, signal)),
-    settled(health.alarms(cluster, signal)),
-    settled(health.facts(cluster, signal)),
+    settleRequest(health.metrics(cluster, { from: now - lookBackMs, to: now }, signal)),
+    settleRequest(health.alarms(cluster, signal)),
+    settleRequest(health.facts(cluster, signal)),
   ]);
   signal?.throwIfAborted();
   const causes = [...points.causes, ...alarms.causes, ...facts.causes];
@@ -108,7 +108,7 @@ export async function readHealth(
     now,
     alarms: known,
     facts: facts.value,
-    readings: points.value ? metricReadings(points.value, known, facts.value, now) : [],
+    readings: points.value ? buildMetricReadings(points.value, known, facts.value, now) : [],
     errors: distinct([
       ...causes.map(asHumanError),
       ...notes.map((note) => new HumanError(note, 'retry')),
@@ -123,7 +123,7 @@ function distinct(errors: readonly HumanError[]): readonly HumanError[] {
 }
 
 /** @param now Unix ms */
-export function metricReadings(
+export function buildMetricReadings(
   { series, unread }: Pick<ClusterMetrics, 'series' | 'unread'>,
   alarms: readonly ClusterAlarm[],
   facts: Pick<ClusterFacts, 'hsmType' | 'hsms'> | undefined,
@@ -166,7 +166,7 @@ export function metricReadings(
     };
     const read = series.flatMap((one) => {
       const point = one.metric === name ? newestPoint(metric, one) : undefined;
-      return point === undefined ? [] : [reading(one.hsm, point, countedWith(one, series))];
+      return point === undefined ? [] : [reading(one.hsm, point, otherKeyCount(one, series))];
     });
     const isPublished = metric.onNewerType || (hsmType !== undefined && hsmType !== newerHsmType);
     const withoutData =
@@ -182,7 +182,7 @@ export function metricReadings(
       worst: worstOf(metric, here.filter(hasPoint)),
       silent: here.flatMap((one) => (isSilent(one, now) ? (one.hsm ?? []) : [])),
       concern,
-      limit: limitOf(metric, hsmType),
+      limit: metricLimitOf(metric, hsmType),
       alarms: own,
       isUnread,
       state: stateOf(metric, here, own, hsmType, isUnread),
@@ -230,19 +230,19 @@ interface Point {
 }
 
 function newestPoint(metric: Metric, series: MetricSeries): Point | undefined {
-  const { times, values } = metric.isCounter ? rates(series) : series;
+  const { times, values } = metric.isCounter ? computeRates(series) : series;
   const at = times.at(-1);
   const value = values.at(-1);
   return at === undefined || value === undefined ? undefined : { value, at };
 }
 
 /** Returns the latest count of the other kind of key, or 0: session and token keys share one limit. */
-function countedWith({ metric, hsm }: MetricSeries, series: readonly MetricSeries[]): number {
+function otherKeyCount({ metric, hsm }: MetricSeries, series: readonly MetricSeries[]): number {
   const other = otherKeys.get(metric);
   return series.find((one) => one.metric === other && one.hsm === hsm)?.values.at(-1) ?? 0;
 }
 
-function isConcerning(concern: Threshold | undefined, value: number): boolean {
+function isConcerning(concern: MetricThreshold | undefined, value: number): boolean {
   if (concern === undefined) return false;
   return concern.side === 'above' ? value >= concern.at : value <= concern.at;
 }

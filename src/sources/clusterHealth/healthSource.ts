@@ -1,7 +1,7 @@
-import type { MetricName, PublishedMetric } from '../../log/reference/metrics';
+import type { HsmMetricName, PublishedMetric } from '../../log/reference/metrics';
 import type { ListPage } from '../listPage';
-import { type Cluster, clusterAt } from '../logGroup';
-import type { TimeRange } from '../timeRange';
+import { type Cluster, clusterFromLogGroup } from '../logGroup';
+import type { MsRange } from '../timeRange';
 
 /**
  * A cluster's metrics, alarms, state and CloudTrail events. Each call needs its own permission, and
@@ -10,7 +10,7 @@ import type { TimeRange } from '../timeRange';
 
 /** One metric of one HSM, oldest point first. Missing points are omitted. */
 export interface MetricSeries {
-  readonly metric: MetricName;
+  readonly metric: HsmMetricName;
   /** Undefined for a cluster-wide metric. */
   readonly hsm: string | undefined;
   /** Unix ms: the start of each point's period. */
@@ -20,7 +20,7 @@ export interface MetricSeries {
 }
 
 export interface ClusterMetrics {
-  readonly range: TimeRange;
+  readonly range: MsRange;
   /** The period of one point. */
   readonly periodMs: number;
   readonly series: readonly MetricSeries[];
@@ -36,7 +36,7 @@ export interface ClusterAlarm {
   /** Omitted for a metric alarm. */
   readonly type?: 'CompositeAlarm' | 'LogAlarm';
   /** Undefined unless it is a CloudHSM metric. Metrics from our audit log filters are not. */
-  readonly metric: MetricName | undefined;
+  readonly metric: HsmMetricName | undefined;
   /**
    * The name in CloudWatch: `HsmUnhealthy`, `LoginFailed`. Undefined for log and composite alarms.
    */
@@ -60,7 +60,7 @@ export interface ClusterAlarm {
 }
 
 /** A period in the ALARM state, in Unix ms. */
-export interface AlarmTime extends TimeRange {
+export interface AlarmTime extends MsRange {
   /** The alarm's name. */
   readonly alarm: string;
 }
@@ -119,7 +119,7 @@ export interface TrailPage {
 
 export interface TrailOptions {
   /** Limited to the 90 days of CloudTrail's event history. */
-  readonly range?: TimeRange;
+  readonly range?: MsRange;
   /** Filters by event name. May match other services' events too. */
   readonly name?: string;
   /** Retries a throttled or failed request for about a minute. */
@@ -132,14 +132,14 @@ export interface HealthSource {
   /** The current time in Unix ms. Fixed for the sample. */
   now(): number;
   /** Reads the metrics of a cluster and its HSMs, in one data request if they fit. */
-  metrics(cluster: Cluster, range: TimeRange, signal?: AbortSignal): Promise<ClusterMetrics>;
+  metrics(cluster: Cluster, range: MsRange, signal?: AbortSignal): Promise<ClusterMetrics>;
   /** Lists the metrics with data in the last two weeks. CloudWatch lists no others. */
   published(cluster: Cluster, signal?: AbortSignal): Promise<readonly PublishedMetric[]>;
   alarms(cluster: Cluster, signal?: AbortSignal): Promise<readonly ClusterAlarm[]>;
   /** Returns the ALARM periods in a range. CloudWatch keeps 30 days of history. */
   alarmTimes(
     alarms: readonly ClusterAlarm[],
-    range: TimeRange,
+    range: MsRange,
     signal?: AbortSignal,
   ): Promise<readonly AlarmTime[]>;
   /** Returns undefined if CloudHSM has no cluster with the log group's ID. */
@@ -162,5 +162,5 @@ export const trailDays = 90;
 
 /** The cluster ID is the last segment of the log group name. */
 export function clusterId({ logGroup }: Pick<Cluster, 'logGroup'>): string {
-  return clusterAt(logGroup).name;
+  return clusterFromLogGroup(logGroup).name;
 }

@@ -5,7 +5,7 @@ export interface Settled<Value> {
 }
 
 /** Never rejects, so that one missing permission does not hide the other parts of a view. */
-export function settled<Value>(request: Promise<Value>): Promise<Settled<Value>> {
+export function settleRequest<Value>(request: Promise<Value>): Promise<Settled<Value>> {
   return request.then(
     (value) => ({ value, causes: [] }),
     (cause: unknown) => ({ value: undefined, causes: [cause] }),

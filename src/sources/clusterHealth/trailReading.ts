@@ -1,9 +1,9 @@
 import * as l10n from '@vscode/l10n';
 import { changeNames } from '../../log/reference/trailEvents';
 import { isCloudHsmEvent, type TrailEvent } from '../../log/trail/trailEvent';
-import { trailRecords } from '../../log/trail/trailRecords';
+import { parseTrailEvents } from '../../log/trail/trailRecords';
 import { isoTime } from '../../log/time/moments';
-import type { TimeRange } from '../timeRange';
+import type { MsRange } from '../timeRange';
 import type { HealthSource, TrailOptions } from './healthSource';
 
 /** CloudTrail events, newest first. */
@@ -27,7 +27,7 @@ export interface TrailReading {
  * @param range defaults to the whole history
  * @param maxPages 50 events each, at two pages per second
  */
-export async function readTrail(
+export async function lookUpTrailEvents(
   health: Pick<HealthSource, 'trail'>,
   { range, signal }: Pick<TrailOptions, 'range' | 'signal'>,
   maxPages: number,
@@ -38,7 +38,7 @@ export async function readTrail(
   try {
     let pages = 0;
     for await (const { records, hasMore } of health.trail(part)) {
-      events.push(...records.flatMap((record) => trailRecords(record).events));
+      events.push(...records.flatMap((record) => parseTrailEvents(record).events));
       pages += 1;
       if (pages < maxPages || !hasMore) continue;
       cutAt = oldest(events);
@@ -50,12 +50,12 @@ export async function readTrail(
   }
   if (cutAt === undefined) return { events, cutAt, partNames: [], cause: undefined };
   const before = { from: range?.from ?? 0, to: cutAt + 1 };
-  const changes = await changesIn(health, before, signal, new Set(events.map(({ id }) => id)));
+  const changes = await lookUpChanges(health, before, signal, new Set(events.map(({ id }) => id)));
   return { ...changes, events: [...events, ...changes.events], cutAt };
 }
 
 /** Returns a warning if not even one kind of mutating event was fully read before `cutAt`. */
-export function nothingReadBefore({
+export function unreadTrailWarning({
   cutAt,
   partNames,
 }: Pick<TrailReading, 'cutAt' | 'partNames'>): string | undefined {
@@ -72,9 +72,9 @@ const maxPagesOfName = 4;
  * On failure, returns the events so far and the names still unread.
  * @param known IDs of events to skip
  */
-async function changesIn(
+async function lookUpChanges(
   health: Pick<HealthSource, 'trail'>,
-  range: TimeRange,
+  range: MsRange,
   signal: AbortSignal | undefined,
   known: ReadonlySet<string | undefined>,
 ): Promise<Pick<TrailReading, 'events' | 'partNames' | 'cause'>> {
@@ -89,7 +89,7 @@ async function changesIn(
       let isWhole = true;
       for await (const { records, hasMore } of health.trail(asked)) {
         const own = records
-          .flatMap((record) => trailRecords(record).events)
+          .flatMap((record) => parseTrailEvents(record).events)
           .filter(isCloudHsmEvent);
         events.push(...own);
         found += own.length;

@@ -33,23 +33,23 @@ export function checkConnections(setting: unknown): CheckedConnections {
 /** @param position 1-based, to identify an entry without a name */
 function checkConnection(
   entry: unknown,
-  place: number,
+  position: number,
   names: ReadonlySet<string>,
 ): AwsConnection | string {
   if (typeof entry !== 'object' || entry === null || Array.isArray(entry)) {
-    return l10n.t('Connection {0} is not an object. Give it a name and a region.', place);
+    return l10n.t('Connection {0} is not an object. Give it a name and a region.', position);
   }
   const settings = entry as Readonly<Record<string, unknown>>;
   const { name } = settings;
-  if (!isText(name)) return l10n.t('Connection {0} has no name. Give it one.', place);
+  if (!isText(name)) return l10n.t('Connection {0} has no name. Give it one.', position);
   // The name is used in URIs.
   if (/[\p{Cc}/\\]/u.test(name)) {
-    return l10n.t('The name of connection {0} must not contain a slash or a line break.', place);
+    return l10n.t('The name of connection {0} must not contain a slash or a line break.', position);
   }
   if (caseless(name) === sampleConnectionName) {
     return l10n.t(
       'Connection {0} cannot be called "{1}": the bundled sample has that name. Give it another name.',
-      place,
+      position,
       name,
     );
   }

@@ -1,9 +1,9 @@
 import * as l10n from '@vscode/l10n';
 import type { LogStream } from '../logGroup';
 import { seemsActiveSince } from '../logSource';
-import type { TimeRange } from '../timeRange';
+import type { MsRange } from '../timeRange';
 import { fewStreams } from './fetchPlan';
-import { smallStreams, type SmallStreamsOptions } from './smallStreams';
+import { readSmallStreams, type SmallStreamsOptions } from './smallStreams';
 
 /** The most idle streams to query one by one if the log group cannot be searched. */
 const maxUnknown = 20;
@@ -18,9 +18,9 @@ export interface ActiveStreams {
 }
 
 /** Finds the streams that are worth reading in a range, without a request for each that has ended. */
-export async function activeStreams(
+export async function findActiveStreams(
   listed: readonly LogStream[],
-  range: TimeRange,
+  range: MsRange,
   options: SmallStreamsOptions,
 ): Promise<ActiveStreams> {
   const lastOf = (one: LogStream): number => one.lastEventTime ?? one.creationTime ?? 0;
@@ -33,7 +33,7 @@ export async function activeStreams(
     else idle.add(stream);
   }
   const wanted = Array.from(idle, (stream) => ({ stream, range }));
-  for await (const batch of smallStreams(wanted, options, wanted.length)) {
+  for await (const batch of readSmallStreams(wanted, options, wanted.length)) {
     for (const { wanted: one, events } of batch) {
       idle.delete(one.stream);
       if (events.length > 0) active.push(one.stream);

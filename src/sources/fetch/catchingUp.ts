@@ -1,4 +1,4 @@
-import { charactersOf } from '../eventOrder';
+import { countCharacters } from '../eventOrder';
 import type { StoredEvent } from '../logGroup';
 
 /**
@@ -15,13 +15,13 @@ const eventOverheadBytes = 26;
  * request finds new events. The read is done when it reaches events newer than its own start, or
  * when it stops gaining on the clock. Full pages are an exception to the latter: they are backlog.
  */
-export class CatchingUp {
-  private readonly begun: number;
+export class CatchUpDetector {
+  private readonly startedAtMs: number;
   private before: { readonly newest: number; readonly at: number } | undefined;
 
   /** @param clock Unix ms */
   constructor(private readonly clock: () => number) {
-    this.begun = clock();
+    this.startedAtMs = clock();
   }
 
   /**
@@ -37,7 +37,7 @@ export class CatchingUp {
     this.before = { newest, at };
     if (before === undefined || fresh === 0) return false;
     // Strictly newer: more events may share the millisecond.
-    if (newest > this.begun + clockAhead) return true;
+    if (newest > this.startedAtMs + clockAhead) return true;
     const passed = at - before.at;
     return passed > 0 && newest - before.newest <= passed && !isFull(page);
   }
@@ -45,7 +45,7 @@ export class CatchingUp {
 
 function isFull(page: readonly StoredEvent[]): boolean {
   if (page.length >= fullEvents) return true;
-  const beside = eventOverheadBytes * page.length;
+  const overheadBytes = eventOverheadBytes * page.length;
   // Characters approximate bytes: they are cheaper to count, and HSM logs are almost all ASCII.
-  return charactersOf(page) + beside >= fullBytes;
+  return countCharacters(page) + overheadBytes >= fullBytes;
 }

@@ -1,9 +1,9 @@
 import { MergeHeap } from '../../log/ordering/mergeHeap';
 import { compareEvents } from '../eventOrder';
 import type { StoredEvent, StreamName } from '../logGroup';
-import type { TimeRange } from '../timeRange';
+import type { MsRange } from '../timeRange';
 import type { FetchTarget } from './lanePlan';
-import type { FetchProgress, RangeFetch, Unread } from './rangeFetch';
+import type { FetchProgress, RangeFetch, UnreadRange } from './rangeFetch';
 
 export interface StreamEvent {
   readonly stream: StreamName;
@@ -44,12 +44,12 @@ class Cursor {
 }
 
 /** Merges the cached events of several streams in time order. Ties go to the earlier stream. */
-export async function* mergedEvents(
+export async function* mergeCachedStreams(
   streams: readonly FetchTarget[],
-  range: TimeRange,
+  range: MsRange,
 ): AsyncGenerator<readonly StreamEvent[]> {
   const cursors = streams.map(
-    ({ stream, spool }, index) => new Cursor(stream, index, spool.events(range)),
+    ({ stream, cache }, index) => new Cursor(stream, index, cache.events(range)),
   );
   for (const cursor of cursors) await cursor.fill();
   const heap = new MergeHeap(cursors);
@@ -74,27 +74,27 @@ const pagesPerCheck = 6;
  * Runs a fetch and yields the merged events, oldest first, as soon as nothing can precede them.
  * Events after an unreadable part are yielded at the end, after `onUnread` has named it.
  */
-export async function* orderedFetch(
+export async function* fetchInOrder(
   fetch: RangeFetch,
   streams: readonly FetchTarget[],
-  range: TimeRange,
+  range: MsRange,
   onProgress: (progress: FetchProgress) => void = () => undefined,
-  onUnread?: (unread: readonly Unread[]) => void,
+  onUnread?: (unread: readonly UnreadRange[]) => void,
 ): AsyncGenerator<readonly StreamEvent[]> {
   let { from } = range;
-  let looked = 0;
+  let checkedPages = 0;
   for await (const progress of fetch.run()) {
     onProgress(progress);
-    if (progress.pages < looked + pagesPerCheck) continue;
-    looked = progress.pages;
+    if (progress.pages < checkedPages + pagesPerCheck) continue;
+    checkedPages = progress.pages;
     const to = fetch.frontier;
     if (to <= from) continue;
-    yield* mergedEvents(streams, { from, to });
+    yield* mergeCachedStreams(streams, { from, to });
     from = to;
   }
   const { frontier, unread } = fetch;
-  if (from < frontier) yield* mergedEvents(streams, { from, to: frontier });
+  if (from < frontier) yield* mergeCachedStreams(streams, { from, to: frontier });
   if (unread.length === 0) return;
   onUnread?.(unread);
-  yield* mergedEvents(streams, { from: Math.max(from, frontier), to: range.to });
+  yield* mergeCachedStreams(streams, { from: Math.max(from, frontier), to: range.to });
 }

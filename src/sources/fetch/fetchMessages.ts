@@ -1,17 +1,17 @@
 import * as l10n from '@vscode/l10n';
-import { eventCount } from '../../log/text/quantities';
-import { groupedBy } from '../../log/maps';
+import { formatEventCount } from '../../log/text/quantities';
+import { groupBy } from '../../log/maps';
 import { printable } from '../../log/text/printable';
 import type { ReadingPace } from '../logSource';
-import type { Unread } from './rangeFetch';
+import type { UnreadRange } from './rangeFetch';
 import { formatIsoRange } from '../timeRange';
 
 /** Missing ranges listed per stream. */
 const maxNamed = 5;
 
 /** Returns one message per incomplete stream. */
-export function unreadMessages(unread: readonly Unread[]): readonly string[] {
-  const byStream = groupedBy(unread, ({ stream }) => stream);
+export function unreadMessages(unread: readonly UnreadRange[]): readonly string[] {
+  const byStream = groupBy(unread, ({ stream }) => stream);
   return [...byStream].map(([{ name }, parts]) => {
     const reason = parts[0].reason?.message ?? l10n.t('It was cancelled.');
     const times = parts.slice(0, maxNamed).map(({ range }) => formatIsoRange(range));
@@ -24,7 +24,7 @@ export function unreadMessages(unread: readonly Unread[]): readonly string[] {
   });
 }
 
-export interface ReadSoFar {
+export interface FetchTotals {
   readonly events: number;
   /** Completed requests. */
   readonly pages: number;
@@ -32,11 +32,11 @@ export interface ReadSoFar {
 
 /** `1,200 events, GetLogEvents in eu-central-1: 23.4 requests/s, throttled`. */
 export function formatFetchProgress(
-  { events, pages }: ReadSoFar,
+  { events, pages }: FetchTotals,
   seconds: number,
   pace: ReadingPace | undefined,
 ): string {
-  const count = eventCount(events);
+  const count = formatEventCount(events);
   if (pace === undefined) return count;
   const rate = (pages / Math.max(1, seconds)).toFixed(1);
   const { operation, region } = pace;

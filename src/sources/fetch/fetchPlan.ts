@@ -4,17 +4,17 @@
  * The times in the list of streams can lag without a limit (CloudWatch Logs API Reference,
  * LogStream). So they choose the kind of request, and never whether there is one.
  */
-import { groupedBy } from '../../log/maps';
+import { groupBy } from '../../log/maps';
 import type { KnownStream } from '../logGroup';
 import { maxStreamNames } from '../logSource';
-import { spanOf, type TimeRange } from '../timeRange';
+import { enclosingRange, type MsRange } from '../timeRange';
 
 /** Up to this many streams are read one by one, at about two requests each. */
 export const fewStreams = 4;
 
 export interface WantedRange {
   readonly stream: KnownStream;
-  readonly range: TimeRange;
+  readonly range: MsRange;
   /** Whether it is cached and probably unchanged. A longer range would fetch its events again. */
   readonly isCached?: boolean;
 }
@@ -28,8 +28,8 @@ export function planBatches<Wanted extends WantedRange>(
 ): readonly (readonly Wanted[])[] {
   const lastOf = ({ stream }: Wanted): number => stream.lastEventTime ?? 0;
   const sorted = wanted.toSorted((one, other) => lastOf(one) - lastOf(other));
-  return [...groupedBy(sorted, ({ isCached }) => isCached).values()].flatMap((alike) => {
-    const { from } = spanOf(alike.map(({ range }) => range));
+  return [...groupBy(sorted, ({ isCached }) => isCached).values()].flatMap((alike) => {
+    const { from } = enclosingRange(alike.map(({ range }) => range));
     const quiet = alike.filter((one) => lastOf(one) < from);
     const others = alike.slice(quiet.length);
     return [quiet, others].filter(({ length }) => length > fewStreams).flatMap(inBatches);

@@ -1,49 +1,49 @@
 import { systemClock } from '../clock';
-import { type StreamEvent, orderedFetch } from './eventMerge';
+import { type StreamEvent, fetchInOrder } from './eventMerge';
 import type { FetchTarget } from './lanePlan';
-import { RangeFetch, type FetchProgress, type Unread } from './rangeFetch';
+import { RangeFetch, type FetchProgress, type UnreadRange } from './rangeFetch';
 import type { LogSource } from '../logSource';
 import type { KnownStream } from '../logGroup';
-import type { TimeRange } from '../timeRange';
+import type { MsRange } from '../timeRange';
 import { tmpdir } from 'node:os';
 import * as l10n from '@vscode/l10n';
 import { makeTemporaryFolder, type TemporaryPath } from '../files/temporaryPath';
 import { HumanError } from '../humanError';
-import { diskDirectory, folderName, SpoolDirectory } from '../spool/spoolDirectory';
-import type { OnTrouble } from './retries';
+import { diskDirectory, folderName, CacheDirectory } from '../spool/spoolDirectory';
+import type { RetryListener } from './retries';
 
 export interface RangeRequest {
   readonly source: LogSource;
   readonly streams: readonly KnownStream[];
-  readonly range: TimeRange;
+  readonly range: MsRange;
   readonly signal: AbortSignal;
-  readonly onTrouble?: OnTrouble;
+  readonly onTrouble?: RetryListener;
   readonly onProgress?: (progress: FetchProgress) => void;
 }
 
 /** Fetches a time range of several streams, oldest first. Pages that arrive early wait on disk. */
-export class FetchedRange {
+export class OrderedFetch {
   /** The missing ranges. Set before any later event is yielded, because `--limit` or a closed pipe stops early. */
-  unread: readonly Unread[] = [];
+  unread: readonly UnreadRange[] = [];
 
-  constructor(private readonly asked: RangeRequest) {}
+  constructor(private readonly request: RangeRequest) {}
 
   async *events(): AsyncGenerator<readonly StreamEvent[], void, undefined> {
-    const { streams, range, onProgress } = this.asked;
+    const { streams, range, onProgress } = this.request;
     if (streams.length === 0) return;
     const folder = scratchFolder();
-    const directory = new SpoolDirectory(diskDirectory(folder.path));
+    const directory = new CacheDirectory(diskDirectory(folder.path));
     try {
-      const into: FetchTarget[] = [];
+      const targets: FetchTarget[] = [];
       for (const stream of streams)
-        into.push({ stream, spool: await directory.peek(folderName([stream.name])) });
+        targets.push({ stream, cache: await directory.peek(folderName([stream.name])) });
       const fetching = new RangeFetch({
-        ...this.asked,
-        streams: into,
+        ...this.request,
+        streams: targets,
         clock: systemClock,
         random: () => Math.random(),
       });
-      yield* orderedFetch(fetching, into, range, onProgress, (unread) => (this.unread = unread));
+      yield* fetchInOrder(fetching, targets, range, onProgress, (unread) => (this.unread = unread));
     } finally {
       folder.remove();
     }

@@ -1,7 +1,7 @@
 import type { EventPage } from '../logSource';
 import type { StoredEvent } from '../logGroup';
-import type { TimeRange } from '../timeRange';
-import { inside } from '../eventOrder';
+import type { MsRange } from '../timeRange';
+import { eventsInRange } from '../eventOrder';
 
 /**
  * One end of a gap. The gap shrinks as soon as a page is read, so two lanes that meet never return
@@ -21,7 +21,7 @@ export interface GapEnd {
 export type GapSide = 'low' | 'high';
 
 /** An unread part of a stream, in Unix ms. It is read from both ends until they meet. */
-export interface Gap {
+export interface FetchGap {
   from: number;
   to: number;
   readonly low: GapEnd;
@@ -30,11 +30,11 @@ export interface Gap {
    * The originally missing range. Requests extend this far, so that a page that crosses the other
    * end proves the gap closed.
    */
-  readonly within: TimeRange;
+  readonly within: MsRange;
 }
 
 /** A part of a cached stream to read again. It probably has few events. */
-export interface TopUp extends TimeRange {
+export interface TopUp extends MsRange {
   /**
    * The time of a cached event before the part, or 0. Requests reach back to it: a page that has it
    * needs no second request to confirm that it was the last.
@@ -43,23 +43,23 @@ export interface TopUp extends TimeRange {
 }
 
 /** Margin when splitting, in pages: a part that is slightly too long costs an extra request. */
-const spare = 0.2;
+const sparePages = 0.2;
 
 /** The range that a page covers completely, and its events. */
 export interface CoveredRange {
   readonly events: readonly StoredEvent[];
-  readonly range: TimeRange;
+  readonly range: MsRange;
 }
 
-export function gapOf(within: TimeRange): Gap {
+export function createGap(within: MsRange): FetchGap {
   return { ...within, within, low: idleEnd(undefined), high: idleEnd(undefined) };
 }
 
-export function gapOfTopUp({ from, to, eventBefore }: TopUp): Gap {
-  return { ...gapOf({ from: eventBefore, to }), from };
+export function gapOfTopUp({ from, to, eventBefore }: TopUp): FetchGap {
+  return { ...createGap({ from: eventBefore, to }), from };
 }
 
-export function isClosed({ from, to }: Gap): boolean {
+export function isGapClosed({ from, to }: FetchGap): boolean {
   return from >= to;
 }
 
@@ -67,11 +67,11 @@ export function isClosed({ from, to }: Gap): boolean {
  * Shrinks the gap by what a page covers. The gap closes if the page reaches the other end or is the
  * last page.
  */
-export function takePage(gap: Gap, side: GapSide, page: EventPage): CoveredRange {
+export function takePage(gap: FetchGap, side: GapSide, page: EventPage): CoveredRange {
   return side === 'low' ? takeForward(gap, page) : takeBackward(gap, page);
 }
 
-function takeForward(gap: Gap, { events, next }: EventPage): CoveredRange {
+function takeForward(gap: FetchGap, { events, next }: EventPage): CoveredRange {
   const { from, to, low } = gap;
   const known = [...low.pending, ...events];
   const last = events.at(-1)?.timestamp ?? from;
@@ -80,10 +80,10 @@ function takeForward(gap: Gap, { events, next }: EventPage): CoveredRange {
   const end = closes ? to : Math.max(from, last);
   low.pending = closes ? [] : known.filter(({ timestamp }) => timestamp >= end);
   gap.from = end;
-  return { events: inside(known, from, end), range: { from, to: end } };
+  return { events: eventsInRange(known, from, end), range: { from, to: end } };
 }
 
-function takeBackward(gap: Gap, { events, next }: EventPage): CoveredRange {
+function takeBackward(gap: FetchGap, { events, next }: EventPage): CoveredRange {
   const { from, to, high } = gap;
   const known = [...events, ...high.pending];
   const first = events[0]?.timestamp ?? to;
@@ -91,11 +91,14 @@ function takeBackward(gap: Gap, { events, next }: EventPage): CoveredRange {
   const start = closes ? from : Math.min(to, first + 1);
   high.pending = closes ? [] : known.filter(({ timestamp }) => timestamp < start);
   gap.to = start;
-  return { events: inside(known, start, to), range: { from: start, to } };
+  return { events: eventsInRange(known, start, to), range: { from: start, to } };
 }
 
 /** Estimates the remaining pages from the density at both ends, if known. */
-export function pagesLeft({ from, to, low, high }: Gap, pageBytes: number): number | undefined {
+export function pagesLeft(
+  { from, to, low, high }: FetchGap,
+  pageBytes: number,
+): number | undefined {
   if (low.density === undefined || high.density === undefined) return undefined;
   return ((to - from) * (low.density + high.density)) / 2 / pageBytes;
 }
@@ -104,10 +107,10 @@ export function pagesLeft({ from, to, low, high }: Gap, pageBytes: number): numb
  * Splits a dense gap, keeping the older part and returning the newer. Splits near the middle at an
  * estimated page boundary, as a part's last page costs a full request however little is left.
  */
-export function splitGap(gap: Gap, pageBytes: number): Gap | undefined {
+export function splitGap(gap: FetchGap, pageBytes: number): FetchGap | undefined {
   const { from, to, low, high, within } = gap;
-  const pages = Math.max(1, Math.round((pagesLeft(gap, pageBytes) ?? 0) / 2)) - spare;
-  const cut = Math.round(from + timeOf(pages * pageBytes, gap));
+  const pages = Math.max(1, Math.round((pagesLeft(gap, pageBytes) ?? 0) / 2)) - sparePages;
+  const cut = Math.round(from + estimateSpanMs(pages * pageBytes, gap));
   if (!(cut > from && cut < to)) return undefined;
   const newer = { from: cut, to, within, low: idleEnd(low.density), high: { ...high } };
   gap.to = cut;
@@ -119,7 +122,7 @@ export function splitGap(gap: Gap, pageBytes: number): Gap | undefined {
  * Returns the ms that `bytes` span from the gap's older end, assuming that density changes
  * linearly.
  */
-function timeOf(bytes: number, { from, to, low, high }: Gap): number {
+function estimateSpanMs(bytes: number, { from, to, low, high }: FetchGap): number {
   const { density: first = 0 } = low;
   const { density: last = first } = high;
   const change = (last - first) / (to - from);

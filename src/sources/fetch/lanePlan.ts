@@ -1,19 +1,19 @@
 import type { Clock } from '../clock';
-import { charactersOf } from '../eventOrder';
+import { countCharacters } from '../eventOrder';
 import type { HumanError } from '../humanError';
 import type { EventPage } from '../logSource';
 import type { KnownStream, StoredEvent } from '../logGroup';
 import type { SegmentWriter } from '../spool/segmentWriter';
-import type { StreamSpool } from '../spool/streamSpool';
-import type { TimeRange } from '../timeRange';
+import type { StreamCache } from '../spool/streamSpool';
+import type { MsRange } from '../timeRange';
 import { fewStreams } from './fetchPlan';
 import {
   splitGap,
-  type Gap,
-  gapOf,
+  type FetchGap,
+  createGap,
   gapOfTopUp,
   type GapSide,
-  isClosed,
+  isGapClosed,
   pagesLeft,
   type CoveredRange,
   takePage,
@@ -28,7 +28,7 @@ const pagesOfSmall = 2;
 /** A stream and where its events go. */
 export interface FetchTarget {
   readonly stream: KnownStream;
-  readonly spool: StreamSpool;
+  readonly cache: StreamCache;
   /**
    * The ranges to fetch, in place of the uncached ones. Cached events that the service no longer has stay in the
    * cache, and are passed to `onExpired` before they are rewritten.
@@ -42,7 +42,7 @@ export interface FetchTarget {
 }
 
 export interface StreamFetch extends FetchTarget {
-  readonly gaps: Gap[];
+  readonly gaps: FetchGap[];
   failure: HumanError | undefined;
   /** Pages received. */
   pages: number;
@@ -51,7 +51,7 @@ export interface StreamFetch extends FetchTarget {
 /** A reader at one end of a gap, with one request in flight. */
 export interface Lane {
   readonly fetch: StreamFetch;
-  gap: Gap;
+  gap: FetchGap;
   readonly side: GapSide;
   writer: SegmentWriter | undefined;
   /** When the current request was sent, in Unix ms. */
@@ -71,14 +71,14 @@ export class LanePlan {
     private readonly newest?: number,
   ) {}
 
-  add(into: FetchTarget, range: TimeRange): void {
-    const all = into.topUps?.map(gapOfTopUp) ?? into.spool.wanted(range).map(gapOf);
+  add(target: FetchTarget, range: MsRange): void {
+    const all = target.topUps?.map(gapOfTopUp) ?? target.cache.rangesToFetch(range).map(createGap);
     const gaps = all.filter(({ to }) => this.newest === undefined || to === range.to);
-    this.fetches.push({ ...into, gaps, failure: into.failure, pages: 0 });
+    this.fetches.push({ ...target, gaps, failure: target.failure, pages: 0 });
   }
 
-  fetchInto(spool: StreamSpool): StreamFetch | undefined {
-    return this.fetches.find((fetch) => fetch.spool === spool);
+  fetchInto(cache: StreamCache): StreamFetch | undefined {
+    return this.fetches.find((fetch) => fetch.cache === cache);
   }
 
   /** The first failure of any stream. */
@@ -97,7 +97,7 @@ export class LanePlan {
     return sum;
   }
 
-  get busy(): number {
+  get activeLanes(): number {
     return this.lanes.size;
   }
 
@@ -108,10 +108,10 @@ export class LanePlan {
       for (const { fetch, gap } of open) {
         if (gap[side].active) continue;
         const other = side === 'high' ? gap.low : gap.high;
-        if (other.active && (isMoment(gap) || this.isNearlyRead(gap))) continue;
+        if (other.active && (isOneMillisecond(gap) || this.isNearlyRead(gap))) continue;
         if (other.active && !other.hasRead && fetch.topUps !== undefined) continue;
         if (other.active && this.mayBeSmall(fetch)) continue;
-        return this.laneAt(fetch, gap, side);
+        return this.startLane(fetch, gap, side);
       }
     }
     return this.splitLargest(open);
@@ -125,14 +125,14 @@ export class LanePlan {
 
   /** Records a lane's page and returns what it covers. */
   take({ fetch, gap, side }: Lane, page: EventPage): CoveredRange {
-    const characters = charactersOf(page.events);
+    const characters = countCharacters(page.events);
     this.pageSize = Math.max(this.pageSize, characters);
     const taken = takePage(gap, side, page);
     fetch.pages++;
     const { newest } = this;
     const isEnough =
       newest !== undefined && (page.events.length >= newest || fetch.pages >= pagesOfSmall);
-    if (isClosed(gap) || isEnough) fetch.gaps.splice(fetch.gaps.indexOf(gap), 1);
+    if (isGapClosed(gap) || isEnough) fetch.gaps.splice(fetch.gaps.indexOf(gap), 1);
     if (taken.range.from < taken.range.to && page.events.length > 0) {
       const density = expectedDensity(gap[side].density, densityOf(page, characters));
       Object.assign(gap[side], { density, hasRead: true });
@@ -146,7 +146,7 @@ export class LanePlan {
     this.lanes.delete(lane);
   }
 
-  private laneAt(fetch: StreamFetch, gap: Gap, side: GapSide): Lane {
+  private startLane(fetch: StreamFetch, gap: FetchGap, side: GapSide): Lane {
     const lane = { fetch, gap, side, writer: undefined, askedAt: this.clock.now() };
     gap[side].active = true;
     this.lanes.add(lane);
@@ -159,9 +159,9 @@ export class LanePlan {
     );
   }
 
-  private splitLargest(open: readonly { fetch: StreamFetch; gap: Gap }[]): Lane | undefined {
+  private splitLargest(open: readonly { fetch: StreamFetch; gap: FetchGap }[]): Lane | undefined {
     let most = minPagesToSplit;
-    let largest: { fetch: StreamFetch; gap: Gap } | undefined;
+    let largest: { fetch: StreamFetch; gap: FetchGap } | undefined;
     for (const candidate of open) {
       const { low, high } = candidate.gap;
       if (!low.hasRead || !high.hasRead) continue;
@@ -178,7 +178,7 @@ export class LanePlan {
     for (const lane of this.lanes) {
       if (lane.gap === gap && lane.side === 'high') lane.gap = newer;
     }
-    return this.laneAt(fetch, gap, 'high');
+    return this.startLane(fetch, gap, 'high');
   }
 
   /** Among many streams most are small, and a second lane would double their requests. */
@@ -187,19 +187,19 @@ export class LanePlan {
   }
 
   /** Whether one more page is likely to close the gap. */
-  private isNearlyRead(gap: Gap): boolean {
+  private isNearlyRead(gap: FetchGap): boolean {
     const left = pagesLeft(gap, this.pageSize);
     return left !== undefined && left <= 1;
   }
 }
 
 /** A one-millisecond gap, such as the edge of a page, needs only one lane. */
-function isMoment({ from, to }: Gap): boolean {
+function isOneMillisecond({ from, to }: FetchGap): boolean {
   return to - from <= 1;
 }
 
 /** From the lane's end of the gap to the far side of the originally missing range. */
-export function laneRange({ gap: { from, to, within }, side }: Lane): TimeRange {
+export function laneRange({ gap: { from, to, within }, side }: Lane): MsRange {
   return side === 'low' ? { from, to: within.to } : { from: within.from, to };
 }
 

@@ -1,17 +1,23 @@
 /** Decides which cached ranges to fetch again for late events, both in the window and with `--cache`. */
 import { sequenceOf } from '../eventOrder';
 import type { LogStream } from '../logGroup';
-import { settleMs, type StreamSpool } from '../spool/streamSpool';
-import { endOfTime, joined, overlap, type TimeRange, uncovered } from '../timeRange';
+import { settleMs, type StreamCache } from '../spool/streamSpool';
+import {
+  endOfTime,
+  mergeRanges,
+  intersectRanges,
+  type MsRange,
+  subtractRanges,
+} from '../timeRange';
 import type { TopUp } from './gap';
 import type { FetchTarget } from './lanePlan';
 
 /** The service refuses older events. Source: CloudWatch Logs API Reference, PutLogEvents. */
 export const maxLateMs = 14 * 86_400_000;
 /** Parts with fewer events between them are read as one: a page holds about this many. */
-export const pageEvents = 2000;
+export const typicalPageEvents = 2000;
 
-export interface LateOptions {
+export interface RefetchOptions {
   /** How far back cached events are fetched again; by default as far as events can be late. */
   readonly refetchMs?: number | undefined;
   /** For Reload and `--cache`: also refetches where no sequence number is missing, to find events that no HSM wrote. */
@@ -19,7 +25,7 @@ export interface LateOptions {
   /** IDs of the segments that were just fetched, which are up to date. */
   readonly written?: ReadonlySet<string>;
   /** A part to fetch in any case. */
-  readonly again?: TimeRange | undefined;
+  readonly again?: MsRange | undefined;
 }
 
 /**
@@ -29,68 +35,68 @@ export interface LateOptions {
  * one page, and wherever the sequence numbers leave room. All of `refetchMs` is read if events have
  * no numbers, or by a thorough reading once the list says that the stream has received anything.
  */
-export async function lateParts(
+export async function planRefetch(
   { lastIngestionTime = 0 }: Pick<LogStream, 'lastIngestionTime'>,
-  spool: StreamSpool,
-  range: TimeRange,
-  { refetchMs = maxLateMs, isThorough = false, written = new Set(), again }: LateOptions,
+  cache: StreamCache,
+  range: MsRange,
+  { refetchMs = maxLateMs, isThorough = false, written = new Set(), again }: RefetchOptions,
 ): Promise<Pick<FetchTarget, 'topUps' | 'finalBefore'>> {
-  if (spool.readAt(range) === 0) return {};
-  const current = spool.listSegments(written);
-  if (again === undefined && uncovered(range, current).length === 0) return { topUps: [] };
+  if (cache.readAt(range) === 0) return {};
+  const current = cache.listSegments(written);
+  if (again === undefined && subtractRanges(range, current).length === 0) return { topUps: [] };
   const hasReceived = (readAt: number): boolean => lastIngestionTime >= readAt;
-  const { places, isNumbered } = await openPlaces(spool, range, (gap) => {
-    const readAt = spool.readAt(gap);
+  const { ranges, isNumbered } = await findSequenceGaps(cache, range, (gap) => {
+    const readAt = cache.readAt(gap);
     return hasReceived(readAt) || gap.to > readAt - maxLateMs;
   });
-  const lastPage = (await spool.lastTime(endOfTime, pageEvents)) ?? 0;
-  const recent = spool.wanted(range, (readAt) => {
+  const lastPage = (await cache.lastTime(endOfTime, typicalPageEvents)) ?? 0;
+  const recent = cache.rangesToFetch(range, (readAt) => {
     const back = (isThorough && hasReceived(readAt)) || !isNumbered ? Infinity : readAt - lastPage;
     return Math.max(settleMs, Math.min(back, settleMs + refetchMs));
   });
-  const parts = [...places, ...recent].flatMap((part) => uncovered(part, current));
+  const parts = [...ranges, ...recent].flatMap((part) => subtractRanges(part, current));
   const topUps: TopUp[] = [];
-  for (const part of joined(
-    parts.concat(again ?? []).flatMap((one) => overlap(one, range) ?? []),
+  for (const part of mergeRanges(
+    parts.concat(again ?? []).flatMap((one) => intersectRanges(one, range) ?? []),
   )) {
-    const before = (await spool.lastTime(part.from)) ?? 0;
-    const unknown = uncovered({ from: before, to: part.from }, spool.listSegments());
+    const before = (await cache.lastTime(part.from)) ?? 0;
+    const unknown = subtractRanges({ from: before, to: part.from }, cache.listSegments());
     topUps.push({ ...part, eventBefore: unknown.length === 0 ? before : part.from });
   }
-  if (hasReceived(spool.readAt(topUps.at(-1) ?? range))) return { topUps };
-  return { topUps, finalBefore: spool.wanted(range, () => maxLateMs)[0]?.from ?? range.to };
+  if (hasReceived(cache.readAt(topUps.at(-1) ?? range))) return { topUps };
+  return { topUps, finalBefore: cache.rangesToFetch(range, () => maxLateMs)[0]?.from ?? range.to };
 }
 
 /** Finds where late events could fit in and around a range: at gaps in the sequence numbers, and at the end. */
-async function openPlaces(
-  spool: StreamSpool,
-  range: TimeRange,
-  mayFill: (gap: TimeRange) => boolean,
-): Promise<{ readonly places: readonly TimeRange[]; readonly isNumbered: boolean }> {
-  const places: TimeRange[] = [];
-  let eventsSincePlace = Infinity;
-  const add = ({ from, to }: TimeRange): void => {
-    const near = eventsSincePlace < pageEvents ? places.pop() : undefined;
-    places.push({ from: near?.from ?? from, to });
-    eventsSincePlace = 0;
+async function findSequenceGaps(
+  cache: StreamCache,
+  range: MsRange,
+  mayFill: (gap: MsRange) => boolean,
+): Promise<{ readonly ranges: readonly MsRange[]; readonly isNumbered: boolean }> {
+  const ranges: MsRange[] = [];
+  let eventsSinceGap = Infinity;
+  const add = ({ from, to }: MsRange): void => {
+    const near = eventsSinceGap < typicalPageEvents ? ranges.pop() : undefined;
+    ranges.push({ from: near?.from ?? from, to });
+    eventsSinceGap = 0;
   };
   let last = 0;
   let sequence = -1n;
   let isNumbered = true;
-  const from = (await spool.lastTime(range.from)) ?? 0;
-  for await (const events of spool.events({ from, to: endOfTime })) {
+  const from = (await cache.lastTime(range.from)) ?? 0;
+  for await (const events of cache.events({ from, to: endOfTime })) {
     for (const event of events) {
       const next = sequenceOf(event);
       const gap = { from: last, to: event.timestamp + 1 };
       if (next === undefined) isNumbered = false;
       else if (next !== sequence + 1n && gap.to > range.from && mayFill(gap)) add(gap);
-      if (event.timestamp >= range.to) return { places, isNumbered };
+      if (event.timestamp >= range.to) return { ranges, isNumbered };
       last = event.timestamp;
       sequence = next ?? sequence;
-      eventsSincePlace++;
+      eventsSinceGap++;
     }
   }
   const end = { from: last, to: range.to };
   if (mayFill(end)) add(end);
-  return { places, isNumbered };
+  return { ranges, isNumbered };
 }

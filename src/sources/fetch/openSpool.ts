@@ -1,21 +1,21 @@
 import { systemClock } from '../clock';
 import { QueryResultStore } from '../insights/queryResultStore';
 import { SearchResultStore } from '../search/searchResultStore';
-import { diskSpool } from '../spool/spool';
+import { openEventCache } from '../spool/spool';
 import { RangeReader } from './rangeReader';
 
 /** The disk caches, which share one size limit. */
-export interface OpenSpool {
+export interface DiskCaches {
   readonly ranges: RangeReader;
   readonly searches: SearchResultStore;
   readonly tables: QueryResultStore;
 }
 
-export function openSpool(folder: string, limit: () => number): OpenSpool {
-  const spool = diskSpool(folder, limit);
+export function openDiskCaches(folder: string, limit: () => number): DiskCaches {
+  const cache = openEventCache(folder, limit);
   return {
-    ranges: new RangeReader(spool, systemClock, () => Math.random()),
-    searches: new SearchResultStore(spool),
-    tables: new QueryResultStore(spool),
+    ranges: new RangeReader(cache, systemClock, () => Math.random()),
+    searches: new SearchResultStore(cache),
+    tables: new QueryResultStore(cache),
   };
 }

@@ -1,31 +1,37 @@
 import { setMaxListeners } from 'node:events';
 import * as l10n from '@vscode/l10n';
 import type { Clock } from '../clock';
-import { inside, charactersOf, inOrder } from '../eventOrder';
+import { eventsInRange, countCharacters, sortStoredEvents } from '../eventOrder';
 import { asHumanError, HumanError } from '../humanError';
-import { eventsMissingFrom } from '../knownEvents';
+import { findVanishedEvents } from '../knownEvents';
 import type { EventPage, LogSource } from '../logSource';
 import type { StoredEvent, StreamName } from '../logGroup';
-import type { Spool } from '../spool/spool';
+import type { EventCache } from '../spool/spool';
 import { ifMissing, isDiskFull, mapFiles } from '../spool/spoolFiles';
-import type { StreamSpool } from '../spool/streamSpool';
-import { endOfTime, overlap, spanOf, type TimeRange, uncovered } from '../timeRange';
+import type { StreamCache } from '../spool/streamSpool';
+import {
+  endOfTime,
+  intersectRanges,
+  enclosingRange,
+  type MsRange,
+  subtractRanges,
+} from '../timeRange';
 import { fewStreams } from './fetchPlan';
-import { type CoveredRange, gapOf, isClosed } from './gap';
+import { type CoveredRange, createGap, isGapClosed } from './gap';
 import { type FetchTarget, type Lane, LanePlan, laneRange, type StreamFetch } from './lanePlan';
-import { type OnTrouble, Retries } from './retries';
-import { smallStreams } from './smallStreams';
+import { type RetryListener, Retries } from './retries';
+import { readSmallStreams } from './smallStreams';
 
 export interface FetchOptions {
   readonly source: LogSource;
   readonly streams: readonly FetchTarget[];
-  readonly range: TimeRange;
+  readonly range: MsRange;
   /** Fetches only each stream's newest page, with at most this many events. */
   readonly newest?: number | undefined;
   /** IDs of the segments that are up to date. The fetch adds its own. */
   readonly written?: Set<string>;
   /** The cache that may evict events to make room. Without one, nothing is ever deleted. */
-  readonly spool?: Pick<Spool, 'makeRoom' | 'freeAll'>;
+  readonly cache?: Pick<EventCache, 'makeRoom' | 'freeAll'>;
   readonly clock: Clock;
   /** In [0, 1). */
   readonly random: () => number;
@@ -33,7 +39,7 @@ export interface FetchOptions {
   readonly signal?: AbortSignal | undefined;
   /** Concurrent requests. The default saturates a high quota on a slow network. */
   readonly lanes?: number;
-  readonly onTrouble?: OnTrouble;
+  readonly onTrouble?: RetryListener;
 }
 
 export interface FetchProgress {
@@ -48,9 +54,9 @@ export interface FetchProgress {
 }
 
 /** A requested range that is missing. */
-export interface Unread {
+export interface UnreadRange {
   readonly stream: StreamName;
-  readonly range: TimeRange;
+  readonly range: MsRange;
   /** Undefined if cancelled. */
   readonly reason: HumanError | undefined;
 }
@@ -82,7 +88,7 @@ export class RangeFetch {
   private pages = 0;
   private readonly written: Set<string>;
   /** Bytes written since the last `makeRoom`. */
-  private uncounted = 0;
+  private uncountedBytes = 0;
 
   constructor(private readonly options: FetchOptions) {
     this.plan = new LanePlan(options.clock, options.newest);
@@ -98,8 +104,8 @@ export class RangeFetch {
   async *run(): AsyncGenerator<FetchProgress> {
     try {
       await this.begin();
-      this.fill();
-      while (this.plan.busy > 0) {
+      this.startLanes();
+      while (this.plan.activeLanes > 0) {
         await this.changes.next();
         yield this.progress;
       }
@@ -107,7 +113,7 @@ export class RangeFetch {
       yield this.progress;
     } finally {
       this.abort.abort();
-      while (this.plan.busy > 0) await this.changes.next();
+      while (this.plan.activeLanes > 0) await this.changes.next();
     }
   }
 
@@ -126,32 +132,32 @@ export class RangeFetch {
   }
 
   /** The missing parts of each stream, oldest first. */
-  get unread(): readonly Unread[] {
+  get unread(): readonly UnreadRange[] {
     const gone = this.isComplete ? evictedError() : undefined;
-    return this.options.streams.flatMap(({ stream, spool }) => {
-      const reason = this.plan.fetchInto(spool)?.failure ?? this.fatal ?? gone;
-      return this.missing(spool).map((range) => ({ stream, range, reason }));
+    return this.options.streams.flatMap(({ stream, cache }) => {
+      const reason = this.plan.fetchInto(cache)?.failure ?? this.fatal ?? gone;
+      return this.missing(cache).map((range) => ({ stream, range, reason }));
     });
   }
 
   /** All streams are complete before this time (Unix ms). */
   get frontier(): number {
     const { streams, range } = this.options;
-    return Math.min(...streams.map(({ spool }) => this.missing(spool)[0]?.from ?? range.to));
+    return Math.min(...streams.map(({ cache }) => this.missing(cache)[0]?.from ?? range.to));
   }
 
-  private missing(spool: StreamSpool): readonly TimeRange[] {
+  private missing(cache: StreamCache): readonly MsRange[] {
     const { range } = this.options;
-    return uncovered(range, spool.covered(range, this.written));
+    return subtractRanges(range, cache.cachedRanges(range, this.written));
   }
 
   private async begin(): Promise<void> {
-    const { streams, range, spool } = this.options;
-    for (const into of streams) this.plan.add(into, range);
+    const { streams, range, cache } = this.options;
+    for (const target of streams) this.plan.add(target, range);
     const open = this.plan.fetches.filter(({ gaps, failure }) => gaps.length > 0 && !failure);
     if (open.length === 0) return;
     try {
-      await spool?.makeRoom();
+      await cache?.makeRoom();
       if (open.length > fewStreams) await this.readTogether(open);
     } catch (error) {
       if (!this.signal.aborted) this.fatal = asHumanError(error);
@@ -162,17 +168,23 @@ export class RangeFetch {
   private async readTogether(fetches: readonly StreamFetch[]): Promise<void> {
     const all = fetches.flatMap((fetch) => {
       const { stream, gaps, finalBefore = 0 } = fetch;
-      const range = overlap(spanOf(gaps), { from: finalBefore, to: endOfTime });
+      const range = intersectRanges(enclosingRange(gaps), { from: finalBefore, to: endOfTime });
       if (range === undefined) gaps.length = 0;
       return range === undefined ? [] : { fetch, stream, range, isCached: finalBefore > 0 };
     });
-    for await (const batch of smallStreams(all, { ...this.options, signal: this.signal })) {
+    for await (const batch of readSmallStreams(all, { ...this.options, signal: this.signal })) {
       this.pages++;
       await mapFiles(batch, async ({ wanted: { fetch, range }, events, askedAt }) => {
-        const lane: Lane = { fetch, gap: gapOf(range), side: 'low', writer: undefined, askedAt };
+        const lane: Lane = {
+          fetch,
+          gap: createGap(range),
+          side: 'low',
+          writer: undefined,
+          askedAt,
+        };
         fetch.gaps.length = 0;
         await this.keep(lane, { events, range });
-        await this.writing(() => this.commit(lane));
+        await this.guardWrite(() => this.commit(lane));
       });
     }
   }
@@ -181,19 +193,20 @@ export class RangeFetch {
    * Starts just enough lanes to saturate the rate. More would cost requests, as part of a page is
    * wasted wherever two lanes meet.
    */
-  private fill(): void {
+  private startLanes(): void {
     const { lanes = defaultLanes, source } = this.options;
-    const isOfUse = (): boolean => this.plan.busy < minLanes || source.pace?.isAwaited !== true;
-    while (this.plan.busy < lanes && !this.isOver() && isOfUse()) {
+    const isOfUse = (): boolean =>
+      this.plan.activeLanes < minLanes || source.pace?.isAwaited !== true;
+    while (this.plan.activeLanes < lanes && !this.isOver() && isOfUse()) {
       const lane = this.plan.nextLane();
       if (lane === undefined) return;
-      this.drive(lane)
+      this.runLane(lane)
         .catch((error: unknown) => {
           lane.fetch.failure ??= asHumanError(error);
         })
         .finally(() => {
           this.plan.release(lane);
-          this.fill();
+          this.startLanes();
           this.changes.notify();
         });
     }
@@ -204,12 +217,12 @@ export class RangeFetch {
   }
 
   /** Reads from one end of a gap until it closes, or until another lane will close it. */
-  private async drive(lane: Lane): Promise<void> {
+  private async runLane(lane: Lane): Promise<void> {
     try {
       await this.readPages(lane);
     } finally {
       lane.gap[lane.side].pending = [];
-      await this.writing(() => this.commit(lane));
+      await this.guardWrite(() => this.commit(lane));
     }
   }
 
@@ -219,7 +232,7 @@ export class RangeFetch {
     const retries = new Retries(clock, random, onTrouble);
     let from: string | undefined;
     let range = laneRange(lane);
-    while (!this.isOver() && !isClosed(lane.gap) && lane.fetch.failure === undefined) {
+    while (!this.isOver() && !isGapClosed(lane.gap) && lane.fetch.failure === undefined) {
       try {
         const direction = lane.side === 'low' ? 'newer' : 'older';
         lane.askedAt = clock.now();
@@ -230,13 +243,13 @@ export class RangeFetch {
           from = page.next;
           await this.accept(lane, page);
           lane.askedAt = clock.now();
-          if (from === undefined || this.isOver() || isClosed(lane.gap)) return false;
+          if (from === undefined || this.isOver() || isGapClosed(lane.gap)) return false;
           return !this.plan.isDone(lane);
         });
         return;
       } catch (error) {
         if (signal.aborted) return;
-        if ((await retries.failed(error, signal)) === 'fromTime') {
+        if ((await retries.backOff(error, signal)) === 'fromTime') {
           from = undefined;
           lane.gap[lane.side].pending = [];
           range = laneRange(lane);
@@ -247,9 +260,9 @@ export class RangeFetch {
 
   private async accept(lane: Lane, page: EventPage): Promise<void> {
     this.pages++;
-    if (isClosed(lane.gap)) return;
+    if (isGapClosed(lane.gap)) return;
     const taken = this.plan.take(lane, page);
-    this.fill();
+    this.startLanes();
     await this.keep(lane, taken);
     this.changes.notify();
   }
@@ -258,18 +271,18 @@ export class RangeFetch {
     if (lane.fetch.topUps === undefined) await this.write(lane, taken);
     else await this.writeWithExpired(lane, taken);
     this.events += taken.events.length;
-    this.characters += charactersOf(taken.events);
+    this.characters += countCharacters(taken.events);
   }
 
   /** Adds the cached events that a page lacks, which can only have expired. */
   private async writeWithExpired(lane: Lane, page: CoveredRange): Promise<void> {
-    const { spool } = lane.fetch;
-    const parts = spool.cut(page.range);
+    const { cache } = lane.fetch;
+    const parts = cache.splitAtSegments(page.range);
     for (const range of lane.side === 'low' ? parts : parts.toReversed()) {
-      const events = inside(page.events, range.from, range.to);
+      const events = eventsInRange(page.events, range.from, range.to);
       // Another window may have evicted them.
-      const cached = await spool.collect(range).catch(ifMissing([]));
-      await this.write(lane, { events, range }, eventsMissingFrom(events, cached));
+      const cached = await cache.collect(range).catch(ifMissing([]));
+      await this.write(lane, { events, range }, findVanishedEvents(events, cached));
     }
   }
 
@@ -278,29 +291,29 @@ export class RangeFetch {
     { events, range }: CoveredRange,
     expired: readonly StoredEvent[] = [],
   ): Promise<void> {
-    await this.writing(async () => {
+    await this.guardWrite(async () => {
       await lane.fetch.onExpired?.(expired);
       // The response has updated the clock skew.
       const { clockAhead = 0 } = this.options.source;
-      lane.writer ??= lane.fetch.spool.writer(lane.askedAt + clockAhead);
-      await lane.writer.add(inOrder(expired.concat(events)), range);
+      lane.writer ??= lane.fetch.cache.createWriter(lane.askedAt + clockAhead);
+      await lane.writer.add(sortStoredEvents(expired.concat(events)), range);
     });
-    if ((lane.writer?.bytes ?? 0) >= segmentBytes) await this.writing(() => this.commit(lane));
+    if ((lane.writer?.bytes ?? 0) >= segmentBytes) await this.guardWrite(() => this.commit(lane));
   }
 
   private async commit(lane: Lane): Promise<void> {
     const { writer } = lane;
     if (writer === undefined) return;
-    this.uncounted += await lane.fetch.spool.commit(writer);
+    this.uncountedBytes += await lane.fetch.cache.commit(writer);
     this.written.add(writer.id);
     lane.writer = undefined;
-    if (this.uncounted < 4 * segmentBytes) return;
-    this.uncounted = 0;
-    await this.options.spool?.makeRoom();
+    if (this.uncountedBytes < 4 * segmentBytes) return;
+    this.uncountedBytes = 0;
+    await this.options.cache?.makeRoom();
   }
 
   /** Runs a write. If the disk is full, evicts what it may and retries once. Failure ends the fetch. */
-  private async writing(write: () => Promise<void>): Promise<void> {
+  private async guardWrite(write: () => Promise<void>): Promise<void> {
     if (this.fatal !== undefined) return write().catch(() => undefined); // keep what still fits
     try {
       await write();
@@ -308,7 +321,7 @@ export class RangeFetch {
       if (error instanceof HumanError) this.fatal = error;
       else if (!isDiskFull(error)) this.fatal = diskFailed(error);
       else {
-        await this.options.spool?.freeAll().catch(() => undefined);
+        await this.options.cache?.freeAll().catch(() => undefined);
         // Retry even if nothing was freed: another lane may just have freed it.
         await write().catch((again: unknown) => (this.fatal = diskFull(again)));
       }

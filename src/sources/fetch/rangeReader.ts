@@ -1,9 +1,9 @@
 import type { Clock } from '../clock';
 import type { StoredEvent, StreamName } from '../logGroup';
-import { type LogSource, withListing } from '../logSource';
-import type { Spool } from '../spool/spool';
+import { type LogSource, lookUpStream } from '../logSource';
+import type { EventCache } from '../spool/spool';
 import type { CoveredRange } from './gap';
-import { type GroupRead, GroupReader, type GroupRequest } from './groupReader';
+import { type GroupRead, CachingFetcher, type GroupRequest } from './groupReader';
 import { type FolderOptions, StreamFolders } from './streamFolders';
 
 interface OneStream {
@@ -30,33 +30,35 @@ export interface RangeRead extends Omit<GroupRead, 'events'> {
 export class RangeReader {
   /** @param random in [0, 1) */
   constructor(
-    private readonly spool: Spool,
+    private readonly cache: EventCache,
     private readonly clock: Clock,
     private readonly random: () => number,
   ) {}
 
-  async group(options: FolderOptions): Promise<GroupReader> {
-    const { spool, clock, random } = this;
-    const folders = await StreamFolders.of(spool, options);
-    return new GroupReader(folders, { source: options.source, spool, clock, random });
+  async openGroup(options: FolderOptions): Promise<CachingFetcher> {
+    const { cache, clock, random } = this;
+    const folders = await StreamFolders.of(cache, options);
+    return new CachingFetcher(folders, { source: options.source, cache, clock, random });
   }
 
   /** Caches a page that was read elsewhere. Throws cache errors. */
   async keep(page: KeptPage): Promise<void> {
-    const stream = await withListing(page.source, page.stream);
+    const stream = await lookUpStream(page.source, page.stream);
     // The stream was replaced after the page had been read.
     if (page.readAt < (stream.creationTime ?? 0)) return;
-    await (await this.groupOf(page)).keep(stream, page, page.readAt);
+    await (await this.openGroupOfStream(page)).keep(stream, page, page.readAt);
   }
 
   /** Throws only cache errors. Fetch errors are reported in `unread`. */
   async read(options: RangeReadOptions): Promise<RangeRead> {
-    const stream = await withListing(options.source, options.stream, options.signal);
-    const read = await (await this.groupOf(options)).read({ ...options, streams: [stream] });
+    const stream = await lookUpStream(options.source, options.stream, options.signal);
+    const read = await (
+      await this.openGroupOfStream(options)
+    ).read({ ...options, streams: [stream] });
     return { ...read, events: read.events.get(stream.name) ?? [] };
   }
 
-  private groupOf({ source, stream, key }: OneStream): Promise<GroupReader> {
-    return this.group({ source, cluster: stream.cluster, alias: () => key });
+  private openGroupOfStream({ source, stream, key }: OneStream): Promise<CachingFetcher> {
+    return this.openGroup({ source, cluster: stream.cluster, alias: () => key });
   }
 }

@@ -7,14 +7,14 @@ const maxRetries = 9;
 const maxRestarts = 100;
 /** Consecutive failures before the user is notified. */
 const notifyAfter = 3;
-const firstPause = 500;
-const maxPause = 30_000;
+const firstPauseMs = 500;
+const maxPauseMs = 30_000;
 
 /** Whether to resume from the pagination token or from a timestamp. */
 export type ResumeFrom = 'fromPlace' | 'fromTime';
 
 /** Called once per run of repeated failures. */
-export type OnTrouble = (trouble: HumanError) => void;
+export type RetryListener = (trouble: HumanError) => void;
 
 /** Retry policy for pages, on top of the SDK's own retries. */
 export class Retries {
@@ -26,7 +26,7 @@ export class Retries {
   constructor(
     private readonly clock: Clock,
     private readonly random: () => number,
-    private readonly onTrouble?: OnTrouble,
+    private readonly onTrouble?: RetryListener,
   ) {}
 
   /** Repeats a request until it succeeds, or a retry cannot help. */
@@ -39,7 +39,7 @@ export class Retries {
         return answer;
       } catch (error) {
         if (signal?.aborted) throw error;
-        await this.failed(error, signal);
+        await this.backOff(error, signal);
       }
     }
   }
@@ -53,7 +53,7 @@ export class Retries {
    * Backs off before the next attempt.
    * @throws the error if a retry cannot help
    */
-  async failed(error: unknown, signal?: AbortSignal): Promise<ResumeFrom> {
+  async backOff(error: unknown, signal?: AbortSignal): Promise<ResumeFrom> {
     this.failures++;
     if (!(error instanceof HumanError) || this.failures > maxRetries) throw error;
     const { nature } = error;
@@ -67,7 +67,7 @@ export class Retries {
   }
 
   private async pause(signal?: AbortSignal): Promise<void> {
-    const longest = Math.min(maxPause, firstPause * 2 ** (this.failures - 1));
+    const longest = Math.min(maxPauseMs, firstPauseMs * 2 ** (this.failures - 1));
     // Jitter keeps readers from retrying at the same moment.
     const milliseconds = longest * (0.5 + this.random() / 2);
     try {

@@ -1,11 +1,11 @@
 /** Reads many small or idle streams with a few requests to their log group. */
 import { addTo } from '../../log/maps';
 import type { Clock } from '../clock';
-import { inside, charactersOf, inOrder } from '../eventOrder';
+import { eventsInRange, countCharacters, sortStoredEvents } from '../eventOrder';
 import { HumanError } from '../humanError';
 import type { StoredEvent } from '../logGroup';
 import type { LogSource } from '../logSource';
-import { spanOf } from '../timeRange';
+import { enclosingRange } from '../timeRange';
 import { planBatches, type WantedRange } from './fetchPlan';
 
 /** A stream with more characters is read faster by itself. This also bounds a batch's memory. */
@@ -32,7 +32,7 @@ export interface SmallStream<Wanted> {
  * large, or the log group could not be searched.
  * @param spareRequests how many requests may be wasted before giving up on batches
  */
-export async function* smallStreams<Wanted extends WantedRange>(
+export async function* readSmallStreams<Wanted extends WantedRange>(
   all: readonly Wanted[],
   options: SmallStreamsOptions,
   spareRequests = 8,
@@ -61,7 +61,7 @@ async function readBatch<Wanted extends WantedRange>(
   const foundIn = ({ stream }: Wanted): readonly StoredEvent[] => found.get(stream.name) ?? [];
   const pages = source.search(cluster, {
     pattern: '',
-    range: spanOf(batch.map(({ range }) => range)),
+    range: enclosingRange(batch.map(({ range }) => range)),
     streams: batch.map(({ stream }) => stream.name),
     isOldestFirst: true,
     signal,
@@ -72,7 +72,7 @@ async function readBatch<Wanted extends WantedRange>(
       for (const { stream, timestamp, message } of items)
         addTo(found, stream, { timestamp, message });
       if (next === undefined) break;
-      const small = batch.filter((one) => charactersOf(foundIn(one)) <= maxCharacters);
+      const small = batch.filter((one) => countCharacters(foundIn(one)) <= maxCharacters);
       if (small.length < batch.length || budget.requests <= 0)
         return await readBatch(small, options, budget);
     }
@@ -83,7 +83,9 @@ async function readBatch<Wanted extends WantedRange>(
     return [];
   }
   return batch.map((wanted) => {
-    const events = inOrder(inside(foundIn(wanted), wanted.range.from, wanted.range.to));
+    const events = sortStoredEvents(
+      eventsInRange(foundIn(wanted), wanted.range.from, wanted.range.to),
+    );
     return { wanted, events, askedAt };
   });
 }

@@ -1,13 +1,13 @@
 import * as l10n from '@vscode/l10n';
-import { groupedBy } from '../../log/maps';
+import { groupBy } from '../../log/maps';
 import { printable } from '../../log/text/printable';
-import { accountOf, groupName } from '../cloudwatch/arn';
+import { accountOf, logGroupNameOf } from '../cloudwatch/arn';
 import { HumanError } from '../humanError';
 import type { Cluster, KnownStream, LogStream } from '../logGroup';
 import type { LogSource } from '../logSource';
-import { folderName, type SpoolDirectory } from '../spool/spoolDirectory';
+import { folderName, type CacheDirectory } from '../spool/spoolDirectory';
 import { groupKey, type StreamLabel } from '../spool/streamLabel';
-import { allTime, endOfTime, type TimeRange } from '../timeRange';
+import { allTime, endOfTime, type MsRange } from '../timeRange';
 
 export interface FolderOptions {
   readonly source: LogSource;
@@ -38,7 +38,7 @@ export class StreamFolders {
 
   /** @param labels has every folder of the cache */
   private constructor(
-    private readonly disk: SpoolDirectory,
+    private readonly disk: CacheDirectory,
     private readonly options: FolderOptions,
     private readonly group: readonly [region: string, endpoint: string, logGroup: string],
     private readonly labels: Map<string, StreamLabel | undefined>,
@@ -46,18 +46,18 @@ export class StreamFolders {
     const labelled = [...labels].filter(
       (one): one is [string, StreamLabel] => one[1] !== undefined,
     );
-    this.byStream = groupedBy(labelled, ([, { name }]) => name);
+    this.byStream = groupBy(labelled, ([, { name }]) => name);
   }
 
-  static async of(disk: SpoolDirectory, options: FolderOptions): Promise<StreamFolders> {
+  static async of(disk: CacheDirectory, options: FolderOptions): Promise<StreamFolders> {
     const { source, cluster } = options;
     const { region = '', endpoint = '' } = (await source.service?.()) ?? {};
-    const group = [region, endpoint, groupName(cluster.logGroup)] as const;
-    return new StreamFolders(disk, options, group, await disk.labels());
+    const group = [region, endpoint, logGroupNameOf(cluster.logGroup)] as const;
+    return new StreamFolders(disk, options, group, await disk.readLabels());
   }
 
   /** The name of a stream's folder, which need not exist yet. */
-  async folderOf(stream: KnownStream): Promise<string> {
+  async findFolder(stream: KnownStream): Promise<string> {
     const { name, creationTime } = stream;
     const alias = folderName(this.options.alias(stream));
     const named = (this.byStream.get(name) ?? []).filter(([, label]) => this.isOfGroup(label));
@@ -67,7 +67,7 @@ export class StreamFolders {
         .sort(([, one], [, other]) => (other.creationTime ?? 0) - (one.creationTime ?? 0));
       return newest?.[0] ?? alias;
     }
-    const own = named.filter((one) => holds(one, stream)).map(([folder]) => folder);
+    const own = named.filter((one) => holdsStream(one, stream)).map(([folder]) => folder);
     if (own.includes(alias)) return alias;
     // An unlabelled folder that is older than the stream belongs to a deleted stream of the same name.
     const isUnlabelled = this.labels.has(alias) && this.labels.get(alias) === undefined;
@@ -76,7 +76,7 @@ export class StreamFolders {
   }
 
   /** Records which stream a folder holds. */
-  async label(folder: string, stream: KnownStream): Promise<void> {
+  async writeLabel(folder: string, stream: KnownStream): Promise<void> {
     const { name, arn = '', creationTime } = stream;
     const saved = this.labels.get(folder);
     const aliases = [...new Set(saved?.aliases).add(folderName(this.options.alias(stream)))];
@@ -87,13 +87,13 @@ export class StreamFolders {
     this.labels.set(folder, label);
   }
 
-  labelledLapses(folder: string): readonly TimeRange[] {
+  labelledLapses(folder: string): readonly MsRange[] {
     return this.labels.get(folder)?.lapses ?? [];
   }
 
   /** Whether the cache has a stream only as it was read through another endpoint. */
   isElsewhere(stream: KnownStream): boolean {
-    const own = this.byStream.get(stream.name)?.filter((one) => holds(one, stream)) ?? [];
+    const own = this.byStream.get(stream.name)?.filter((one) => holdsStream(one, stream)) ?? [];
     return own.length > 0 && !own.some(([, label]) => this.isOfGroup(label));
   }
 
@@ -101,7 +101,7 @@ export class StreamFolders {
    * Finds the cached streams that the log group no longer has, even if a new stream has taken their name.
    * @param now Unix ms
    */
-  async deleted(listed: readonly LogStream[], now: number): Promise<readonly DeletedStream[]> {
+  async findDeleted(listed: readonly LogStream[], now: number): Promise<readonly DeletedStream[]> {
     const accounts = new Set(listed.map(({ arn = '' }) => accountOf(arn)));
     const streams = new Map(listed.map((stream) => [stream.name, stream]));
     const deleted: DeletedStream[] = [];
@@ -109,30 +109,30 @@ export class StreamFolders {
     for (const one of [...this.byStream.values()].flat()) {
       const [folder, label] = one;
       const stream = streams.get(label.name);
-      if (!this.isOfGroup(label) || (stream !== undefined && holds(one, stream))) continue;
+      if (!this.isOfGroup(label) || (stream !== undefined && holdsStream(one, stream))) continue;
       if (accounts.size > 0 && !accounts.has(accountOf(label.arn))) continue;
       // An old label with several endpoints does not say whether one was that of CloudWatch Logs.
       const key = groupKey(label);
       const alias = this.options.alias({ cluster: this.options.cluster, name: label.name });
       const isUnclear = this.group[1] === '' && key.length > this.group.length;
       if (isUnclear && key.some((part, at) => part !== alias[at])) continue;
-      const spool = await this.disk.peek(folder);
+      const cache = await this.disk.peek(folder);
       const sentence = l10n.t(
         'The log stream {0} was deleted after it was cached, and its old events are left out. They are still in {1}: keep that folder as evidence elsewhere, or delete it.',
         printable(label.name, 64),
-        printable(spool.folder, 1024),
+        printable(cache.folder, 1024),
       );
       // A damaged folder cannot prove that its events had expired. It is evidence, so it is not repaired.
-      const last = await spool.lastTime(endOfTime).catch(() => Infinity);
-      keptSince ??= await this.keptSince(now);
-      const hasExpired = !spool.hasDamage && (last === undefined || last < keptSince);
+      const last = await cache.lastTime(endOfTime).catch(() => Infinity);
+      keptSince ??= await this.readRetentionStart(now);
+      const hasExpired = !cache.hasDamage && (last === undefined || last < keptSince);
       deleted.push({ stream: label.name, sentence, hasExpired });
     }
     return deleted;
   }
 
   /** Where the retention period begins, in Unix ms. An unknown one counts as unlimited. */
-  private async keptSince(now: number): Promise<number> {
+  private async readRetentionStart(now: number): Promise<number> {
     const { source, cluster } = this.options;
     const settings = await source.settings?.(cluster).catch((error: unknown) => {
       if (!(error instanceof HumanError)) throw error;
@@ -147,7 +147,7 @@ export class StreamFolders {
   }
 }
 
-function holds([folder, label]: LabelledFolder, stream: KnownStream): boolean {
+function holdsStream([folder, label]: LabelledFolder, stream: KnownStream): boolean {
   return label.creationTime === undefined
     ? folder === folderOfIdentity(groupKey(label), stream)
     : label.creationTime === stream.creationTime && label.arn === (stream.arn ?? '');

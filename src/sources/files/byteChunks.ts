@@ -14,7 +14,7 @@ const smallBytes = 1 << 16;
  * Streams a file's bytes, optionally from an offset.
  * @throws HumanError after the last chunk if the file was truncated meanwhile
  */
-export async function* byteChunks(
+export async function* readFileChunks(
   path: string,
   signal?: AbortSignal,
   start?: number,
@@ -59,20 +59,20 @@ export function truncatedFileError(read: number): HumanError {
 export type SizedBytes = Pick<LogBytes, 'fill'> & { readonly size: number };
 
 /** Reads `length` bytes, or fewer at the end. */
-export function bytesAt(bytes: SizedBytes, offset: number, length: number): Buffer {
+export function readBytesAt(bytes: SizedBytes, offset: number, length: number): Buffer {
   const part = Buffer.allocUnsafeSlow(Math.max(0, Math.min(length, bytes.size - offset)));
   bytes.fill(part, offset);
   return part;
 }
 
 /** Streams the bytes [from, to). */
-export async function* chunksAt(
+export async function* readChunksAt(
   bytes: SizedBytes,
   from = 0,
   to = bytes.size,
 ): AsyncGenerator<Buffer, void, undefined> {
   for (let at = from; at < Math.min(to, bytes.size); at += chunkBytes) {
     if (at > from) await setImmediate();
-    yield bytesAt(bytes, at, Math.min(chunkBytes, to - at));
+    yield readBytesAt(bytes, at, Math.min(chunkBytes, to - at));
   }
 }

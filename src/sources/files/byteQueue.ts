@@ -1,4 +1,4 @@
-import { joined } from '../../log/containers/records/byteText';
+import { appendBytes } from '../../log/containers/records/byteText';
 
 /** A buffered reader over a stream of byte chunks. */
 export class ByteQueue {
@@ -30,7 +30,7 @@ export class ByteQueue {
     this.arriving ??= this.chunks.next().then((next) => {
       this.arriving = undefined;
       if (next.done === true) this.ended = true;
-      else this.rest = joined(this.rest, next.value);
+      else this.rest = appendBytes(this.rest, next.value);
     });
     return this.arriving;
   }

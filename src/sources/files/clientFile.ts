@@ -1,13 +1,17 @@
 import { statSync } from 'node:fs';
 import { headLength } from '../../log/containers/containers';
 import { hostSlicing, inSlices } from '../../log/slices';
-import { ClientIndex, beginsClientLog, hasEvents } from '../../log/client/indexing/clientIndex';
-import { readingMemory } from '../../log/client/indexing/lineMatcher';
+import {
+  ClientIndex,
+  beginsClientLog,
+  hasAuditEvents,
+} from '../../log/client/indexing/clientIndex';
+import { getReadingMemory } from '../../log/client/indexing/lineMatcher';
 import type { ClientLog } from '../../log/client/clientLog';
 import { looksLikeClientLog } from '../../log/client/lines/looksLikeClientLog';
-import { textOf } from '../../log/client/indexing/rowTexts';
+import { decodeLineBytes } from '../../log/client/indexing/rowTexts';
 import { HumanError } from '../humanError';
-import { streamedClientLog } from './clientPieces';
+import { streamClientLog } from './clientPieces';
 import { openBytes, type StoredFile } from './fileBytes';
 import { openLog, type OpenedLog } from './openLog';
 import { VerifiedFile } from './verifiedFile';
@@ -26,7 +30,7 @@ export async function readClientLog(
   // Peeking would consume a pipe's bytes.
   if (typeof stored === 'string' && !statSync(stored).isFile()) return undefined;
   // Either settles what the file is, so its container need not be detected.
-  const isOtherLog = (head: string): boolean => hasEvents(head) || beginsClientLog(head);
+  const isOtherLog = (head: string): boolean => hasAuditEvents(head) || beginsClientLog(head);
   const open = (): Promise<OpenedLog> => openLog(stored, { signal, isOtherLog });
   const opened = await open();
   try {
@@ -34,12 +38,12 @@ export async function readClientLog(
     signal.throwIfAborted();
     if (!isClient) return undefined;
     const file = openBytes(stored);
-    const memory = readingMemory();
+    const memory = getReadingMemory();
     const verified = opened.hasPlaces ? new VerifiedFile(file, memory) : undefined;
     const index = new ClientIndex();
     const notes: string[] = [];
     try {
-      for await (const piece of streamedClientLog(opened).pieces(notes)) {
+      for await (const piece of streamClientLog(opened).pieces(notes)) {
         const { offset, length, read } = piece.bytes;
         index.add(
           piece,
@@ -72,15 +76,15 @@ export async function isClientLog(
   { head, path }: OpenedLog,
   io: { open(path: string): Promise<OpenedLog> } | undefined,
 ): Promise<boolean> {
-  let text = textOf(head, 0, headLength);
+  let text = decodeLineBytes(head, 0, headLength);
   if (beginsClientLog(text)) return true;
-  if (io === undefined || hasEvents(text)) return false;
+  if (io === undefined || hasAuditEvents(text)) return false;
   const again = await io.open(path);
   try {
     for await (const chunk of again.text()) {
       // The overlap finds a header that two chunks share.
-      text = text.slice(-256) + textOf(chunk);
-      if (hasEvents(text)) return false;
+      text = text.slice(-256) + decodeLineBytes(chunk);
+      if (hasAuditEvents(text)) return false;
       if (looksLikeClientLog(text)) return true;
     }
   } catch {

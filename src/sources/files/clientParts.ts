@@ -1,12 +1,12 @@
 import { getOrAdd } from '../../log/maps';
 import type { LogBytes } from '../../log/scan/logBytes';
 import type { LineMatcher, MatchedLines } from '../../log/client/indexing/lineMatcher';
-import { maxPatternLength, type LinePattern } from '../../log/client/indexing/linePattern';
+import { maxPatternBytes, type LinePattern } from '../../log/client/indexing/linePattern';
 import type { PartJob } from './partJob';
-import type { SummedRange } from './verifiedFile';
+import type { ChecksummedRange } from './verifiedFile';
 
 /** Bytes of a client log, and their lines if the matcher could take them. */
-interface Block<Lines = MatchedLines> extends SummedRange {
+interface Block<Lines = MatchedLines> extends ChecksummedRange {
   readonly lines: Lines | undefined;
 }
 
@@ -24,7 +24,7 @@ interface PartMessage {
 const maxSent = 1 << 14;
 
 /** Matches the parts of a client log, which are read straight into the matcher's memory. */
-export function clientJob(
+export function createClientJob(
   matcher: LineMatcher,
   form = matcher.form,
 ): PartJob<readonly Block[], PartMessage> {
@@ -40,7 +40,7 @@ export function clientJob(
     setup: form,
     // A long line may be cut: `ClientReader` joins it again.
     partStart: (log, from, to) =>
-      from + read(log, from, Math.min(to, from + maxPatternLength)).indexOf(lineEnd) + 1,
+      from + read(log, from, Math.min(to, from + maxPatternBytes)).indexOf(lineEnd) + 1,
     *index(log, part) {
       const blocks: Block[] = [];
       for (let offset = part.from, length; offset < part.to; offset += length) {

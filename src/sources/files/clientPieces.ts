@@ -6,14 +6,14 @@ import { beginsClientLog } from '../../log/client/indexing/clientIndex';
 import type { ClientPiece } from '../../log/client/indexing/clientPiece';
 import { ClientReader } from '../../log/client/indexing/clientReader';
 import type { LineMatcher, LineMatchers } from '../../log/client/indexing/lineMatcher';
-import { textOf } from '../../log/client/indexing/rowTexts';
-import { clientJob } from './clientParts';
+import { decodeLineBytes } from '../../log/client/indexing/rowTexts';
+import { createClientJob } from './clientParts';
 import { openBytes, type ReopenedBytes, type StoredFile } from './fileBytes';
 import { FileIndexer, type IndexingOptions } from './fileIndexer';
 import { isGzip } from './gunzip';
-import { unsupportedFormat } from '../../log/containers/refusedFiles';
+import { detectUnsupportedFormat } from '../../log/containers/refusedFiles';
 import type { OpenedLog } from './openLog';
-import { ChangedEncoding, textEncoding, utf16Start } from './textEncoding';
+import { ChangedEncoding, detectEncoding, findUtf16Start } from './textEncoding';
 import { VerifiedFile } from './verifiedFile';
 
 /** Bytes per piece: about 10 ms of work if no line repeats a pattern. */
@@ -37,15 +37,15 @@ export interface ClientSource extends Pick<OpenedLog, 'path' | 'hasPlaces'> {
  * Reads a client log as it arrives, from a pipe or in any encoding.
  * @param options `takesEvents` omits the note on audit events among the lines
  */
-export function streamedClientLog(
+export function streamClientLog(
   opened: OpenedLog,
   matchers?: LineMatchers,
   { takesEvents = false } = {},
 ): ClientSource {
   const { path, hasPlaces, head, mark, reading } = opened;
-  const reader = new ClientReader(textOf(head, 0, headLength), mark, matchers);
+  const reader = new ClientReader(decodeLineBytes(head, 0, headLength), mark, matchers);
   async function* pieces(notes: string[]): AsyncGenerator<ClientPiece, void, undefined> {
-    for await (const chunk of opened.text()) yield* piecesOf(chunk, reader);
+    for await (const chunk of opened.text()) yield* splitIntoPieces(chunk, reader);
     // Tools print the responses of the HSM too, which look like the remains of audit events.
     reading.damages.delete('lines');
     notes.push(...damageNotes(reading));
@@ -53,7 +53,7 @@ export function streamedClientLog(
   return {
     path,
     hasPlaces,
-    pieces: (notes) => completed(pieces(notes), reader, takesEvents ? [] : notes),
+    pieces: (notes) => finishPieces(pieces(notes), reader, takesEvents ? [] : notes),
   };
 }
 
@@ -72,10 +72,13 @@ export function openClientFile(
   let source: ClientSource | undefined;
   try {
     const head = file.head(headLength);
-    const { name, mark } = textEncoding(head);
+    const { name, mark } = detectEncoding(head);
     if (name !== 'utf-8' || isGzip(head) || head.includes(0)) return undefined;
-    const text = textOf(head, mark);
-    if (!(isClient || beginsClientLog(text)) || (unsupportedFormat(head) ?? 'lines') !== 'lines')
+    const text = decodeLineBytes(head, mark);
+    if (
+      !(isClient || beginsClientLog(text)) ||
+      (detectUnsupportedFormat(head) ?? 'lines') !== 'lines'
+    )
       return undefined;
     // A JSON document on one line has no lines to match.
     if (!/[\r\n]/.test(text)) return undefined;
@@ -85,20 +88,20 @@ export function openClientFile(
         // A caller that only looks at the beginning starts no threads.
         yield reader.read(head.subarray(mark));
         if (file.size > head.length)
-          yield* afterHead(file, reader, matchers.of(reader.form), options);
+          yield* readAfterHead(file, reader, matchers.of(reader.form), options);
       } finally {
         file.close();
       }
     }
     const { path } = file;
-    source = { path, hasPlaces: true, pieces: (notes) => completed(pieces(), reader, notes) };
+    source = { path, hasPlaces: true, pieces: (notes) => finishPieces(pieces(), reader, notes) };
     return source;
   } finally {
     if (source === undefined) file.close();
   }
 }
 
-async function* afterHead(
+async function* readAfterHead(
   file: ReopenedBytes,
   reader: ClientReader,
   matcher: LineMatcher,
@@ -108,7 +111,7 @@ async function* afterHead(
   const head = file.head(headLength);
   verified.add({ offset: 0, length: head.length, checksums: matcher.memory.checksums(head) });
   const indexer = new FileIndexer(
-    clientJob(matcher, reader.form),
+    createClientJob(matcher, reader.form),
     file,
     reader.rewind(),
     file.size,
@@ -128,15 +131,15 @@ async function* afterHead(
       }
       const chunk = bytes.read(0, bytes.length).slice();
       const wide = chunk.includes(0)
-        ? utf16Start(Buffer.from(chunk).toString('latin1'))
+        ? findUtf16Start(Buffer.from(chunk).toString('latin1'))
         : undefined;
-      yield* piecesOf(chunk.subarray(0, wide), reader);
+      yield* splitIntoPieces(chunk.subarray(0, wide), reader);
       if (wide !== undefined) throw new ChangedEncoding(bytes.offset + wide);
     }
   }
 }
 
-function* piecesOf(
+function* splitIntoPieces(
   chunk: Uint8Array,
   reader: ClientReader,
 ): Generator<ClientPiece, void, undefined> {
@@ -149,7 +152,7 @@ function* piecesOf(
 }
 
 /** Adds the last line, even after an error, and notes audit events among the lines. */
-async function* completed(
+async function* finishPieces(
   pieces: AsyncIterable<ClientPiece>,
   reader: ClientReader,
   notes: string[],

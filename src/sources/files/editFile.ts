@@ -1,7 +1,7 @@
 import * as fs from 'node:fs';
 import * as l10n from '@vscode/l10n';
 import { HumanError } from '../humanError';
-import { editedJson } from './editedJson';
+import { editJsonBytes } from './editedJson';
 import { replaceFile } from './replaceFile';
 
 /**
@@ -14,7 +14,7 @@ export function editFile(file: string, change: (text: string) => string): Promis
     if (fs.statSync(file, { throwIfNoEntry: false })?.isFile() === false)
       throw new HumanError(l10n.t('it is not a regular file.'));
     const bytes = read();
-    fs.writeFileSync(temporary, editedJson(bytes, change), { flush: true });
+    fs.writeFileSync(temporary, editJsonBytes(bytes, change), { flush: true });
     // An editor takes no lock.
     if (!read().equals(bytes))
       throw new HumanError(l10n.t('something else changed it at the same time. Try again.'));

@@ -1,8 +1,8 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import * as l10n from '@vscode/l10n';
-import { placedText, type LogBytes, type PlacedText } from '../../log/scan/logBytes';
+import { decodeWithOffsets, type LogBytes, type TextWithOffsets } from '../../log/scan/logBytes';
 import { HumanError } from '../humanError';
-import { byteChunks, chunksAt, truncatedFileError } from './byteChunks';
+import { readFileChunks, readChunksAt, truncatedFileError } from './byteChunks';
 
 /** The file has changed since it was indexed, so its text can no longer be read. */
 export class ChangedFile extends HumanError {
@@ -39,10 +39,10 @@ export class FileBytes implements LogBytes {
     return readAt(this.descriptor, target, this.start + offset);
   }
 
-  text(start: number, end: number): PlacedText {
+  text(start: number, end: number): TextWithOffsets {
     const bytes = new Uint8Array(end - start);
     this.fill(bytes, start);
-    return placedText(bytes, start);
+    return decodeWithOffsets(bytes, start);
   }
 }
 
@@ -66,9 +66,9 @@ export class BytesFrom implements LogBytes {
     return this.bytes.fill(target, this.from + offset);
   }
 
-  text(start: number, end: number): PlacedText {
+  text(start: number, end: number): TextWithOffsets {
     const part = this.bytes.text(this.from + start, this.from + end);
-    return { text: part.text, placeOf: (offset) => part.placeOf(offset) - this.from };
+    return { text: part.text, sourceOffsetOf: (offset) => part.sourceOffsetOf(offset) - this.from };
   }
 }
 
@@ -82,12 +82,12 @@ export class ReopenedBytes extends FileBytes {
   private readonly inode: number;
   private readonly written: number;
   private isOpen = true;
-  private begin: Uint8Array = new Uint8Array(0);
+  private cachedHead: Uint8Array = new Uint8Array(0);
 
   constructor(
     descriptor: number,
     readonly path: string,
-    private readonly member?: Member,
+    private readonly member?: ArchiveMember,
   ) {
     super(descriptor, member?.start);
     const { size, ino, mtimeMs } = fstatSync(descriptor);
@@ -99,14 +99,14 @@ export class ReopenedBytes extends FileBytes {
   /** The first `length` bytes, or the whole file if it is shorter. Cached. */
   head(length: number): Uint8Array {
     const wanted = Math.min(length, this.size);
-    const { length: known } = this.begin;
+    const { length: known } = this.cachedHead;
     if (known < wanted) {
       const bytes = Buffer.allocUnsafe(wanted);
-      bytes.set(this.begin);
+      bytes.set(this.cachedHead);
       this.fill(bytes.subarray(known), known);
-      this.begin = bytes;
+      this.cachedHead = bytes;
     }
-    return this.begin.subarray(0, wanted);
+    return this.cachedHead.subarray(0, wanted);
   }
 
   close(): void {
@@ -151,7 +151,7 @@ export class ReopenedBytes extends FileBytes {
 
   /** Recognises the file on a drive without inodes. */
   private beginsAsBefore(): boolean {
-    const before = this.begin.subarray(0, 1024);
+    const before = this.cachedHead.subarray(0, 1024);
     const now = Buffer.alloc(before.length);
     super.read(now, 0);
     return now.equals(before);
@@ -169,7 +169,7 @@ export class ReopenedBytes extends FileBytes {
 }
 
 /** A file of an archive, unpacked to a range of a scratch file. */
-export interface Member {
+export interface ArchiveMember {
   /** ARCHIVE/PATH, which is no path on the disk. */
   readonly path: string;
   readonly archive: string;
@@ -179,7 +179,7 @@ export interface Member {
 }
 
 /** A path on the disk, or a member. */
-export type StoredFile = string | Member;
+export type StoredFile = string | ArchiveMember;
 
 /** @throws a file system error */
 export function openBytes(stored: StoredFile): ReopenedBytes {
@@ -188,14 +188,14 @@ export function openBytes(stored: StoredFile): ReopenedBytes {
     : new ReopenedBytes(stored.file.descriptor, stored.path, stored);
 }
 
-export function storedChunks(
+export function readStoredChunks(
   stored: StoredFile,
   signal?: AbortSignal,
   start?: number,
 ): AsyncIterable<Uint8Array> {
   return typeof stored === 'string'
-    ? byteChunks(stored, signal, start)
-    : chunksAt(openBytes(stored), start);
+    ? readFileChunks(stored, signal, start)
+    : readChunksAt(openBytes(stored), start);
 }
 
 function readAt(descriptor: number, target: Uint8Array, offset: number): number {

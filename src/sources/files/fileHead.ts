@@ -20,14 +20,14 @@ const maxDepth = 2;
  * The start of a file, unpacked. It runs on files unrelated to CloudHSM, so it loads none of the readers.
  * @throws if the file cannot be read
  */
-export async function fileHead(path: string): Promise<FileHead> {
+export async function readFileHead(path: string): Promise<FileHead> {
   const file = await open(path);
   try {
     const { buffer, bytesRead } = await file.read(Buffer.alloc(headBytes), 0, headBytes, 0);
     let bytes: Buffer = buffer.subarray(0, bytesRead);
     let depth = 0;
     for (; depth < maxDepth && bytes[0] === 0x1f && bytes[1] === 0x8b; depth++)
-      bytes = unpackedHead(bytes);
+      bytes = unpackHead(bytes);
     const text = bytes.toString('latin1', 0, maxTextLength).replaceAll('\0', '');
     return { text, isCompressed: depth > 0, fileBytes: (await file.stat()).size };
   } finally {
@@ -36,7 +36,7 @@ export async function fileHead(path: string): Promise<FileHead> {
 }
 
 /** Unpacks the start of a gzip file. Empty if it is damaged, which reading it as a log reports. */
-export function unpackedHead(head: Buffer): Buffer {
+export function unpackHead(head: Buffer): Buffer {
   try {
     return gunzipSync(head.subarray(0, headBytes), { finishFlush: constants.Z_SYNC_FLUSH });
   } catch {

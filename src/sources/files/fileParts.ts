@@ -1,4 +1,4 @@
-import { certainStart } from '../../log/scan/certainStart';
+import { findSplitPoint } from '../../log/scan/certainStart';
 import type { LogBytes } from '../../log/scan/logBytes';
 
 /** A byte range of a file that is indexed independently. */
@@ -18,7 +18,7 @@ export interface PartPlan {
 }
 
 /** The first offset in [from, to) at which a part may start, if there is one nearby. */
-export type PartStart = (log: LogBytes, from: number, to: number) => number | undefined;
+export type PartStartFinder = (log: LogBytes, from: number, to: number) => number | undefined;
 
 /**
  * Splits a file at `partStart` lines, so that the parts give the same rows as a single pass. Any
@@ -32,7 +32,7 @@ export class FileParts {
   constructor(
     private readonly log: LogBytes,
     private readonly plan: PartPlan,
-    private readonly partStart: PartStart = certainStart,
+    private readonly partStart: PartStartFinder = findSplitPoint,
   ) {
     const { from, to, firstSize, size } = plan;
     this.count = 1 + Math.max(0, Math.ceil((to - from - firstSize) / size));

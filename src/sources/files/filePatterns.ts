@@ -9,8 +9,8 @@ export interface PatternDisk {
 }
 
 /** Windows allows neither `*` nor `?` in a name. The `?` of `\\?\C:\` is part of the root. */
-export function isFilePattern(word: string): boolean {
-  return /[*?]/.test(word.slice(win32.parse(word).root.length));
+export function isFilePattern(operand: string): boolean {
+  return /[*?]/.test(operand.slice(win32.parse(operand).root.length));
 }
 
 /**
@@ -18,7 +18,7 @@ export function isFilePattern(word: string): boolean {
  * name as the files of a folder are. Case is ignored, and what precedes a wildcard stays as typed.
  * A folder that cannot be listed is returned itself, so that reading it reports the error.
  */
-export function matchingPaths(
+export function expandFilePattern(
   pattern: string,
   disk: PatternDisk = { readdir, lstat },
 ): Promise<readonly string[]> {
@@ -37,7 +37,7 @@ async function matchesBelow(start: string, rest: string, disk: PatternDisk): Pro
     const { code } = error as NodeJS.ErrnoException;
     return code === 'ENOENT' || code === 'ENOTDIR' ? [] : [known || '.'];
   }
-  const [expression, after] = [expressionOf(part[0]), rest.slice(part.index + part[0].length)];
+  const [expression, after] = [wildcardToRegExp(part[0]), rest.slice(part.index + part[0].length)];
   const paths = names.filter((name) => expression.test(name)).map((name) => known + name);
   paths.sort();
   if (after === '') return paths;
@@ -47,7 +47,7 @@ async function matchesBelow(start: string, rest: string, disk: PatternDisk): Pro
 }
 
 /** As in a POSIX shell, a wildcard leaves out hidden names. As in Windows, `*.*` needs no dot. */
-function expressionOf(part: string): RegExp {
+function wildcardToRegExp(part: string): RegExp {
   const source = (part === '*.*' ? '*' : part)
     .replace(/[$()+.[\]^{|}]/g, '\\$&')
     .replaceAll('?', '.')

@@ -4,15 +4,15 @@
  */
 import { readFileSync, statSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
-import { unwrapperOf } from '../../log/containers/containers';
+import { createUnwrapper } from '../../log/containers/containers';
 import { json } from '../../log/containers/json/jsonRecords';
 import { ReadResult } from '../../log/containers/notes/readResult';
-import { unwrappedPart } from '../../log/containers/unwrappedPart';
+import { indexUnwrapped } from '../../log/containers/unwrappedPart';
 import type { LogSeries } from '../../log/table/indexLog';
 import type { LogPart } from '../../log/table/logPart';
-import { bytesAt } from './byteChunks';
+import { readBytesAt } from './byteChunks';
 import { openBytes, type StoredFile } from './fileBytes';
-import { isGzip, recordGunzip, type ZlibResult } from './gunzip';
+import { isGzip, gunzipRecord, type ZlibResult } from './gunzip';
 import { namesInPath } from './pathNames';
 
 const maxFileBytes = 1 << 15;
@@ -33,12 +33,12 @@ export function readFirehoseObject(stored: StoredFile, series: LogSeries): LogPa
   if (bytes === undefined) return undefined;
   const reading = new ReadResult();
   const { stream, cluster } = namesInPath(typeof stored === 'string' ? stored : stored.path);
-  const options = { stream, cluster, places: !isCompressed, gunzip: recordGunzip };
-  const unwrapper = unwrapperOf(json, reading, options);
+  const options = { stream, cluster, places: !isCompressed, gunzip: gunzipRecord };
+  const unwrapper = createUnwrapper(json, reading, options);
   unwrapper.push(bytes);
   unwrapper.end();
   const records = reading.take();
-  return reading.damages.size + records.places > 0 ? undefined : unwrappedPart(records, series);
+  return reading.damages.size + records.places > 0 ? undefined : indexUnwrapped(records, series);
 }
 
 function unpack(stored: StoredFile): { bytes: Buffer; isCompressed: boolean } | undefined {
@@ -49,7 +49,7 @@ function unpack(stored: StoredFile): { bytes: Buffer; isCompressed: boolean } | 
     let bytes =
       typeof stored === 'string'
         ? readFileSync(stored)
-        : bytesAt(openBytes(stored), 0, stored.size);
+        : readBytesAt(openBytes(stored), 0, stored.size);
     const isCompressed = isGzip(bytes);
     // Firehose may compress the records a second time.
     for (let depth = 0; depth < 2 && isGzip(bytes); depth++) {

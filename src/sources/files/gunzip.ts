@@ -27,7 +27,7 @@ export interface GunzipLimits {
  * Audit logs compress 10 to 30 times, and one repeated event about 300 times. Output is streamed,
  * so `size` limits time rather than memory.
  */
-export const defaultLimits: GunzipLimits = {
+export const defaultGunzipLimits: GunzipLimits = {
   size: 64 * 2 ** 30,
   ratio: 500,
   ratioFrom: 16 << 20,
@@ -66,7 +66,7 @@ export function isGzip(head: Uint8Array): boolean {
  * yields what is readable, then a newline, and continues with the next member.
  * @param again omit for a pipe; a long damaged member may then lose the 64 KiB before its fault
  */
-export async function* gunzipped(
+export async function* gunzipChunks(
   input: ByteQueue,
   limits: GunzipLimits,
   onDamage: OnDamage,
@@ -80,7 +80,7 @@ export async function* gunzipped(
     (unpacked > limits.ratioFrom && unpacked > limits.ratio * (input.offset - start));
   try {
     for (let isReported = true; await findMember(input, isReported, onDamage);) {
-      const member = new Member(input, limits.kept, again);
+      const member = new GzipMember(input, limits.kept, again);
       if (!(await member.readHeader())) {
         onDamage('cut', input.offset);
         return;
@@ -139,7 +139,7 @@ async function findMember(
 }
 
 /** One gzip member: a header, deflated data, and its checksum and length. */
-class Member {
+class GzipMember {
   damage: Damage | undefined;
   private checksum = 0;
   private length = 0;
@@ -171,7 +171,7 @@ class Member {
       this.input.take(extra);
     }
     for (const named of [8, 16]) {
-      if ((flags & named) !== 0 && !(await this.passName())) return false;
+      if ((flags & named) !== 0 && !(await this.skipName())) return false;
     }
     if ((flags & 2) === 0) return true;
     if ((await this.input.peek(2)).length < 2) return false;
@@ -179,7 +179,7 @@ class Member {
     return true;
   }
 
-  private async passName(): Promise<boolean> {
+  private async skipName(): Promise<boolean> {
     for (;;) {
       const some = await this.input.some(inputBytes);
       if (some.length === 0) return false;
@@ -229,8 +229,8 @@ class Member {
         }
         if (state === 'damaged') {
           // Each step is a call to another thread, so narrow the fault down first.
-          const near = yield* this.upToFault(sound, coarseBytes);
-          const fault = yield* this.upToFault(Math.max(sound, near - coarseBytes), 1);
+          const near = yield* this.recoverUpToFault(sound, coarseBytes);
+          const fault = yield* this.recoverUpToFault(Math.max(sound, near - coarseBytes), 1);
           this.input.take(Math.max(0, this.dataStart + fault - this.input.offset));
           this.damage = 'gzip';
           return;
@@ -275,7 +275,7 @@ class Member {
    * @param sound the number of compressed bytes known to be good
    * @returns the number of compressed bytes reread, up to the fault
    */
-  private async *upToFault(
+  private async *recoverUpToFault(
     sound: number,
     stepBytes: number,
   ): AsyncGenerator<Uint8Array, number, undefined> {
@@ -371,6 +371,6 @@ const largestRecord = 256 << 20;
  * Decompresses gzip embedded in a record.
  * @throws RangeError above the limit, or zlib's error for invalid data
  */
-export function recordGunzip(bytes: Uint8Array): Uint8Array {
+export function gunzipRecord(bytes: Uint8Array): Uint8Array {
   return gunzipSync(bytes, { maxOutputLength: largestRecord });
 }

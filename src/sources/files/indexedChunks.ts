@@ -1,9 +1,9 @@
-import { joined } from '../../log/containers/records/byteText';
-import { lastCertainStart } from '../../log/scan/certainStart';
+import { appendBytes } from '../../log/containers/records/byteText';
+import { findLastSplitPoint } from '../../log/scan/certainStart';
 import { MemoryBytes } from '../../log/scan/logBytes';
 import { AuditLog } from '../../log/table/auditLog';
 import { indexBytes, type LogSeries } from '../../log/table/indexLog';
-import { rawPart, type LogPart } from '../../log/table/logPart';
+import { createRawPart, type LogPart } from '../../log/table/logPart';
 import { FileText } from './fileText';
 
 /** Approximate bytes per part. */
@@ -14,7 +14,7 @@ const partSize = 1 << 20;
  * @param isLive yield events as they arrive instead of waiting for a full part
  * @param begin the file offset of the first chunk; undefined if the text is not the file's own
  */
-export async function* indexedChunks(
+export async function* indexChunks(
   chunks: AsyncIterable<Uint8Array>,
   isLive: boolean,
   begin: number | undefined,
@@ -37,21 +37,21 @@ export async function* indexedChunks(
     offset += size;
     line += table.line(last) + lineEnds(content.subarray(table.start(last)));
     record += table.length;
-    return rawPart(new AuditLog(text, table), text, size, start);
+    return createRawPart(new AuditLog(text, table), text, size, start);
   };
   for await (const chunk of chunks) {
     held.push(chunk);
     length += chunk.length;
     if (length < wanted) continue;
     const bytes = Buffer.concat(held);
-    const cut = lastCertainStart(new MemoryBytes(bytes), length) ?? 0;
+    const cut = findLastSplitPoint(new MemoryBytes(bytes), length) ?? 0;
     if (cut > 0) yield part(bytes.subarray(0, cut));
     held = [bytes.subarray(cut)];
     length -= cut;
     // Without an event boundary, search again only when the text has doubled.
     wanted = length < partSize ? least : 2 * length;
   }
-  const rest = held.reduce(joined, new Uint8Array(0));
+  const rest = held.reduce(appendBytes, new Uint8Array(0));
   if (rest.length > 0) yield part(rest);
 }
 

@@ -5,14 +5,14 @@ import { TablePiece } from '../../log/scan/tablePiece';
 import { AuditLog } from '../../log/table/auditLog';
 import { EventTable } from '../../log/table/eventTable';
 import { indexBytes, type LogSeries } from '../../log/table/indexLog';
-import { rawPart, type LogPart } from '../../log/table/logPart';
+import { createRawPart, type LogPart } from '../../log/table/logPart';
 import { BytesFrom, openBytes, type ReopenedBytes, type StoredFile } from './fileBytes';
 import { FileIndexer } from './fileIndexer';
 import { FileText } from './fileText';
 import { isGzip } from './gunzip';
-import { auditJob, type IndexedPart } from './partIndex';
-import { isRawLog } from './rawLog';
-import { textEncoding } from './textEncoding';
+import { createAuditJob, type IndexedPart } from './partIndex';
+import { isRawLogFile } from './rawLog';
+import { detectEncoding } from './textEncoding';
 
 /** Called after each part, with the events and the number of bytes so far. */
 type OnProgress = (log: AuditLog, bytes: number) => void;
@@ -53,7 +53,7 @@ export class RawFile {
     if (isGzip(head)) return false;
     // One index of a small file serves both to detect its format and to read it.
     const indexed = head.length < headLength ? () => this.inMemory()?.log.table : undefined;
-    return isRawLog(head, indexed);
+    return isRawLogFile(head, indexed);
   }
 
   /** @throws a file system error, or the signal's reason */
@@ -90,7 +90,7 @@ export class RawFile {
         const bytes = new FileText(new BytesFrom(this.bytes, from), size);
         const log = new AuditLog(bytes, new EventTable());
         for (const piece of pieces) log.table.add(TablePiece.moved(piece, -from, 0));
-        yield rawPart(log, bytes, size, { offset: from, line }, text);
+        yield createRawPart(log, bytes, size, { offset: from, line }, text);
       }
     } finally {
       this.bytes.close();
@@ -101,8 +101,8 @@ export class RawFile {
   private async *indexedParts(ahead?: number): AsyncGenerator<IndexedPart & { line: number }> {
     const { size } = this.bytes;
     const { workers = availableParallelism() - 1, signal, partSize } = this.options;
-    const { mark } = textEncoding(this.bytes.head(headLength));
-    const indexer = new FileIndexer(auditJob(), this.bytes, mark, size, {
+    const { mark } = detectEncoding(this.bytes.head(headLength));
+    const indexer = new FileIndexer(createAuditJob(), this.bytes, mark, size, {
       workers,
       signal,
       partSize,
@@ -121,12 +121,12 @@ export class RawFile {
     const { size } = this.bytes;
     const { partSize, series } = this.options;
     if (size > maxInMemory || partSize !== undefined) return undefined;
-    const { mark } = textEncoding(this.bytes.head(headLength));
+    const { mark } = detectEncoding(this.bytes.head(headLength));
     const content = new MemoryBytes(this.bytes.head(size));
     this.bytes.close();
     const text = new FileText(content, size);
     const log = new AuditLog(text, indexBytes(content, size, { offset: mark, series }));
-    return (this.indexed = rawPart(log, text, size - mark, { offset: 0, line: 0 }, text));
+    return (this.indexed = createRawPart(log, text, size - mark, { offset: 0, line: 0 }, text));
   }
 }
 

@@ -1,19 +1,19 @@
 import { createHash } from 'node:crypto';
 import { constants, gunzipSync } from 'node:zlib';
 import * as l10n from '@vscode/l10n';
-import { hasEvents } from '../../log/client/indexing/clientIndex';
+import { hasAuditEvents } from '../../log/client/indexing/clientIndex';
 import { headLength } from '../../log/containers/containers';
-import { labelHeader } from '../../log/listings/labelTable';
+import { findLabelHeader } from '../../log/listings/labelTable';
 import { type Listing, noListing } from '../../log/listings/listing';
-import { otherOutput } from '../../log/listings/otherOutput';
+import { recogniseOtherOutput } from '../../log/listings/otherOutput';
 import { mayBeListing, readListing } from '../../log/listings/readListing';
 import { readTrailListing } from '../../log/listings/trailListing';
 import { formatBytes } from '../../log/text/quantities';
 import { HumanError } from '../humanError';
-import { bytesAt } from './byteChunks';
+import { readBytesAt } from './byteChunks';
 import { openBytes, type ReopenedBytes, type StoredFile } from './fileBytes';
 import { isGzip } from './gunzip';
-import { textOf } from './textEncoding';
+import { decodeFileText } from './textEncoding';
 
 /** Five times the verbose list of a full cluster. */
 export const maxListingBytes = 128_000_000;
@@ -22,39 +22,42 @@ const maxSearchedBytes = 4_000_000;
 /** Compressed bytes to unpack for detection. Few, because every file of an archive is tested. */
 const packedHeadLength = 512;
 
-/** Reads a regular file if it is a listing, or short `otherOutput`. */
+/** Reads a regular file if it is a listing, or short `recogniseOtherOutput`. */
 export function readListingFile(stored: StoredFile): Listing | undefined {
   let file: ReopenedBytes | undefined;
   let text = '';
   try {
     file = openBytes(stored);
     const { size } = file;
-    const head = bytesAt(file, 0, headLength);
+    const head = readBytesAt(file, 0, headLength);
     const isPacked = isGzip(head);
-    text = savedText(isPacked ? head.subarray(0, packedHeadLength) : head).text;
+    text = decodeSavedBytes(isPacked ? head.subarray(0, packedHeadLength) : head).text;
     if (!mayBeListing(text)) {
-      if (!isPacked && size <= head.length) return otherOutput(text);
-      if (isPacked || size > maxSearchedBytes || hasEvents(text)) return undefined;
-      const bytes = bytesAt(file, 0, size);
+      if (!isPacked && size <= head.length) return recogniseOtherOutput(text);
+      if (isPacked || size > maxSearchedBytes || hasAuditEvents(text)) return undefined;
+      const bytes = readBytesAt(file, 0, size);
       const marks = ['key-reference', 'cluster-coverage', '"eventSource"'];
-      return marks.some((mark) => bytes.includes(mark)) ? listingIn(bytes) : undefined;
+      return marks.some((mark) => bytes.includes(mark)) ? parseListingBytes(bytes) : undefined;
     }
     // A log that only mentions such output is not read whole.
     const isLarge = size > maxListingBytes;
-    if ((isLarge || hasEvents(text)) && readListing(text) === undefined) return undefined;
-    if (isLarge) return tooLarge(text);
-    return listingIn(bytesAt(file, 0, size)) ?? (isPacked ? undefined : otherOutput(text));
+    if ((isLarge || hasAuditEvents(text)) && readListing(text) === undefined) return undefined;
+    if (isLarge) return oversizedListing(text);
+    return (
+      parseListingBytes(readBytesAt(file, 0, size)) ??
+      (isPacked ? undefined : recogniseOtherOutput(text))
+    );
   } catch (error) {
     const { code } = ((error as Error).cause ?? {}) as NodeJS.ErrnoException;
-    return code === 'ERR_BUFFER_TOO_LARGE' ? tooLarge(text) : undefined; // reading it as a log reports any other
+    return code === 'ERR_BUFFER_TOO_LARGE' ? oversizedListing(text) : undefined; // reading it as a log reports any other
   } finally {
     file?.close();
   }
 }
 
 /** @param bytes a whole file */
-export function listingIn(bytes: Buffer): Listing | undefined {
-  const { text, isCut } = savedText(bytes);
+export function parseListingBytes(bytes: Buffer): Listing | undefined {
+  const { text, isCut } = decodeSavedBytes(bytes);
   const listing = readListing(text, isCut);
   return listing && { ...listing, sha256: createHash('sha256').update(bytes).digest('hex') };
 }
@@ -66,19 +69,19 @@ const base64 = /(?<="[dD]ata": ?)"(?:H4sI|eyJ)[\w+/=\\]*(?:"|$)|(?<!.)H4sI[\w+/=
  * The text of a whole file, or of its beginning. Records in base64 become JSON strings.
  * @throws HumanError if it is damaged gzip, or unpacks to more than the limit
  */
-export function savedText(
+export function decodeSavedBytes(
   bytes: Buffer,
   limit = maxListingBytes,
 ): { text: string; isCut: boolean } {
   let isCut = false;
   let maxOutputLength = limit;
   const unpack = (packed: Buffer, isCompressed: boolean): string => {
-    if (!isCompressed) return textOf(packed);
+    if (!isCompressed) return decodeFileText(packed);
     const plain = gunzipSync(packed, { finishFlush: constants.Z_SYNC_FLUSH, maxOutputLength });
     maxOutputLength = Math.max(1, maxOutputLength - plain.length);
     // Gzip ends with the length of its text.
     isCut ||= packed.length < 4 || packed.readUInt32LE(packed.length - 4) > plain.length;
-    return textOf(plain);
+    return decodeFileText(plain);
   };
   const decode = (data: string): string => {
     try {
@@ -102,13 +105,13 @@ export function savedText(
 const listAlone = /^[\s[]*\{[^{]{0,64}\{?\s*"(?:matched_keys|users|key-reference)"/;
 
 /** @param head the beginning of its text */
-export function tooLarge(head: string): Listing {
+export function oversizedListing(head: string): Listing {
   const problem = l10n.t(
     'its text is larger than {0}, the limit for a list, so it is not read. Save it as several smaller files.',
     formatBytes(maxListingBytes),
   );
   const isTrail = readTrailListing(head)?.isClientLog === false;
-  const isClientLog = !isTrail && !listAlone.test(head) && labelHeader(head) === undefined;
+  const isClientLog = !isTrail && !listAlone.test(head) && findLabelHeader(head) === undefined;
   return {
     ...noListing,
     problems: [problem],

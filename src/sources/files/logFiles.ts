@@ -4,7 +4,7 @@ import * as path from 'node:path';
 import { text as wholeText } from 'node:stream/consumers';
 import { parseTree, type ParseError } from 'jsonc-parser';
 import { Archives } from './archives/archives';
-import { storedChunks } from './fileBytes';
+import { readStoredChunks } from './fileBytes';
 import { cacheFolder } from './pathNames';
 
 /** Files that every evidence export has besides the logs. Reading them would duplicate events. */
@@ -39,7 +39,7 @@ const maxManifestBytes = 1 << 26;
  * export
  * @param isKnownLog spares a file in a folder the tests for archives and rules
  */
-export async function* logFiles(
+export async function* listLogFiles(
   given: string,
   beside: readonly string[] = [],
   archives = new Archives(),
@@ -47,7 +47,7 @@ export async function* logFiles(
 ): AsyncGenerator<string, void, undefined> {
   if (await isBesideEvidence(given, beside, archives)) return;
   let isEmpty = true;
-  for await (const file of filesOf(given, new Set(), archives, isKnownLog)) {
+  for await (const file of walkPath(given, new Set(), archives, isKnownLog)) {
     isEmpty = false;
     yield file;
   }
@@ -55,13 +55,13 @@ export async function* logFiles(
 }
 
 /** @param seen the real paths of the folders so far, since links can form a cycle */
-async function* filesOf(
+async function* walkPath(
   given: string,
   seen: Set<string>,
   archives: Archives,
   isKnownLog: (file: string) => boolean,
 ): AsyncGenerator<string, void, undefined> {
-  const names = given === '-' ? undefined : await namesIn(given, archives);
+  const names = given === '-' ? undefined : await listEntries(given, archives);
   if (names === undefined) {
     if (seen.size === 0 || !(await isRulesFile(given, archives))) yield given;
     return;
@@ -76,7 +76,7 @@ async function* filesOf(
     if (besides.includes(name)) continue;
     const file = path.join(given, name);
     if (isKnownLog(file)) yield file;
-    else yield* filesOf(file, seen, archives, isKnownLog);
+    else yield* walkPath(file, seen, archives, isKnownLog);
   }
 }
 
@@ -84,7 +84,7 @@ async function* filesOf(
 async function isRulesFile(file: string, archives: Archives): Promise<boolean> {
   if (!/\.jsonc?$/i.test(file)) return false;
   try {
-    const text = await shortText(file, maxRulesBytes, archives);
+    const text = await readShortText(file, maxRulesBytes, archives);
     if (!/"(?:rules|levels|exceptions|thresholds|reviews)"/.test(text)) return false;
     const errors: ParseError[] = [];
     const root = parseTree(text.trimStart(), errors, { allowTrailingComma: true });
@@ -106,7 +106,9 @@ async function isBesideEvidence(
   const hasLogs = others.some(
     (one) => path.dirname(one) === folder && !besidesEvidence.includes(path.basename(one)),
   );
-  return hasLogs && (await isEvidence(folder, (await namesIn(folder, archives)) ?? [], archives));
+  return (
+    hasLogs && (await isEvidence(folder, (await listEntries(folder, archives)) ?? [], archives))
+  );
 }
 
 async function isEvidence(
@@ -115,19 +117,19 @@ async function isEvidence(
   archives: Archives,
 ): Promise<boolean> {
   if (!alwaysBeside.every((name) => names.includes(name))) return false;
-  const manifest = shortText(path.join(folder, 'manifest.json'), maxManifestBytes, archives);
+  const manifest = readShortText(path.join(folder, 'manifest.json'), maxManifestBytes, archives);
   return (await manifest.catch(() => '')).includes('"cloudhsm-evidence/');
 }
 
 /** Reads a file of at most `most` bytes. Returns nothing for a longer one, or a pipe. */
-async function shortText(file: string, most: number, archives: Archives): Promise<string> {
+async function readShortText(file: string, most: number, archives: Archives): Promise<string> {
   const member = archives.at(file)?.member;
   const { size } = member ?? statSync(file);
-  return size > 0 && size <= most ? wholeText(storedChunks(member ?? file)) : '';
+  return size > 0 && size <= most ? wholeText(readStoredChunks(member ?? file)) : '';
 }
 
 /** Lists a readable folder or an archive; undefined for any other path. */
-async function namesIn(folder: string, archives: Archives): Promise<string[] | undefined> {
+async function listEntries(folder: string, archives: Archives): Promise<string[] | undefined> {
   await archives.open(folder);
   const archived = archives.at(folder);
   if (archived !== undefined) return archived.names && [...archived.names];

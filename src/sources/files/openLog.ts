@@ -1,32 +1,32 @@
 import { statSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { hasBareReturns } from '../../log/containers/text/bareReturns';
-import { ByteText, joined } from '../../log/containers/records/byteText';
+import { ByteText, appendBytes } from '../../log/containers/records/byteText';
 import type { Container } from '../../log/containers/container';
 import {
   headLength,
   detectContainer,
   fallbackContainer,
-  unwrapperOf,
+  createUnwrapper,
 } from '../../log/containers/containers';
 import { ReadResult, type Unwrapped } from '../../log/containers/notes/readResult';
-import { unsupportedFormat } from '../../log/containers/refusedFiles';
-import { unwrappedPart } from '../../log/containers/unwrappedPart';
+import { detectUnsupportedFormat } from '../../log/containers/refusedFiles';
+import { indexUnwrapped } from '../../log/containers/unwrappedPart';
 import type { Unwrapper } from '../../log/containers/unwrapper';
 import { LogSeries } from '../../log/table/indexLog';
 import type { LogPart } from '../../log/table/logPart';
 import { ByteQueue } from './byteQueue';
-import { storedChunks, type StoredFile } from './fileBytes';
+import { readStoredChunks, type StoredFile } from './fileBytes';
 import {
-  defaultLimits,
-  gunzipped,
+  defaultGunzipLimits,
+  gunzipChunks,
   isGzip,
   type GunzipLimits,
   type OnDamage,
   type ReadAgain,
-  recordGunzip,
+  gunzipRecord,
 } from './gunzip';
-import { indexedChunks } from './indexedChunks';
+import { indexChunks } from './indexedChunks';
 import { namesInPath } from './pathNames';
 import { Utf8 } from './textEncoding';
 
@@ -92,10 +92,15 @@ export async function openLog(
   const path = typeof stored === 'string' ? stored : stored.path;
   // A pipe cannot be reread.
   const isFile = path !== stored || (path !== '-' && statSync(path).isFile());
-  const again = isFile ? (offset: number) => storedChunks(stored, signal, offset) : undefined;
-  const bytes = path === '-' ? standardInput : storedChunks(stored, signal);
-  const source = options.onBytes === undefined ? bytes : observed(bytes, options.onBytes);
-  const { queue, isCompressed } = await unpacked(new ByteQueue(source), reading, options, again);
+  const again = isFile ? (offset: number) => readStoredChunks(stored, signal, offset) : undefined;
+  const bytes = path === '-' ? standardInput : readStoredChunks(stored, signal);
+  const source = options.onBytes === undefined ? bytes : observeChunks(bytes, options.onBytes);
+  const { queue, isCompressed } = await removeGzipLayers(
+    new ByteQueue(source),
+    reading,
+    options,
+    again,
+  );
   const fullHead = queue.peek(headLength);
   await (isFile ? fullHead : Promise.race([fullHead, sleep(headMs, undefined, { ref: false })]));
   const utf8 = await Utf8.of(queue, options.isMixed);
@@ -104,11 +109,11 @@ export async function openLog(
   const hasPlaces = isOriginal && !isCompressed;
   const isRaw = container.name === 'raw' && isOriginal && hasBareReturns(head, true) !== true;
   const decoded = { head, utf8, signal };
-  const unwrapper = unwrapperOf(container, reading, {
+  const unwrapper = createUnwrapper(container, reading, {
     ...namesInPath(path),
     places: hasPlaces,
     offset: mark,
-    gunzip: recordGunzip,
+    gunzip: gunzipRecord,
     ...(await container.load?.()),
   });
   const records = (least = 1) => readRecords(decoded, unwrapper, reading, least);
@@ -123,8 +128,8 @@ export async function openLog(
     reading,
     parts: (least) =>
       isRaw
-        ? indexedChunks(readText(decoded), !isFile, hasPlaces ? mark : undefined, series)
-        : indexed(records(least), series),
+        ? indexChunks(readText(decoded), !isFile, hasPlaces ? mark : undefined, series)
+        : indexRecords(records(least), series),
     records,
     close: async () => {
       await chunks.return();
@@ -170,7 +175,7 @@ async function* readRecords(
   if (input.utf8.fault !== undefined) throw input.utf8.fault.error;
 }
 
-async function* observed(
+async function* observeChunks(
   chunks: AsyncIterable<Uint8Array>,
   onBytes: (bytes: Uint8Array) => void,
 ): AsyncIterable<Uint8Array> {
@@ -180,18 +185,18 @@ async function* observed(
   }
 }
 
-async function* indexed(
+async function* indexRecords(
   records: AsyncIterable<Unwrapped>,
   series: LogSeries,
 ): AsyncGenerator<LogPart, void, undefined> {
   for await (const some of records) {
     const isEmpty = some.events.length === 0 && some.bytes === 0 && some.skipped === 0;
-    if (!isEmpty || some.pages !== undefined) yield unwrappedPart(some, series);
+    if (!isEmpty || some.pages !== undefined) yield indexUnwrapped(some, series);
   }
 }
 
 /** Removes any layers of gzip. */
-async function unpacked(
+async function removeGzipLayers(
   bytes: ByteQueue,
   reading: ReadResult,
   { limits }: OpenLogOptions,
@@ -203,8 +208,8 @@ async function unpacked(
     const onDamage: OnDamage = (damage, offset) => {
       reading.note({ kind: 'damaged', place: { offset, length: 0 }, damage });
     };
-    const packed = { ...defaultLimits, ...limits };
-    const chunks = gunzipped(queue, packed, onDamage, depth === 0 ? again : undefined);
+    const packed = { ...defaultGunzipLimits, ...limits };
+    const chunks = gunzipChunks(queue, packed, onDamage, depth === 0 ? again : undefined);
     queue = new ByteQueue(chunks);
   }
   return { queue, isCompressed: true };
@@ -219,7 +224,7 @@ async function recognise(
   let head: Uint8Array = new Uint8Array(0);
   for (;;) {
     const next = await chunks.next();
-    if (next.done !== true) head = joined(head, next.value);
+    if (next.done !== true) head = appendBytes(head, next.value);
     const goesOn = next.done !== true && head.length < headLength;
     const { text } = new ByteText(head.subarray(0, headLength));
     const isOther = isOtherLog?.(text) === true;
@@ -228,7 +233,7 @@ async function recognise(
       isOther && head.length < headLength ? undefined : detectContainer(text, goesOn);
     if (container !== undefined) return { head, container };
     if (goesOn && !isOther) continue;
-    const damage = unsupportedFormat(head);
+    const damage = detectUnsupportedFormat(head);
     if (damage !== undefined) reading.note({ kind: 'damaged', place: undefined, damage });
     return { head, container: fallbackContainer(text) };
   }

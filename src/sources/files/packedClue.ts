@@ -1,5 +1,5 @@
 import { eventClue } from '../../log/embedded/eventClue';
-import { unpackedHead } from './fileHead';
+import { unpackHead } from './fileHead';
 
 /** The start of gzip in base64, which may be wrapped or have escaped slashes. It unpacks to 1.5 MB at most. */
 const packedRecord = /H4sI[\w+/\\\r\n]{32,2048}/g;
@@ -15,5 +15,5 @@ export function hasEventClue(text: string): boolean {
   if (eventClue.test(text)) return true;
   return (text.match(packedRecord) ?? [])
     .slice(0, maxRecords)
-    .some((record) => eventClue.test(unpackedHead(Buffer.from(record, 'base64')).toString()));
+    .some((record) => eventClue.test(unpackHead(Buffer.from(record, 'base64')).toString()));
 }

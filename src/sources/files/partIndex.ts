@@ -1,4 +1,4 @@
-import { certainStart } from '../../log/scan/certainStart';
+import { findSplitPoint } from '../../log/scan/certainStart';
 import type { LogBytes } from '../../log/scan/logBytes';
 import type { PieceParts, TablePiece } from '../../log/scan/tablePiece';
 import { Vocabulary, type VocabularyDelta } from '../../log/scan/vocabulary';
@@ -29,10 +29,10 @@ export interface IndexedPart {
 }
 
 /** Indexes the parts of an audit log. */
-export function auditJob(): PartJob<IndexedPart, PartMessage> {
+export function createAuditJob(): PartJob<IndexedPart, PartMessage> {
   const series = new LogSeries(Infinity);
   let sent: Vocabulary | undefined;
-  const packed = ({ form, buffer, vocabulary }: PieceParts): PieceMessage => {
+  const pack = ({ form, buffer, vocabulary }: PieceParts): PieceMessage => {
     const isSameVocabulary = vocabulary === sent;
     sent = vocabulary;
     return { form, buffer, isSameVocabulary, news: vocabulary.takeDelta() };
@@ -40,20 +40,20 @@ export function auditJob(): PartJob<IndexedPart, PartMessage> {
   return {
     worker: 'indexWorker.js',
     setup: {},
-    partStart: certainStart,
+    partStart: findSplitPoint,
     index: (log, part) => indexPart(log, part, series),
     send: ({ part, pieces, lines }) => ({
-      message: { part, lines, pieces: pieces.map(packed) },
+      message: { part, lines, pieces: pieces.map(pack) },
       buffers: pieces.map(({ buffer }) => buffer),
     }),
     receiver() {
       let vocabulary = new Vocabulary();
-      const unpacked = ({ form, buffer, isSameVocabulary, news }: PieceMessage): PieceParts => {
+      const unpack = ({ form, buffer, isSameVocabulary, news }: PieceMessage): PieceParts => {
         if (!isSameVocabulary) vocabulary = new Vocabulary();
         vocabulary.add(news);
         return { form, buffer, vocabulary };
       };
-      return ({ part, lines, pieces }) => ({ part, lines, pieces: pieces.map(unpacked) });
+      return ({ part, lines, pieces }) => ({ part, lines, pieces: pieces.map(unpack) });
     },
   };
 }

@@ -1,14 +1,14 @@
 import { parentPort } from 'node:worker_threads';
 import type { LogBytes } from '../../log/scan/logBytes';
 import { FileBytes } from './fileBytes';
-import { FileParts, type FilePart, type PartPlan, type PartStart } from './fileParts';
+import { FileParts, type FilePart, type PartPlan, type PartStartFinder } from './fileParts';
 
 /** How one thread indexes the parts of a kind of log, and how a result crosses threads. */
 export interface PartJob<Part, Message> {
   /** The file name of the worker's program, and what it needs to create the same job. */
   readonly worker: string;
   readonly setup: object;
-  readonly partStart: PartStart;
+  readonly partStart: PartStartFinder;
   index(log: LogBytes, part: FilePart): Generator<undefined, Part, undefined>;
   /** Packs a part in a worker. */
   send(part: Part): { readonly message: Message; readonly buffers: ArrayBuffer[] };
@@ -55,7 +55,7 @@ function waitForTurn(counters: Int32Array, part: number): void {
 }
 
 /** Runs in a worker: indexes parts of the file until none are left. */
-export function work<Part, Message>(
+export function runWorker<Part, Message>(
   job: PartJob<Part, Message>,
   { descriptor, start, plan, counters }: WorkerTask,
 ): void {

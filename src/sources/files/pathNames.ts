@@ -1,5 +1,5 @@
 import * as path from 'node:path';
-import { clusterIn, clusterInPath } from '../../log/containers/streamNames';
+import { findClusterId, clusterInPath } from '../../log/containers/streamNames';
 import { hasHsmId, hsmIdIn, isUsualHsmId } from '../../log/event/hsmId';
 
 /** The subfolder that `--cache` creates, so that removing leftover files never touches the user's own. */
@@ -15,8 +15,8 @@ function namingPart(file: string): string {
   if (!/hsm|cluster/i.test(file)) return '';
   const [base = '', ...folders] = path.normalize(file).split(path.sep).reverse();
   if (hasHsmId(base)) return base;
-  const folder = folders.find((one) => hasHsmId(one) || clusterIn(one) === one) ?? '';
-  const cluster = clusterIn(base);
+  const folder = folders.find((one) => hasHsmId(one) || findClusterId(one) === one) ?? '';
+  const cluster = findClusterId(base);
   // The certificate stream has exactly its cluster's name. An HSM's files may only mention it.
   const isOfHsm = isUsualHsmId(hsmIdIn(folder)) && base.split('.')[0] !== cluster;
   return cluster === undefined || isOfHsm ? folder : base;
@@ -34,7 +34,7 @@ export function hsmInPath(file: string): string | undefined {
 export function namesInPath(file: string): PathNames {
   const [base, part] = [path.basename(file), namingPart(file)];
   const id = hsmIdIn(part);
-  const name = id ?? clusterIn(part);
+  const name = id ?? findClusterId(part);
   const isStream = part === base || (part === name && /^\d+(?:\.\w+)*$/.test(base));
   const stream = isStream && (id === undefined || isUsualHsmId(id)) ? name : undefined;
   return { stream, cluster: clusterInPath(file) };

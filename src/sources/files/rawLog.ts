@@ -1,26 +1,26 @@
 import { headLength, detectContainer } from '../../log/containers/containers';
 import { ByteText } from '../../log/containers/records/byteText';
 import { hasBareReturns } from '../../log/containers/text/bareReturns';
-import { lastCertainStart } from '../../log/scan/certainStart';
+import { findLastSplitPoint } from '../../log/scan/certainStart';
 import { MemoryBytes } from '../../log/scan/logBytes';
 import { Has, type ShapeFacts } from '../../log/scan/shape';
 import type { EventTable } from '../../log/table/eventTable';
 import { indexBytes } from '../../log/table/indexLog';
 import { tallyOf } from '../../log/table/pieceTally';
 import { beginsClientLog } from '../../log/client/indexing/clientIndex';
-import { textEncoding } from './textEncoding';
+import { detectEncoding } from './textEncoding';
 
 /**
  * Whether a file is in the HSM's own format, and so can be indexed in place and in parallel.
  * @param head the first `headLength` bytes, or the whole file
  * @param indexed returns the index of the whole file, if the caller will need it anyway
  */
-export function isRawLog(head: Uint8Array, indexed?: () => EventTable | undefined): boolean {
-  const { name, mark } = textEncoding(head);
+export function isRawLogFile(head: Uint8Array, indexed?: () => EventTable | undefined): boolean {
+  const { name, mark } = detectEncoding(head);
   if (name !== 'utf-8') return false;
   const text = head.subarray(mark);
   const first = String.fromCharCode(text.find((byte) => byte > 0x20) ?? 0);
-  if (first === 'T' && isFlawless(indexed?.() ?? wholeEvents(text, head.length < headLength)))
+  if (first === 'T' && isFlawless(indexed?.() ?? indexWholeEvents(text, head.length < headLength)))
     return true;
   const begin = new ByteText(text).text;
   return (
@@ -31,10 +31,10 @@ export function isRawLog(head: Uint8Array, indexed?: () => EventTable | undefine
 }
 
 /** Indexes the head, except for a last event that may be incomplete. */
-function wholeEvents(head: Uint8Array, isWhole: boolean): EventTable {
+function indexWholeEvents(head: Uint8Array, isWhole: boolean): EventTable {
   const bytes = new MemoryBytes(head);
   const { length } = head;
-  return indexBytes(bytes, isWhole ? length : (lastCertainStart(bytes, length) ?? 0));
+  return indexBytes(bytes, isWhole ? length : (findLastSplitPoint(bytes, length) ?? 0));
 }
 
 /** Whether the scanner understood everything. This is faster than ruling out each other format. */

@@ -4,7 +4,7 @@ import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
 import { parseLogGroupArn } from '../cloudwatch/arn';
 import { HumanError } from '../humanError';
-import { archiveAround } from './archives/archives';
+import { findEnclosingArchive } from './archives/archives';
 import { isFilePattern } from './filePatterns';
 
 /** Explains a read error and its remedy in plain words. */
@@ -20,7 +20,7 @@ export function readErrorMessage(
   switch (code) {
     case 'ENOENT':
     case 'ENOTDIR':
-      return missing(file, platform);
+      return missingFileMessage(file, platform);
     case 'ELOOP':
       return l10n.t('this link leads back to itself. Specify the target file instead.');
     case 'EISDIR':
@@ -69,7 +69,7 @@ const address = /^[a-z][a-z0-9+.-]*:\/\//i;
 const cluster = /^(?:\/aws\/cloudhsm\/)?cluster-[a-z0-9]+$/;
 
 /** A missing file may really be a URL, a cluster, a pattern or a broken link. */
-function missing(file: string, platform: NodeJS.Platform): string {
+function missingFileMessage(file: string, platform: NodeJS.Platform): string {
   if (address.test(file)) {
     return l10n.t('this is a URL, not a file. Download it and use the local copy.');
   }
@@ -82,7 +82,8 @@ function missing(file: string, platform: NodeJS.Platform): string {
   if (platform === 'win32' && isFilePattern(file)) {
     return l10n.t('no file matches this pattern. Check its folder and its spelling.');
   }
-  if (archiveAround(file) !== undefined) return l10n.t('there is no such file. Check its path.');
+  if (findEnclosingArchive(file) !== undefined)
+    return l10n.t('there is no such file. Check its path.');
   if (lstatSync(file, { throwIfNoEntry: false })?.isSymbolicLink() === true) {
     return l10n.t('this link leads to a file that is not there. Specify the target file instead.');
   }

@@ -2,7 +2,7 @@ import { rename } from 'node:fs/promises';
 import { setTimeout } from 'node:timers/promises';
 
 /** The waits between tries. Together they stay below the age at which `replaceFile` takes over a lock. */
-const pauses = [10, 40, 150, 300, 500, 1000, 1000, 1000];
+const pausesMs = [10, 40, 150, 300, 500, 1000, 1000, 1000];
 const lockedCodes = ['EPERM', 'EACCES', 'EBUSY'];
 
 /**
@@ -15,7 +15,7 @@ export async function renameFile(
   to: string,
   pause: (ms: number) => Promise<unknown> = setTimeout,
 ): Promise<void> {
-  for (const ms of pauses) {
+  for (const ms of pausesMs) {
     try {
       await rename(from, to);
       return;

@@ -10,7 +10,7 @@ import { temporaryFolderError } from './scratchFile';
 import { TemporaryPath } from './temporaryPath';
 
 /** A lock that has not been written for this many ms was left by a process that was killed. */
-const staleLock = 5000;
+const staleLockMs = 5000;
 
 /** Error codes for a refusal to change a folder's entries, although a file in it may be writable. */
 const refusals: readonly unknown[] = ['EACCES', 'EPERM', 'EROFS', 'EBUSY', 'EXDEV'];
@@ -107,7 +107,7 @@ async function lock(path: string, mode = 0o666): Promise<TemporaryPath> {
       if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
     }
     const taken = fs.lstatSync(file, { throwIfNoEntry: false })?.mtimeMs ?? Date.now();
-    if (Math.abs(Date.now() - taken) > staleLock) fs.rmSync(file, { force: true });
+    if (Math.abs(Date.now() - taken) > staleLockMs) fs.rmSync(file, { force: true });
     else await setTimeout(20);
   }
 }

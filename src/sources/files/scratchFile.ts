@@ -18,14 +18,16 @@ export class ScratchFile {
 
   /** @throws HumanError if the disk is full or read-only */
   get bytes(): FileBytes {
-    return (this.file ??= writing(namelessFile));
+    return (this.file ??= explainWriteError(createNamelessFile));
   }
 
   /** @throws HumanError if the disk is full or read-only */
   append(bytes: Uint8Array): void {
     const { descriptor } = this.bytes;
     for (let at = 0; at < bytes.length;)
-      at += writing(() => writeSync(descriptor, bytes, at, bytes.length - at, this.size + at));
+      at += explainWriteError(() =>
+        writeSync(descriptor, bytes, at, bytes.length - at, this.size + at),
+      );
     this.size += bytes.length;
   }
 
@@ -45,7 +47,7 @@ export class ScratchFile {
   }
 }
 
-function namelessFile(): FileBytes {
+function createNamelessFile(): FileBytes {
   const path = join(tmpdir(), `cloudhsm-logs-${crypto.randomUUID()}`);
   const descriptor = openSync(path, 'wx+', 0o600);
   unlinkSync(path);
@@ -54,7 +56,7 @@ function namelessFile(): FileBytes {
   return file;
 }
 
-function writing<Result>(write: () => Result): Result {
+function explainWriteError<Result>(write: () => Result): Result {
   try {
     return write();
   } catch (cause) {

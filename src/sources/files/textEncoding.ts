@@ -25,11 +25,11 @@ export class Utf8 {
    * @param isMixed passes on any UTF-16 within UTF-8 as it is
    */
   static async of(bytes: ByteQueue, isMixed = false): Promise<Utf8> {
-    const { name, mark } = textEncoding(await bytes.peek(encodingSample));
+    const { name, mark } = detectEncoding(await bytes.peek(encodingSample));
     bytes.take(mark);
     const chunks = bytes.all();
-    if (name !== 'utf-8') return new Utf8(encoded(chunks, name), false, mark);
-    return new Utf8(isMixed ? chunks : ofOneEncoding(chunks, mark), true, mark);
+    if (name !== 'utf-8') return new Utf8(transcodeToUtf8(chunks, name), false, mark);
+    return new Utf8(isMixed ? chunks : stopAtUtf16(chunks, mark), true, mark);
   }
 
   private async *upToFault(
@@ -43,7 +43,7 @@ export class Utf8 {
   }
 }
 
-async function* encoded(
+async function* transcodeToUtf8(
   chunks: AsyncIterable<Uint8Array>,
   encoding: string,
 ): AsyncGenerator<Uint8Array, void, undefined> {
@@ -57,7 +57,7 @@ async function* encoded(
 const wideText = wideLetters(12);
 
 /** The offset at which UTF-16 starts in a text decoded as Latin-1, if any. */
-export function utf16Start(text: string): number | undefined {
+export function findUtf16Start(text: string): number | undefined {
   const at = text.search(wideText);
   return at < 0 ? undefined : at;
 }
@@ -75,13 +75,15 @@ export class ChangedEncoding extends HumanError {
 }
 
 /** Passes UTF-8 through, and throws if the file switches to UTF-16. */
-async function* ofOneEncoding(
+async function* stopAtUtf16(
   chunks: AsyncIterable<Uint8Array>,
   start: number,
 ): AsyncGenerator<Uint8Array, void, undefined> {
   let offset = start;
   for await (const chunk of chunks) {
-    const at = chunk.includes(0) ? utf16Start(Buffer.from(chunk).toString('latin1')) : undefined;
+    const at = chunk.includes(0)
+      ? findUtf16Start(Buffer.from(chunk).toString('latin1'))
+      : undefined;
     if (at !== undefined) {
       yield chunk.subarray(0, at);
       throw new ChangedEncoding(offset + at);
@@ -108,15 +110,15 @@ const marks = [
 ] as const;
 
 /** Detects the encoding from a byte order mark or the zero bytes of UTF-16. Defaults to UTF-8. */
-export function textEncoding(head: Uint8Array): TextEncoding {
+export function detectEncoding(head: Uint8Array): TextEncoding {
   const marked = marks.find(({ bytes }) => bytes.every((byte, at) => head[at] === byte));
   return marked === undefined
-    ? { name: unmarked(head.subarray(0, encodingSample)), mark: 0 }
+    ? { name: detectWithoutMark(head.subarray(0, encodingSample)), mark: 0 }
     : { name: marked.name, mark: marked.bytes.length };
 }
 
 /** ASCII in UTF-16: every second byte is 0, the others are not. */
-function unmarked(sample: Uint8Array): TextEncoding['name'] {
+function detectWithoutMark(sample: Uint8Array): TextEncoding['name'] {
   const half = Math.floor(sample.length / 2);
   if (half < 4 || !sample.includes(0)) return 'utf-8';
   const zeroes = (from: number): number =>
@@ -127,13 +129,13 @@ function unmarked(sample: Uint8Array): TextEncoding['name'] {
 }
 
 /** Decodes UTF-8, UTF-16, UTF-16 that PowerShell appended to UTF-8, and the Windows-1252 of spreadsheets. */
-export function textOf(whole: Uint8Array): string {
+export function decodeFileText(whole: Uint8Array): string {
   const bytes = Buffer.from(whole.buffer, whole.byteOffset, whole.length);
-  const { name, mark } = textEncoding(bytes);
+  const { name, mark } = detectEncoding(bytes);
   if (name !== 'utf-8') return new TextDecoder(name).decode(bytes);
   // Several times as fast as the general case.
   if (isAscii(bytes) && !bytes.includes(0)) return bytes.toString('latin1');
-  const wide = bytes.includes(0) ? utf16Start(bytes.toString('latin1')) : undefined;
+  const wide = bytes.includes(0) ? findUtf16Start(bytes.toString('latin1')) : undefined;
   const narrow = bytes.subarray(mark, wide);
   // The last character may be cut.
   const lastAscii = narrow.findLastIndex((byte) => byte < 0x80);

@@ -8,7 +8,7 @@ import { FileText } from './fileText';
 import { ScratchFile } from './scratchFile';
 
 /** A shorter text takes less memory than the objects around it. */
-const shortest = 256;
+const minSpilledLength = 256;
 
 /** Moves log text from memory to a temporary file, to be read back on demand. */
 export class TextSpill {
@@ -20,9 +20,9 @@ export class TextSpill {
   /** Spills a text once the memory budget is used up. File-backed text is left alone. */
   add(text: LogText): void {
     if (text instanceof FileText && text.bytes instanceof MemoryBytes) {
-      if (!this.stays(text)) text.readFrom(this.written(text.bytes.bytes) ?? text.bytes);
+      if (!this.stays(text)) text.readFrom(this.write(text.bytes.bytes) ?? text.bytes);
     } else if (text instanceof ChainedText && !this.stays(text)) {
-      text.replaceEach((part) => this.writtenPart(part));
+      text.replaceEach((part) => this.spillPart(part));
     }
   }
 
@@ -33,20 +33,20 @@ export class TextSpill {
 
   private stays({ length }: LogText): boolean {
     this.room -= length;
-    return this.room >= 0 || length < shortest;
+    return this.room >= 0 || length < minSpilledLength;
   }
 
-  private writtenPart(text: LogText): LogText {
+  private spillPart(text: LogText): LogText {
     const isString = typeof text === 'string';
     if (isString ? text.length <= blankLine.length : !(text instanceof AsciiBytes)) return text;
     const encoding = isString && /[^\0-\xff]/.test(text) ? 'utf16le' : 'latin1';
-    const bytes = this.written(
+    const bytes = this.write(
       text instanceof AsciiBytes ? text.bytes : Buffer.from(text.toString(), encoding),
     );
     return bytes === undefined ? text : new SpilledString(bytes, text.length, encoding);
   }
 
-  private written(bytes: Uint8Array): LogBytes | undefined {
+  private write(bytes: Uint8Array): LogBytes | undefined {
     if (this.room === Infinity) return undefined;
     try {
       this.file.append(bytes);

@@ -3,7 +3,7 @@ import type { PieceBytes } from '../../log/client/indexing/pieceBytes';
 import { replacedFileError, type ReopenedBytes } from './fileBytes';
 
 /** Bytes of a file, and the checksums they had when their lines were classified. */
-export interface SummedRange {
+export interface ChecksummedRange {
   readonly offset: number;
   readonly length: number;
   readonly checksums: Int32Array;
@@ -26,8 +26,8 @@ const empty: Window = { from: 0, bytes: new Uint8Array(0) };
  * never be reread in any other way.
  */
 export class VerifiedFile {
-  private readonly windows = new Map<SummedRange, Window>();
-  private last: SummedRange | undefined;
+  private readonly windows = new Map<ChecksummedRange, Window>();
+  private last: ChecksummedRange | undefined;
 
   constructor(
     private readonly file: ReopenedBytes,
@@ -38,13 +38,13 @@ export class VerifiedFile {
    * Adds the next range of the file.
    * @throws ChangedFile if the previous one has changed: this one might start inside a new line
    */
-  add(range: SummedRange): PieceBytes {
+  add(range: ChecksummedRange): PieceBytes {
     if (this.last !== undefined) this.load(this.last, this.last.length - 1, this.last.length);
     const { offset, length } = (this.last = range);
     return { offset, length, read: (start, end) => this.read(range, start, end) };
   }
 
-  private read(range: SummedRange, start: number, end: number): Uint8Array {
+  private read(range: ChecksummedRange, start: number, end: number): Uint8Array {
     const { windows } = this;
     let { from, bytes } = windows.get(range) ?? empty;
     if (start < from || end > from + bytes.length) {
@@ -63,7 +63,12 @@ export class VerifiedFile {
   }
 
   /** Reads whole pages, into `spare` if they fit. */
-  private load(range: SummedRange, start: number, end: number, spare = empty.bytes.buffer): Window {
+  private load(
+    range: ChecksummedRange,
+    start: number,
+    end: number,
+    spare = empty.bytes.buffer,
+  ): Window {
     const page = Math.floor(Math.max(0, start) / pageSize);
     const from = page * pageSize;
     const length = Math.min(range.length, Math.ceil(end / pageSize) * pageSize) - from;

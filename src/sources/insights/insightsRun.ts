@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type { Clock } from '../clock';
-import { type OnTrouble, Retries } from '../fetch/retries';
+import { type RetryListener, Retries } from '../fetch/retries';
 import { HumanError } from '../humanError';
 import { PageGuard } from '../pageGuard';
 import { maxFutureMs } from '../timeRange';
@@ -12,16 +12,16 @@ import {
   type InsightsQuery,
   rowsPerPage,
 } from './insightsSource';
-import { type InsightsTable, type QueryStatistics, tableRows } from './insightsTable';
+import { type InsightsTable, type QueryStatistics, tabulateRows } from './insightsTable';
 import { RangeQuery } from './rangeQuery';
 
 /** Polling interval in ms. Most queries finish in seconds; some take minutes. */
-const firstPause = 250;
-const maxPause = 4000;
+const firstPauseMs = 250;
+const maxPauseMs = 4000;
 const pauseGrowth = 1.4;
 /** Polling interval while waiting for a sign-in, in ms. */
-const loginPause = 5000;
-const defaultLoginTimeout = 15 * 60_000;
+const loginPauseMs = 5000;
+const defaultLoginTimeoutMs = 15 * 60_000;
 /** Attempts for a query that fails at the service. */
 const maxTries = 2;
 
@@ -36,7 +36,7 @@ export interface RunContext {
    * minutes.
    */
   readonly loginTimeout?: number;
-  readonly onTrouble?: OnTrouble;
+  readonly onTrouble?: RetryListener;
 }
 
 export interface InsightsProgress {
@@ -58,33 +58,37 @@ export async function* runInsights(
   query: InsightsQuery,
   context: RunContext,
 ): AsyncGenerator<InsightsProgress, InsightsTable> {
-  const asked = new RangeQuery(query.text);
+  const rangeQuery = new RangeQuery(query.text);
   // Events can be dated in the future. Use the local clock until the skew is known.
   const latest = context.clock.now() + (source.clockAhead ?? 0) + maxFutureMs;
   const range = { from: query.range.from, to: Math.min(query.range.to, latest) };
-  const run = new RunningQuery(source, { ...query, range, text: asked.textFor(range) }, context);
+  const run = new RunningQuery(
+    source,
+    { ...query, range, text: rangeQuery.textFor(range) },
+    context,
+  );
   let reason: string | undefined;
   try {
     if (range.from < range.to) yield* run.toCompletion();
     const { rows, state } = run.found;
     if (state === 'timeout') reason = timedOut();
-    else if (query.limit === undefined && !asked.hasLimit && mayBeCutOff(rows.length)) {
+    else if (query.limit === undefined && !rangeQuery.hasLimit && mayBeCutOff(rows.length)) {
       reason = tooMany(rows.length);
     }
   } catch (error) {
     if (context.signal.aborted) reason = l10n.t('The query was stopped.');
-    else if (error instanceof QuerySyntaxError) throw asked.inQuery(error, range);
+    else if (error instanceof QuerySyntaxError) throw rangeQuery.mapErrorToOriginal(error, range);
     else if (!(error instanceof OutsideRetentionError)) throw error;
   }
   return {
-    ...tableRows(run.found.rows),
+    ...tabulateRows(run.found.rows),
     statistics: run.found.statistics,
     unread: reason === undefined ? [] : [{ range: query.range, reason }],
   };
 }
 
 /** The result before a query starts. */
-const nothing: Pick<ResultPage, 'rows' | 'state' | 'statistics'> = {
+const emptyResult: Pick<ResultPage, 'rows' | 'state' | 'statistics'> = {
   rows: [],
   state: 'scheduled',
   statistics: { recordsMatched: 0, recordsScanned: 0, bytesScanned: 0 },
@@ -92,7 +96,7 @@ const nothing: Pick<ResultPage, 'rows' | 'state' | 'statistics'> = {
 
 class RunningQuery {
   /** The result so far. */
-  found = nothing;
+  found = emptyResult;
   private readonly retries: Retries;
 
   constructor(
@@ -107,7 +111,7 @@ class RunningQuery {
   /** @throws HumanError if the query fails, or the abort reason */
   async *toCompletion(): AsyncGenerator<InsightsProgress, void> {
     for (let tries = 1; ; tries++) {
-      yield* this.once();
+      yield* this.runOnce();
       const { state } = this.found;
       if (state === 'cancelled') throw stoppedElsewhere();
       if (state !== 'failed') return;
@@ -116,21 +120,21 @@ class RunningQuery {
   }
 
   /** Starts the query, polls until it ends and reads its rows. */
-  private async *once(): AsyncGenerator<InsightsProgress, void> {
+  private async *runOnce(): AsyncGenerator<InsightsProgress, void> {
     const { clock, signal } = this.context;
     const id = await this.retries.run(() => this.source.start(this.query, signal), signal);
     const guard = new PageGuard('GetQueryResults');
     let hasEnded = false;
     try {
-      for (let pause = firstPause; !hasEnded; pause = Math.min(maxPause, pause * pauseGrowth)) {
+      for (let pause = firstPauseMs; !hasEnded; pause = Math.min(maxPauseMs, pause * pauseGrowth)) {
         await clock.sleep(pause, signal);
-        let page = yield* this.page(id);
+        let page = yield* this.readPage(id);
         hasEnded = !activeStates.has(page.state);
         this.found = page;
         yield this.progress();
         while (hasEnded && page.next !== undefined) {
           guard.check(page.rows);
-          page = yield* this.page(id, page.next);
+          page = yield* this.readPage(id, page.next);
           this.found = { ...this.found, rows: [...this.found.rows, ...page.rows] };
           yield this.progress();
         }
@@ -144,8 +148,8 @@ class RunningQuery {
    * Reads a result page. Waits for a new sign-in if needed, as the query keeps running and is
    * billed anyway.
    */
-  private async *page(id: string, from?: string): AsyncGenerator<InsightsProgress, ResultPage> {
-    const { clock, signal, loginTimeout = defaultLoginTimeout } = this.context;
+  private async *readPage(id: string, from?: string): AsyncGenerator<InsightsProgress, ResultPage> {
+    const { clock, signal, loginTimeout = defaultLoginTimeoutMs } = this.context;
     const deadline = clock.now() + loginTimeout;
     for (;;) {
       try {
@@ -154,7 +158,7 @@ class RunningQuery {
         const isLogin = error instanceof HumanError && error.nature === 'signIn';
         if (signal.aborted || !isLogin || clock.now() >= deadline) throw error;
         yield this.progress(error);
-        await clock.sleep(loginPause, signal);
+        await clock.sleep(loginPauseMs, signal);
       }
     }
   }

@@ -1,10 +1,10 @@
 import { HumanError } from '../humanError';
 import type { Cluster, StoredEvent } from '../logGroup';
-import type { TimeRange } from '../timeRange';
+import type { MsRange } from '../timeRange';
 import type { InsightsRow, QueryStatistics } from './insightsTable';
 
 /** Source: CloudWatch Logs API Reference, StartQuery. */
-export const maxRows = 100_000;
+export const maxQueryRows = 100_000;
 /** Source: CloudWatch Logs API Reference, GetQueryResults. */
 export const rowsPerPage = 10_000;
 /** Log groups per query. Source: CloudWatch Logs API Reference, StartQuery. */
@@ -16,7 +16,7 @@ export interface InsightsQuery {
   /** In the Logs Insights query language. */
   readonly text: string;
   /** Applies to CloudWatch timestamps. */
-  readonly range: TimeRange;
+  readonly range: MsRange;
   /** From 1 to `maxQueryRows`, which is the default. */
   readonly limit?: number;
 }

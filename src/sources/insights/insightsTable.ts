@@ -1,5 +1,5 @@
 import { getOrAdd } from '../../log/maps';
-import type { TimeRange } from '../timeRange';
+import type { MsRange } from '../timeRange';
 
 export interface QueryStatistics {
   /** Events that passed the query's filters. */
@@ -11,7 +11,7 @@ export interface QueryStatistics {
 
 /** A range for which some or all rows are missing. */
 export interface UnreadPart {
-  readonly range: TimeRange;
+  readonly range: MsRange;
   /** A message that says why and what to do. */
   readonly reason: string;
 }
@@ -36,16 +36,16 @@ export interface InsightsTable {
   readonly unread: readonly UnreadPart[];
 }
 
-export function tableRows(
+export function tabulateRows(
   rows: readonly InsightsRow[],
 ): Pick<InsightsTable, 'columns' | 'rows' | 'pointers'> {
   const columns = columnsOf(rows);
-  const places = new Map(columns.map((column, index) => [column, index]));
+  const indexes = new Map(columns.map((column, index) => [column, index]));
   return {
     columns,
     rows: rows.map(({ fields }) => {
       const cells = new Array<string | undefined>(columns.length).fill(undefined);
-      for (const [name, value] of fields) cells[places.get(name) ?? 0] = value;
+      for (const [name, value] of fields) cells[indexes.get(name) ?? 0] = value;
       return cells;
     }),
     pointers: rows.map(({ pointer }) => pointer),

@@ -12,7 +12,7 @@ export interface QueryCommand {
  * Splits a query at pipes, except those in strings, backticks, regular expressions and comments.
  * Source: CloudWatch Logs User Guide, query syntax.
  */
-export function queryCommands(query: string): readonly QueryCommand[] {
+export function splitQuery(query: string): readonly QueryCommand[] {
   const commands: QueryCommand[] = [];
   let span: { readonly at: number; end: number } | undefined;
   const finish = (): void => {
@@ -21,7 +21,7 @@ export function queryCommands(query: string): readonly QueryCommand[] {
     commands.push({ word: /^\w+/.exec(text)?.[0].toLowerCase() ?? '', text, at: span.at });
     span = undefined;
   };
-  for (const { kind, at, end } of pieces(query)) {
+  for (const { kind, at, end } of tokenize(query)) {
     if (kind === 'pipe') finish();
     else if (kind !== 'other') continue;
     else if (span === undefined) span = { at, end };
@@ -31,7 +31,7 @@ export function queryCommands(query: string): readonly QueryCommand[] {
   return commands;
 }
 
-interface Piece {
+interface Token {
   readonly kind: 'pipe' | 'comment' | 'blank' | 'other';
   readonly at: number;
   readonly end: number;
@@ -43,7 +43,7 @@ const pieceAt = /"(?:[^"\\]|\\[^])*"|'(?:[^'\\]|\\[^])*'|`[^`]*`|#[^\n]*|[\w@.]+
 const expressionAt = /\/(?:[^/\\\n]|\\.)+\//y;
 
 /** Tokenizes a query. Every character belongs to a token. */
-function* pieces(query: string): Generator<Piece> {
+function* tokenize(query: string): Generator<Token> {
   /** The last two significant tokens, in lowercase. */
   let last = '';
   let beforeLast = '';
@@ -64,7 +64,7 @@ function matchAt(pattern: RegExp, text: string, at: number): string {
   return pattern.exec(text)?.[0] ?? '';
 }
 
-function kindOf(text: string): Piece['kind'] {
+function kindOf(text: string): Token['kind'] {
   if (text === '|') return 'pipe';
   if (text.startsWith('#')) return 'comment';
   return /^\s/.test(text) ? 'blank' : 'other';

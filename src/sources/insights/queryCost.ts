@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { formatBytes } from '../../log/text/quantities';
-import { overlap, type TimeRange } from '../timeRange';
+import { intersectRanges, type MsRange } from '../timeRange';
 import type { StoredLogs } from './insightsSource';
 import type { QueryStatistics } from './insightsTable';
 
@@ -38,7 +38,7 @@ const compression = 0.15;
  */
 export function estimateBytes(
   logs: readonly StoredLogs[],
-  range: TimeRange,
+  range: MsRange,
   now: number,
 ): number | undefined {
   let bytes = 0;
@@ -49,10 +49,10 @@ export function estimateBytes(
   return Math.ceil(bytes);
 }
 
-function shareOf(range: TimeRange, retentionDays: number | undefined, now: number): number {
+function shareOf(range: MsRange, retentionDays: number | undefined, now: number): number {
   if (retentionDays === undefined) return range.from < now && range.from < range.to ? 1 : 0;
   const kept = { from: now - retentionDays * dayMs, to: now };
-  const common = overlap(range, kept);
+  const common = intersectRanges(range, kept);
   return common === undefined ? 0 : (common.to - common.from) / (kept.to - kept.from);
 }
 

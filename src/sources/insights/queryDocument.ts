@@ -1,9 +1,9 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
 import { ambiguousTimeMessage } from '../../log/time/ambiguousTimes';
-import { typedRange, type ReferenceTimes } from '../rangeChoice';
-import { type InsightsQuery, maxRows, maxLogGroups } from './insightsSource';
-import { groupName } from '../cloudwatch/arn';
+import { parseTypedRange, type ReferenceTimes } from '../rangeChoice';
+import { type InsightsQuery, maxQueryRows, maxLogGroups } from './insightsSource';
+import { logGroupNameOf } from '../cloudwatch/arn';
 
 /**
  * A query document: header comments that give the connection, log groups and range, then the query.
@@ -56,7 +56,7 @@ export interface RunnableQuery extends InsightsQuery {
 const headerLine = /^#\s*(connection|log\s+groups?|range|limit)\s*[:：](.*)$/i;
 
 /** Parses a document. The header is in the comments above the query. */
-export function readQueryDocument(document: string): QueryDocument {
+export function parseQueryDocument(document: string): QueryDocument {
   const header = new Map<HeaderKey, HeaderValue>();
   let title: string | undefined;
   let at = 0;
@@ -95,7 +95,7 @@ export function readQueryDocument(document: string): QueryDocument {
  */
 function moreGroups(comment: string, list = ''): string | undefined {
   const [, names = ''] = /^#+\s*(?:[-*]\s+)?(.*)$/.exec(comment) ?? [];
-  const bare = namesOf(names).map(groupName).join();
+  const bare = namesOf(names).map(logGroupNameOf).join();
   const isNames = /^[\w./#,-]+$/.test(bare);
   const isMarked = bare.startsWith('/') || /^#+(?:\s{2}|\s*[-*]\s)/.test(comment);
   const goesOn = /(?:^|,)\s*$/.test(list) || names.startsWith(',') || (isNames && isMarked);
@@ -111,7 +111,7 @@ function keyOf(name: string | undefined): HeaderKey | undefined {
  * Builds a query from a document, or returns the errors in its header.
  * @param given overrides the header
  */
-export function runnableQuery(
+export function buildRunnableQuery(
   { header, text, textAt }: QueryDocument,
   moments: ReferenceTimes,
   given: Partial<Pick<RunnableQuery, 'connection' | 'logGroups' | 'range'>> = {},
@@ -128,12 +128,12 @@ export function runnableQuery(
   const logGroups = given.logGroups ?? namesOf(value('log groups'));
   const groupMistake = logGroupMistake(logGroups);
   if (groupMistake !== undefined) mistake('log groups', groupMistake);
-  const range = given.range ?? typedRange(value('range'), moments);
+  const range = given.range ?? parseTypedRange(value('range'), moments);
   if (range === undefined) mistake('range', ambiguousTimeMessage(value('range')) ?? rangeAdvice());
   const limit = limitOf(value('limit'));
   if (limit === undefined) mistake('limit', limitAdvice());
   if (mistakes.length > 0 || range === undefined || limit === undefined) return mistakes;
-  return { connection, logGroups, text, range, ...(limit < maxRows && { limit }) };
+  return { connection, logGroups, text, range, ...(limit < maxQueryRows && { limit }) };
 }
 
 function connectionAdvice(): string {
@@ -160,7 +160,7 @@ function logGroupMistake(names: readonly string[]): string | undefined {
     );
   }
   // Source: CloudWatch Logs API Reference, the pattern of a log group's name.
-  const odd = names.find((name) => !/^[\w./#-]{1,512}$/.test(groupName(name)));
+  const odd = names.find((name) => !/^[\w./#-]{1,512}$/.test(logGroupNameOf(name)));
   if (odd === undefined) return undefined;
   return l10n.t(
     '“{0}” is not a valid log group name. Use only letters, digits and . - _ / #, and separate names with commas.',
@@ -178,14 +178,14 @@ function rangeAdvice(): string {
 const formerMaxRows = '10000';
 
 function limitOf(value: string): number | undefined {
-  if (value === '' || value === formerMaxRows) return maxRows;
+  if (value === '' || value === formerMaxRows) return maxQueryRows;
   if (!/^\d{1,9}$/.test(value)) return undefined;
   const limit = Number(value);
-  return limit >= 1 && limit <= maxRows ? limit : undefined;
+  return limit >= 1 && limit <= maxQueryRows ? limit : undefined;
 }
 
 function limitAdvice(): string {
-  return l10n.t('The limit is a number of rows from 1 to {0}.', maxRows);
+  return l10n.t('The limit is a number of rows from 1 to {0}.', maxQueryRows);
 }
 
 export interface NewQueryDocument {
@@ -199,15 +199,15 @@ export interface NewQueryDocument {
 }
 
 /** Formats a new document. Names are untrusted and cannot inject line breaks. */
-export function writeQueryDocument(made: NewQueryDocument): string {
-  const { connection, logGroups, range, comments, text } = made;
+export function formatQueryDocument(document: NewQueryDocument): string {
+  const { connection, logGroups, range, comments, text } = document;
   const lines = [
     ...comments.map((comment) => `# ${printable(comment, 500)}`),
     '#',
     `# connection: ${printable(connection)}`,
     `# log groups: ${printable(logGroups.join(', '), Infinity)}`,
     `# range: ${range}`,
-    `# limit: ${maxRows}`,
+    `# limit: ${maxQueryRows}`,
     '',
     text,
   ];

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { OpcodeCategory } from '../../log/reference/opcode';
 import { opcodes } from '../../log/reference/opcodes';
-import { auditParse } from '../../log/cloudwatchSearch/auditParse';
+import { auditParseCommands } from '../../log/cloudwatchSearch/auditParse';
 
 export interface LibraryQuery {
   /** The name on the command line. */
@@ -14,7 +14,7 @@ export interface LibraryQuery {
   readonly needsAllTime?: true;
 }
 
-/** Returns the built-in queries in display order. All begin with `auditParse`. */
+/** Returns the built-in queries in display order. All begin with `auditParseCommands`. */
 export function queryLibrary(): readonly LibraryQuery[] {
   return [
     {
@@ -103,7 +103,7 @@ export function queryLibrary(): readonly LibraryQuery[] {
 const newestFirst = 'sort @timestamp desc';
 
 function query(...commands: readonly string[]): string {
-  return `${[auditParse, ...commands].join('\n| ')}\n`;
+  return `${[auditParseCommands, ...commands].join('\n| ')}\n`;
 }
 
 /** The opcodes of a category, as a condition. */

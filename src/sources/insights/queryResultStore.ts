@@ -1,5 +1,5 @@
 import type { StoredEvent } from '../logGroup';
-import type { Spool } from '../spool/spool';
+import type { EventCache } from '../spool/spool';
 import type { RunnableQuery } from './queryDocument';
 import type { InsightsTable } from './insightsTable';
 import { allTime } from '../timeRange';
@@ -19,7 +19,7 @@ type Head = Omit<QueryResult, 'table'> & {
 
 /** Stores query results in the cache, one folder each: a header, then the rows. */
 export class QueryResultStore {
-  constructor(private readonly spool: Spool) {}
+  constructor(private readonly cache: EventCache) {}
 
   /** @param id must be unique */
   async keep(id: string, { table, ...rest }: QueryResult): Promise<void> {
@@ -29,17 +29,17 @@ export class QueryResultStore {
       JSON.stringify(head),
       ...rows.map((cells, index) => JSON.stringify([pointers[index], ...cells])),
     ];
-    await this.spool.makeRoom(texts.reduce((sum, { length }) => sum + length, 0));
+    await this.cache.makeRoom(texts.reduce((sum, { length }) => sum + length, 0));
     const lines: StoredEvent[] = texts.map((message, timestamp) => ({ timestamp, message }));
-    await this.spool.use(keyOf(id), (spool) =>
-      spool.add(lines, { from: 0, to: lines.length }, rest.asked),
+    await this.cache.use(keyOf(id), (cache) =>
+      cache.add(lines, { from: 0, to: lines.length }, rest.asked),
     );
   }
 
   /** Returns undefined if the result was never stored or has been evicted. */
   async result(id: string): Promise<QueryResult | undefined> {
-    return this.spool.use(keyOf(id), async (spool) => {
-      const [first, ...lines] = await spool.collect(allTime);
+    return this.cache.use(keyOf(id), async (cache) => {
+      const [first, ...lines] = await cache.collect(allTime);
       if (first === undefined) return undefined;
       const head = JSON.parse(first.message) as Head;
       const rows: (readonly (string | undefined)[])[] = [];

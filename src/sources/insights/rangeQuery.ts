@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import { HumanError } from '../humanError';
-import type { TimeRange } from '../timeRange';
+import type { MsRange } from '../timeRange';
 import { QuerySyntaxError } from './insightsSource';
-import { type QueryCommand, queryCommands } from './queryCommands';
+import { type QueryCommand, splitQuery } from './queryCommands';
 
 /** Commands that read only the requested range and log groups. */
 const plainCommands: ReadonlySet<string> = new Set([
@@ -16,7 +16,7 @@ export class RangeQuery {
 
   /** @throws HumanError if the query has no command */
   constructor(private readonly text: string) {
-    this.commands = queryCommands(text);
+    this.commands = splitQuery(text);
     if (this.commands.length === 0) {
       throw new HumanError(
         l10n.t('The query is empty. Enter a command, such as: fields @timestamp, @message'),
@@ -32,15 +32,15 @@ export class RangeQuery {
    * Adds a millisecond filter, because the service's range is in whole seconds and inclusive at
    * both ends.
    */
-  textFor({ from, to }: TimeRange): string {
-    const at = this.filterPlace;
+  textFor({ from, to }: MsRange): string {
+    const at = this.filterOffset;
     if (at === undefined) return this.text;
     return `${this.text.slice(0, at)}${rangeFilter(from, to)}${this.text.slice(at)}`;
   }
 
   /** Maps an error position from `textFor` back to the original query. */
-  inQuery(mistake: QuerySyntaxError, { from, to }: TimeRange): QuerySyntaxError {
-    const at = this.filterPlace;
+  mapErrorToOriginal(mistake: QuerySyntaxError, { from, to }: MsRange): QuerySyntaxError {
+    const at = this.filterOffset;
     if (at === undefined || mistake.place === undefined) return mistake;
     const { length } = rangeFilter(from, to);
     const moved = (place: number): number => (place < at ? place : Math.max(at, place - length));
@@ -49,7 +49,7 @@ export class RangeQuery {
   }
 
   /** Undefined for a query with commands that look beyond its range or choose its log groups. */
-  private get filterPlace(): number | undefined {
+  private get filterOffset(): number | undefined {
     const isPlain = this.commands.every(({ word }) => plainCommands.has(word));
     return isPlain ? this.commands[0]?.at : undefined;
   }

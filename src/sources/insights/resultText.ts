@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
-import { formatIsoRange, type TimeRange } from '../timeRange';
+import { formatIsoRange, type MsRange } from '../timeRange';
 import type { QueryResult } from './queryResultStore';
 import { scannedMessage } from './queryCost';
 import { tableLines } from './tableText';
@@ -19,7 +19,7 @@ export interface ResultText {
 }
 
 /** @param locale formats the numbers in the notes */
-export function resultText(result: QueryResult, locale: string): ResultText {
+export function renderQueryResult(result: QueryResult, locale: string): ResultText {
   const { columns, rows } = result.table;
   const lines: string[] = [];
   let characters = 0;
@@ -28,13 +28,13 @@ export function resultText(result: QueryResult, locale: string): ResultText {
     if (characters > maxDocumentCharacters) break;
     lines.push(line);
   }
-  const [header, ...shown] = lines;
+  const [header, ...rowLines] = lines;
   const notes = [...notesOf(result, locale)];
-  if (shown.length < rows.length) {
+  if (rowLines.length < rows.length) {
     notes.push(
       l10n.t(
         '{0} more rows do not fit into one tab. Export the result to get all rows.',
-        (rows.length - shown.length).toLocaleString(locale),
+        (rows.length - rowLines.length).toLocaleString(locale),
       ),
     );
   }
@@ -43,14 +43,14 @@ export function resultText(result: QueryResult, locale: string): ResultText {
     ...notes.map((note) => `! ${printable(note, 2000)}`),
   ];
   return {
-    text: `${[...head, ...shown].join('\n')}\n`,
+    text: `${[...head, ...rowLines].join('\n')}\n`,
     firstRow: head.length,
-    rows: shown.length,
+    rows: rowLines.length,
   };
 }
 
 /** A typed end time is inclusive and stored as 1 ms later. Show it as typed. */
-function asked({ from, to }: TimeRange): TimeRange {
+function rangeAsTyped({ from, to }: MsRange): MsRange {
   return { from, to: to % 1000 === 0 ? to : to - 1 };
 }
 
@@ -59,7 +59,7 @@ function* notesOf({ title, query, table }: QueryResult, locale: string): Generat
   const count = (number: number): string => number.toLocaleString(locale);
   // Separate lines keep the range visible in a narrow window.
   yield l10n.t('{0}, of {1}', title, printable(query.logGroups.join(', '), 500));
-  yield formatIsoRange(asked(query.range));
+  yield formatIsoRange(rangeAsTyped(query.range));
   const found = rows.length === 1 ? l10n.t('1 row.') : l10n.t('{0} rows.', count(rows.length));
   yield statistics === undefined
     ? found

@@ -1,4 +1,4 @@
-import { cell } from '../../log/export/decodedCell';
+import { escapeCell } from '../../log/export/decodedCell';
 import { csvCell } from '../../log/export/csv';
 import { jsonString } from '../../log/export/jsonText';
 import type { InsightsTable } from './insightsTable';
@@ -12,7 +12,7 @@ export function* tableLines({
   rows,
 }: Pick<InsightsTable, 'columns' | 'rows'>): Generator<string> {
   const table = [columns, ...rows].map((cells) =>
-    columns.map((_, index) => cell(cells[index] ?? '')),
+    columns.map((_, index) => escapeCell(cells[index] ?? '')),
   );
   const widths = columns.map((_, index) =>
     table.reduce((width, cells) => Math.max(width, Math.min(widest, cells[index]?.length ?? 0)), 0),

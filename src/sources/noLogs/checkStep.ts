@@ -19,7 +19,7 @@ export interface CheckStep {
 export type Attempt<Value> = { readonly value: Value } | { readonly error: HumanError };
 
 /** Builds an AWS CLI command with the connection's region and profile. */
-export type Command = (...words: readonly string[]) => string;
+export type AwsCommandBuilder = (...args: readonly string[]) => string;
 
 /** The result of a step that could not run. */
 export function blockedStep({ message, nature }: HumanError): StepResult {

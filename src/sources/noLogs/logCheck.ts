@@ -6,15 +6,15 @@ import {
   readStep,
   retentionStep,
   searchStep,
-  livingStreams,
+  streamsInService,
   type NewestEvents,
 } from './readingSteps';
 import { clusterStep, groupStep, roleStep, streamStep } from './writingSteps';
 import { HumanError } from '../humanError';
 import { loggedRecently, type ClusterFacts } from '../clusterHealth/healthSource';
-import { type LogSource, firstPage, healthOf } from '../logSource';
-import { firstItem } from '../listPage';
-import { type Cluster, type LogStream, isClusterAt } from '../logGroup';
+import { type LogSource, readFirstPage, openHealthSource } from '../logSource';
+import { findInPages } from '../listPage';
+import { type Cluster, type LogStream, matchesLogGroup } from '../logGroup';
 
 /** Diagnoses missing logs, step by step from the cluster to its newest event. */
 
@@ -36,7 +36,7 @@ const maxAsked = 28;
 const searchedMs = 60_000;
 
 /** Runs every step, even after a failure. Throws only on cancellation. */
-export async function checkLogs(
+export async function runLogChecks(
   { cluster, source, region, profile, now }: CheckedCluster,
   signal?: AbortSignal,
 ): Promise<readonly CheckStep[]> {
@@ -44,8 +44,8 @@ export async function checkLogs(
     ...(region === undefined ? [] : ['--region', region]),
     ...(profile === undefined ? [] : ['--profile', profile]),
   ];
-  const aws = (...words: readonly string[]): string =>
-    ['aws', ...words, ...where].map(shellQuote).join(' ');
+  const aws = (...args: readonly string[]): string =>
+    ['aws', ...args, ...where].map(shellQuote).join(' ');
   const attempt = async <Value>(ask: () => Promise<Value>): Promise<Attempt<Value>> => {
     try {
       return { value: await ask() };
@@ -55,26 +55,30 @@ export async function checkLogs(
       throw error;
     }
   };
-  const askedFacts = attempt(async () => (await healthOf(source)).facts(cluster, signal));
+  const askedFacts = attempt(async () => (await openHealthSource(source)).facts(cluster, signal));
   const [facts, role, group, streams] = await Promise.all([
     askedFacts,
-    attempt(async () => (await healthOf(source)).serviceRole(signal)),
-    attempt(() => firstItem(source.clusters(signal), (one) => isClusterAt(one, cluster.logGroup))),
-    attempt(() => streamsOf(source, cluster, askedFacts, signal)),
+    attempt(async () => (await openHealthSource(source)).serviceRole(signal)),
+    attempt(() =>
+      findInPages(source.clusters(signal), (one) => matchesLogGroup(one, cluster.logGroup)),
+    ),
+    attempt(() => listStreams(source, cluster, askedFacts, signal)),
   ]);
   const hasGroup = 'error' in group ? undefined : group.value !== undefined;
   const newest = 'error' in streams ? undefined : streams.value[0];
   const living =
     'error' in streams
       ? streams
-      : await attempt(() => newestEvents(source, livingStreams(facts, streams.value), signal));
+      : await attempt(() =>
+          readNewestEvents(source, streamsInService(facts, streams.value), signal),
+        );
   const times = 'error' in living ? [] : living.value.asked.map(({ newestTime }) => newestTime);
-  const lives = [newest?.lastEventTime, ...times].some((time) => loggedRecently(time, now));
-  const read = newest && (await attempt(() => firstPage(source, newest, signal)));
+  const isLogging = [newest?.lastEventTime, ...times].some((time) => loggedRecently(time, now));
+  const read = newest && (await attempt(() => readFirstPage(source, newest, signal)));
   const steps: [title: string, StepResult][] = [
     [
       l10n.t('The cluster exists and is activated'),
-      clusterStep(cluster, facts, lives, region, aws),
+      clusterStep(cluster, facts, isLogging, region, aws),
     ],
     [l10n.t('The log group exists in this region'), groupStep(cluster, group, region, aws)],
     [l10n.t('CloudHSM may write logs (service-linked role)'), roleStep(role, hasGroup, aws)],
@@ -85,14 +89,14 @@ export async function checkLogs(
   ];
   // Without filter patterns, searching needs only read access.
   if (source.search !== undefined) {
-    const found = newest && (await attempt(() => firstFound(source, newest, now, signal)));
+    const found = newest && (await attempt(() => trySearch(source, newest, now, signal)));
     steps.push([l10n.t('You may search the events'), searchStep(found)]);
   }
   return steps.map(([title, result]) => ({ title, ...result }));
 }
 
 /** Summarizes the steps in one sentence. */
-export function verdict(steps: readonly CheckStep[]): string {
+export function summarizeSteps(steps: readonly CheckStep[]): string {
   const has = (wanted: CheckStep['outcome']): boolean =>
     steps.some(({ outcome }) => outcome === wanted);
   if (has('failed')) return l10n.t('Start with the first step that failed.');
@@ -101,7 +105,7 @@ export function verdict(steps: readonly CheckStep[]): string {
     : l10n.t('Nothing is wrong: logs are written and can be read.');
 }
 
-async function streamsOf(
+async function listStreams(
   source: LogSource,
   cluster: Cluster,
   askedFacts: Promise<Attempt<ClusterFacts | undefined>>,
@@ -117,27 +121,27 @@ async function streamsOf(
   // The order of the list can lag, so a current HSM may come after all of these.
   for (const { id } of facts.value?.hsms ?? []) {
     if (streams.some(({ name }) => name === id)) continue;
-    const found = await firstItem(source.streams(cluster, signal, id), ({ name }) => name === id);
+    const found = await findInPages(source.streams(cluster, signal, id), ({ name }) => name === id);
     if (found !== undefined) streams.push(found);
   }
   return streams;
 }
 
 /** Reads each stream's newest event, because the times in the stream metadata can lag. */
-async function newestEvents(
+async function readNewestEvents(
   source: LogSource,
   streams: readonly LogStream[],
   signal: AbortSignal | undefined,
 ): Promise<NewestEvents> {
   const asked = streams.slice(0, maxAsked).map(async (stream) => {
-    const events = await firstPage(source, stream, signal, { pageEvents: 1 });
+    const events = await readFirstPage(source, stream, signal, { pageEvents: 1 });
     return { ...stream, newestTime: events.at(-1)?.timestamp };
   });
   return { asked: await Promise.all(asked), isAll: streams.length <= maxAsked };
 }
 
 /** Searches around the newest event to keep the scan small. */
-async function firstFound(
+async function trySearch(
   source: LogSource,
   { cluster, name, lastEventTime }: LogStream,
   now: number,

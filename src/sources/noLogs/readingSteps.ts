@@ -3,7 +3,7 @@ import { printable } from '../../log/text/printable';
 import { isInService, type ClusterFacts } from '../clusterHealth/healthSource';
 import type { HumanError } from '../humanError';
 import type { Cluster, LogStream, StreamName } from '../logGroup';
-import { blockedStep, type Attempt, type StepResult, type Command } from './checkStep';
+import { blockedStep, type Attempt, type StepResult, type AwsCommandBuilder } from './checkStep';
 import { formatUtc } from '../../log/time/moments';
 import { accountOf } from '../cloudwatch/arn';
 
@@ -17,7 +17,7 @@ export function retentionStep(
   { logGroup }: Cluster,
   group: Attempt<Cluster | undefined>,
   hasGroup: boolean | undefined,
-  aws: Command,
+  aws: AwsCommandBuilder,
 ): StepResult {
   if ('error' in group) return blockedStep(group.error);
   if (hasGroup !== true) {
@@ -54,7 +54,7 @@ export function retentionStep(
 }
 
 /** Returns the streams of HSMs that are, or may be, in service. */
-export function livingStreams(
+export function streamsInService(
   facts: Attempt<ClusterFacts | undefined>,
   streams: readonly LogStream[],
 ): readonly LogStream[] {
@@ -181,9 +181,9 @@ function untried(): StepResult {
 }
 
 function denied(error: HumanError): StepResult {
-  const taken = blockedStep(error);
+  const blocked = blockedStep(error);
   // Throttling and network errors say nothing about permissions.
   return error.nature === 'passing'
-    ? { ...taken, remedy: l10n.t('Run the check again in a minute.') }
-    : { ...taken, outcome: 'failed' };
+    ? { ...blocked, remedy: l10n.t('Run the check again in a minute.') }
+    : { ...blocked, outcome: 'failed' };
 }

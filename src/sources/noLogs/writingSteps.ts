@@ -6,8 +6,8 @@ import {
   type ClusterFacts,
 } from '../clusterHealth/healthSource';
 import type { Cluster, LogStream } from '../logGroup';
-import { blockedStep, type Attempt, type StepResult, type Command } from './checkStep';
-import { groupName } from '../cloudwatch/arn';
+import { blockedStep, type Attempt, type StepResult, type AwsCommandBuilder } from './checkStep';
+import { logGroupNameOf } from '../cloudwatch/arn';
 
 /**
  * Checks that a cluster writes logs. Source: AWS CloudHSM User Guide, "Viewing audit logs",
@@ -25,21 +25,21 @@ const notYetInitialized = new Set([
 export function clusterStep(
   cluster: Cluster,
   facts: Attempt<ClusterFacts | undefined>,
-  lives: boolean,
+  isLogging: boolean,
   region: string | undefined,
-  aws: Command,
+  aws: AwsCommandBuilder,
 ): StepResult {
   if ('error' in facts) return blockedStep(facts.error);
   const id = clusterId(cluster);
-  const place = region ?? l10n.t('this region');
+  const regionName = region ?? l10n.t('this region');
   const found = facts.value;
-  if (found === undefined && lives) {
+  if (found === undefined && isLogging) {
     return {
       outcome: 'unknown',
       finding: l10n.t(
         'CloudHSM does not list cluster {0} in {1}, but its HSMs have written events in the last hour: it exists.',
         id,
-        place,
+        regionName,
       ),
       remedy: l10n.t('Look for it in the account that it belongs to, to see its state.'),
       command: aws('cloudhsmv2', 'describe-clusters'),
@@ -48,7 +48,7 @@ export function clusterStep(
   if (found === undefined) {
     return {
       outcome: 'failed',
-      finding: l10n.t('CloudHSM has no cluster {0} in {1}.', id, place),
+      finding: l10n.t('CloudHSM has no cluster {0} in {1}.', id, regionName),
       remedy: l10n.t(
         'Look for it in the other regions and accounts that you use, and correct the connection. If its log group is here, the cluster may have been deleted, or the log group may be a copy.',
       ),
@@ -98,20 +98,25 @@ export function groupStep(
   { logGroup }: Cluster,
   group: Attempt<Cluster | undefined>,
   region: string | undefined,
-  aws: Command,
+  aws: AwsCommandBuilder,
 ): StepResult {
   if ('error' in group) return blockedStep(group.error);
-  const place = region ?? l10n.t('this region');
+  const regionName = region ?? l10n.t('this region');
   if (group.value !== undefined) {
     return { outcome: 'passed', finding: l10n.t('{0} is there.', logGroup) };
   }
   return {
     outcome: 'failed',
-    finding: l10n.t('There is no log group {0} in {1}.', logGroup, place),
+    finding: l10n.t('There is no log group {0} in {1}.', logGroup, regionName),
     remedy: l10n.t(
       'CloudHSM creates it with the first audit event of the cluster. Check the region, then the service-linked role below; a cluster that is minutes old may have to wait.',
     ),
-    command: aws('logs', 'describe-log-groups', '--log-group-name-prefix', groupName(logGroup)),
+    command: aws(
+      'logs',
+      'describe-log-groups',
+      '--log-group-name-prefix',
+      logGroupNameOf(logGroup),
+    ),
   };
 }
 
@@ -119,15 +124,18 @@ export function groupStep(
 export function roleStep(
   role: Attempt<string | undefined>,
   hasGroup: boolean | undefined,
-  aws: Command,
+  aws: AwsCommandBuilder,
 ): StepResult {
   if ('error' in role) {
-    const taken = blockedStep(role.error);
+    const blocked = blockedStep(role.error);
     // Only CloudHSM creates this log group, and it needs the role to do so.
-    const made = l10n.t('The log group shows that CloudHSM has had the role {0}.', serviceRoleName);
+    const evidence = l10n.t(
+      'The log group shows that CloudHSM has had the role {0}.',
+      serviceRoleName,
+    );
     return {
-      ...taken,
-      ...(hasGroup === true && { finding: `${taken.finding} ${made}` }),
+      ...blocked,
+      ...(hasGroup === true && { finding: `${blocked.finding} ${evidence}` }),
       remedy: l10n.t('Check that the role exists, or ask an administrator to check.'),
       command: aws('iam', 'get-role', '--role-name', serviceRoleName),
     };

@@ -4,13 +4,13 @@ import * as path from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import * as l10n from '@vscode/l10n';
 import { dayInName, type NamedListing } from '../../log/listings/listing';
-import type { MetricName } from '../../log/reference/metrics';
+import type { HsmMetricName } from '../../log/reference/metrics';
 import { AuditLog } from '../../log/table/auditLog';
-import { listingIn } from '../files/listingFile';
+import { parseListingBytes } from '../files/listingFile';
 import { HumanError } from '../humanError';
 import type { StoredEvent } from '../logGroup';
 
-export const clusterName = 'cluster-sampledemo2';
+export const sampleClusterName = 'cluster-sampledemo2';
 export const sampleAccount = '123456789012';
 
 /** `sample/` at the root of the package. The build sets the path relative to `dist/`; the default suits `out/`. */
@@ -20,7 +20,7 @@ export const sampleFolder = path.join(
 );
 
 /** Holds one file for each log stream, and the listings. */
-export const sampleLogFolder = path.join(sampleFolder, clusterName);
+export const sampleLogFolder = path.join(sampleFolder, sampleClusterName);
 export const logExtension = '.log.gz';
 export const keyListFile = path.join(sampleLogFolder, 'key-list-2026-04-17.json.gz');
 export const userListFile = path.join(sampleLogFolder, 'user-list-2026-04-17.json.gz');
@@ -36,7 +36,7 @@ export interface SampleStream {
 
 /** One metric of one HSM, with a point for every minute. */
 export interface StoredSeries {
-  readonly metric: MetricName;
+  readonly metric: HsmMetricName;
   readonly hsm: string;
   /** The first minute, in ISO 8601. */
   readonly from: string;
@@ -46,42 +46,42 @@ export interface StoredSeries {
 
 type TrailRecord = Readonly<Record<string, unknown>>;
 
-export function readStreams(): readonly SampleStream[] {
+export function readSampleStreams(): readonly SampleStream[] {
   return read(sampleLogFolder, () => readdirSync(sampleLogFolder))
     .filter((file) => file.endsWith(logExtension))
     .map((file) => {
       const name = path.basename(file, logExtension);
-      const log = AuditLog.of(unpacked(path.join(sampleLogFolder, file)));
+      const log = AuditLog.of(readGzipped(path.join(sampleLogFolder, file)));
       const events = Array.from({ length: log.length }, (_, row) => ({
         timestamp: Math.floor(log.table.time(row) / 1000),
         message: log.eventText(row).trimEnd(),
       }));
-      return { name, kind: name === clusterName ? 'certificates' : 'hsm', events };
+      return { name, kind: name === sampleClusterName ? 'certificates' : 'hsm', events };
     });
 }
 
-export function readListings(): readonly NamedListing[] {
+export function readSampleListings(): readonly NamedListing[] {
   return [keyListFile, userListFile, trailFile].map((file) => ({
-    ...read(file, () => listingIn(readFileSync(file)) ?? fail()),
+    ...read(file, () => parseListingBytes(readFileSync(file)) ?? fail()),
     file: path.basename(file),
     time: dayInName(file),
   }));
 }
 
-export function readSeries(): readonly StoredSeries[] {
-  return JSON.parse(unpacked(metricsFile)) as StoredSeries[];
+export function readSampleSeries(): readonly StoredSeries[] {
+  return JSON.parse(readGzipped(metricsFile)) as StoredSeries[];
 }
 
 /** The CloudTrail records, oldest first. */
-export function readTrail(): readonly TrailRecord[] {
-  return (JSON.parse(unpacked(trailFile)) as { Records: TrailRecord[] }).Records;
+export function readSampleTrail(): readonly TrailRecord[] {
+  return (JSON.parse(readGzipped(trailFile)) as { Records: TrailRecord[] }).Records;
 }
 
 export function notInSample(name: string): HumanError {
   return new HumanError(l10n.t('The sample has no log "{0}". Refresh the list.', name), 'retry');
 }
 
-function unpacked(file: string): string {
+function readGzipped(file: string): string {
   return read(file, () => gunzipSync(readFileSync(file)).toString());
 }
 

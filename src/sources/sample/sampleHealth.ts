@@ -1,6 +1,6 @@
 // oxlint-disable typescript/require-await -- the interface is asynchronous, but the sample is in memory
-import { metricNames, type MetricName, type PublishedMetric } from '../../log/reference/metrics';
-import { computedAlarmTimes } from '../clusterHealth/alarms';
+import { metricNames, type HsmMetricName, type PublishedMetric } from '../../log/reference/metrics';
+import { estimateAlarmTimes } from '../clusterHealth/alarms';
 import {
   clusterId,
   serviceRoleName,
@@ -16,12 +16,12 @@ import {
 import { defaultLogGroupPrefix } from '../connections/connection';
 import type { ListPage } from '../listPage';
 import type { Cluster } from '../logGroup';
-import type { TimeRange } from '../timeRange';
+import type { MsRange } from '../timeRange';
 import {
   notInSample,
-  clusterName,
-  readSeries,
-  readTrail,
+  sampleClusterName,
+  readSampleSeries,
+  readSampleTrail,
   sampleAccount,
   type StoredSeries,
 } from './sampleFiles';
@@ -34,7 +34,7 @@ export const sampleNow = Date.UTC(2026, 3, 17, 18, 40);
 const trailPageSize = 50;
 
 const facts: ClusterFacts = {
-  id: clusterName,
+  id: sampleClusterName,
   state: 'ACTIVE',
   stateMessage: undefined,
   hsmType: 'hsm1.medium',
@@ -63,7 +63,12 @@ const alarms: readonly ClusterAlarm[] = [
   },
 ];
 
-function alarm(name: string, metric: MetricName, threshold: number, changed: number): ClusterAlarm {
+function alarm(
+  name: string,
+  metric: HsmMetricName,
+  threshold: number,
+  changed: number,
+): ClusterAlarm {
   return {
     name,
     metric,
@@ -86,47 +91,47 @@ export class SampleHealth implements HealthSource {
     return sampleNow;
   }
 
-  async metrics(cluster: Cluster, range: TimeRange, signal?: AbortSignal): Promise<ClusterMetrics> {
+  async metrics(cluster: Cluster, range: MsRange, signal?: AbortSignal): Promise<ClusterMetrics> {
     signal?.throwIfAborted();
-    check(cluster);
+    assertSampleCluster(cluster);
     return this.read(range, samplePeriod(range));
   }
 
   async published(cluster: Cluster, signal?: AbortSignal): Promise<readonly PublishedMetric[]> {
     signal?.throwIfAborted();
-    check(cluster);
+    assertSampleCluster(cluster);
     return metricNames.flatMap((metric) =>
       facts.hsms.map(({ id }) => ({
         metric,
         hsm: id,
-        dimensions: { ClusterId: clusterName, HsmId: id },
+        dimensions: { ClusterId: sampleClusterName, HsmId: id },
       })),
     );
   }
 
   async alarms(cluster: Cluster, signal?: AbortSignal): Promise<readonly ClusterAlarm[]> {
     signal?.throwIfAborted();
-    check(cluster);
+    assertSampleCluster(cluster);
     return alarms;
   }
 
   async alarmTimes(
     requested: readonly ClusterAlarm[],
-    range: TimeRange,
+    range: MsRange,
     signal?: AbortSignal,
   ): Promise<readonly AlarmTime[]> {
     signal?.throwIfAborted();
-    const { series } = this.read(range, alarmPeriod);
+    const { series } = this.read(range, alarmPeriodMs);
     return requested.flatMap((alarm) => {
       const own = series.filter(({ metric }) => metric === alarm.metric);
-      const times = computedAlarmTimes(alarm, own, alarmPeriod, range);
+      const times = estimateAlarmTimes(alarm, own, alarmPeriodMs, range);
       return times.map((time) => ({ ...time, to: endOf(alarm, time, times) }));
     });
   }
 
   async facts(cluster: Cluster, signal?: AbortSignal): Promise<ClusterFacts | undefined> {
     signal?.throwIfAborted();
-    return clusterId(cluster) === clusterName ? facts : undefined;
+    return clusterId(cluster) === sampleClusterName ? facts : undefined;
   }
 
   async *allFacts(signal?: AbortSignal): AsyncIterable<ListPage<ClusterFacts>> {
@@ -144,28 +149,28 @@ export class SampleHealth implements HealthSource {
   async *trail({ range, name, signal }: TrailOptions = {}): AsyncIterable<TrailPage> {
     signal?.throwIfAborted();
     const { from, to } = range ?? { from: -Infinity, to: sampleNow };
-    const records = readTrail()
+    const records = readSampleTrail()
       .filter(({ eventTime, eventName }) => {
         const time = Date.parse(String(eventTime));
         return time >= from && time < to && (name === undefined || name === eventName);
       })
       .map((record) => JSON.stringify(record))
       .reverse();
-    for (let place = 0; place === 0 || place < records.length; place += trailPageSize) {
-      const hasMore = place + trailPageSize < records.length;
-      yield { records: records.slice(place, place + trailPageSize), hasMore };
+    for (let start = 0; start === 0 || start < records.length; start += trailPageSize) {
+      const hasMore = start + trailPageSize < records.length;
+      yield { records: records.slice(start, start + trailPageSize), hasMore };
     }
   }
 
-  private read(range: TimeRange, periodMs: number): ClusterMetrics {
-    const series = (this.series ??= readSeries())
+  private read(range: MsRange, periodMs: number): ClusterMetrics {
+    const series = (this.series ??= readSampleSeries())
       .map((one) => seriesIn(one, range, periodMs))
       .filter(({ times }) => times.length > 0);
     return { range, periodMs, series, unread: [], notes: [] };
   }
 }
 
-const alarmPeriod = 5 * minute;
+const alarmPeriodMs = 5 * minute;
 
 /** Extends a resolved alarm's last period to its last state change. */
 function endOf(
@@ -177,19 +182,19 @@ function endOf(
   return isLast && state === 'OK' && changed !== undefined ? Math.max(changed, time.to) : time.to;
 }
 
-function samplePeriod({ from, to }: TimeRange): number {
+function samplePeriod({ from, to }: MsRange): number {
   const periods = [1, 5, 15, 60, 120].map((minutes) => minutes * minute);
   return periods.find((period) => (to - from) / period <= 400) ?? 24 * 60 * minute;
 }
 
-function check({ logGroup }: Cluster): void {
-  if (logGroup !== defaultLogGroupPrefix + clusterName) throw notInSample(logGroup);
+function assertSampleCluster({ logGroup }: Cluster): void {
+  if (logGroup !== defaultLogGroupPrefix + sampleClusterName) throw notInSample(logGroup);
 }
 
 /** @param periodMs a whole number of minutes; each point is the worst value in its period */
 function seriesIn(
   { metric, hsm, from, changes }: StoredSeries,
-  range: TimeRange,
+  range: MsRange,
   periodMs: number,
 ): MetricSeries {
   const worst = metric === 'HsmUsersAvailable' ? Math.min : Math.max;

@@ -3,19 +3,19 @@ import * as l10n from '@vscode/l10n';
 import type { NamedListing } from '../../log/listings/listing';
 import { defaultLogGroupPrefix } from '../connections/connection';
 import { HumanError } from '../humanError';
-import type { EventPage, LogSource, ReadOptions } from '../logSource';
+import type { EventPage, LogSource, StreamReadOptions } from '../logSource';
 import type { ListPage } from '../listPage';
 import type { Cluster, LogStream, StreamName } from '../logGroup';
 import { allTime } from '../timeRange';
 import {
   notInSample,
-  clusterName,
-  readListings,
-  readStreams,
+  sampleClusterName,
+  readSampleListings,
+  readSampleStreams,
   type SampleStream,
 } from './sampleFiles';
 import { SampleHealth } from './sampleHealth';
-import { inside } from '../eventOrder';
+import { eventsInRange } from '../eventOrder';
 
 export interface SampleOptions {
   /** Events per page. */
@@ -25,8 +25,8 @@ export interface SampleOptions {
 const defaultPageSize = 160;
 
 const cluster: Cluster = {
-  logGroup: defaultLogGroupPrefix + clusterName,
-  name: clusterName,
+  logGroup: defaultLogGroupPrefix + sampleClusterName,
+  name: sampleClusterName,
   arn: undefined,
 };
 
@@ -45,7 +45,7 @@ export class SampleSource implements LogSource {
   }
 
   listings(): Promise<readonly NamedListing[]> {
-    return Promise.resolve((this.listed ??= readListings()));
+    return Promise.resolve((this.listed ??= readSampleListings()));
   }
 
   async *clusters(signal?: AbortSignal): AsyncIterable<ListPage<Cluster>> {
@@ -56,7 +56,7 @@ export class SampleSource implements LogSource {
   async *streams(of: Cluster, signal?: AbortSignal): AsyncIterable<ListPage<LogStream>> {
     signal?.throwIfAborted();
     if (of.logGroup !== cluster.logGroup) throw notInSample(of.logGroup);
-    const items = this.story
+    const items = this.sampleStreams
       .map(({ name, kind, events }) => ({
         cluster,
         name,
@@ -70,29 +70,29 @@ export class SampleSource implements LogSource {
 
   async *read(
     stream: StreamName,
-    { direction, range = allTime, from, signal }: ReadOptions,
+    { direction, range = allTime, from, signal }: StreamReadOptions,
   ): AsyncIterable<EventPage> {
     const found =
       stream.cluster.logGroup === cluster.logGroup
-        ? this.story.find(({ name }) => name === stream.name)
+        ? this.sampleStreams.find(({ name }) => name === stream.name)
         : undefined;
     if (!found) throw notInSample(`${stream.cluster.logGroup}/${stream.name}`);
 
-    const events = inside(found.events, range.from, range.to);
+    const events = eventsInRange(found.events, range.from, range.to);
     const older = direction === 'older';
     const step = older ? -this.pageSize : this.pageSize;
-    let place = older ? events.length : 0;
-    if (from !== undefined) place = placeOf(from, direction, events.length);
+    let position = older ? events.length : 0;
+    if (from !== undefined) position = parseToken(from, direction, events.length);
     for (;;) {
       signal?.throwIfAborted();
-      const next = Math.min(Math.max(place + step, 0), events.length);
+      const next = Math.min(Math.max(position + step, 0), events.length);
       const ended = next === (older ? 0 : events.length);
       yield {
-        events: events.slice(Math.min(place, next), Math.max(place, next)),
+        events: events.slice(Math.min(position, next), Math.max(position, next)),
         next: ended ? undefined : `${direction}:${next}`,
       };
       if (ended) return;
-      place = next;
+      position = next;
     }
   }
 
@@ -100,15 +100,16 @@ export class SampleSource implements LogSource {
     return Promise.resolve(this.healthSource);
   }
 
-  private get story(): readonly SampleStream[] {
-    return (this.loaded ??= readStreams());
+  private get sampleStreams(): readonly SampleStream[] {
+    return (this.loaded ??= readSampleStreams());
   }
 }
 
-function placeOf(from: string, direction: string, count: number): number {
+function parseToken(from: string, direction: string, count: number): number {
   const [given, digits] = from.split(':');
-  const place = Number(digits);
-  if (given === direction && Number.isInteger(place) && place >= 0 && place <= count) return place;
+  const position = Number(digits);
+  if (given === direction && Number.isInteger(position) && position >= 0 && position <= count)
+    return position;
   throw new HumanError(
     l10n.t('This place in the log is no longer known. Open the log again.'),
     'retry',

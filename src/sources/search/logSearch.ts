@@ -1,14 +1,25 @@
 import * as l10n from '@vscode/l10n';
-import { matching, queryPattern, type SearchQuery } from '../../log/cloudwatchSearch/searchQuery';
+import {
+  filterByQuery,
+  buildFilterPattern,
+  type SearchQuery,
+} from '../../log/cloudwatchSearch/searchQuery';
 import type { Clock } from '../clock';
 import { compareEvents } from '../eventOrder';
-import { type OnTrouble, Retries } from '../fetch/retries';
+import { type RetryListener, Retries } from '../fetch/retries';
 import { HumanError } from '../humanError';
 import { type FoundEvent, type FoundPage, type LogSource, newestFirstSince } from '../logSource';
 import { PageGuard } from '../pageGuard';
-import { allItems } from '../listPage';
+import { collectPages } from '../listPage';
 import type { Cluster } from '../logGroup';
-import { endOfTime, evenParts, joined, maxFutureMs, overlap, type TimeRange } from '../timeRange';
+import {
+  endOfTime,
+  splitRangeEvenly,
+  mergeRanges,
+  maxFutureMs,
+  intersectRanges,
+  type MsRange,
+} from '../timeRange';
 
 /**
  * Slices read concurrently. Each costs a request, and some regions allow only five per second. The
@@ -18,7 +29,7 @@ const readers = 8;
 /** Empty pages are normal while the service scans a slice, but there must be an end to them. */
 const maxEmptyPages = 500;
 /** Results are held in memory: about 40 MB at this limit. */
-export const maxFound = 100_000;
+export const maxSearchResults = 100_000;
 
 /** CloudHSM has written audit logs since August 2018. Source: CloudHSM User Guide, document history. */
 const firstLogs = Date.UTC(2018, 7, 1);
@@ -27,26 +38,26 @@ const firstLogs = Date.UTC(2018, 7, 1);
  * Clips a range to when audit logs can exist; otherwise most slices of "all time" would be empty.
  * An open end stays open, as the local clock may be behind.
  */
-export function searchableRange(range: TimeRange): TimeRange {
-  return overlap(range, { from: firstLogs, to: endOfTime }) ?? range;
+export function searchableRange(range: MsRange): MsRange {
+  return intersectRanges(range, { from: firstLogs, to: endOfTime }) ?? range;
 }
 
-export interface Search {
+export interface LogSearchRequest {
   readonly cluster: Cluster;
   /** Defaults to all streams in the cluster. */
   readonly streams?: readonly string[] | undefined;
   readonly query: SearchQuery;
   /** Applies to CloudWatch timestamps. */
-  readonly range: TimeRange;
+  readonly range: MsRange;
   /** Restricts the search to these parts of the range, oldest first. */
-  readonly parts?: readonly TimeRange[];
+  readonly parts?: readonly MsRange[];
 }
 
 export interface SearchResult {
   /** Oldest first, without duplicates. */
   readonly events: readonly FoundEvent[];
   /** Ranges not fully searched, oldest first. */
-  readonly unread: readonly TimeRange[];
+  readonly unread: readonly MsRange[];
   readonly failure: HumanError | undefined;
   /** Whether there are more than `maxSearchResults`. */
   readonly isCapped: boolean;
@@ -64,7 +75,7 @@ export interface LogSearchContext {
   readonly random: () => number;
   readonly signal: AbortSignal;
   readonly onProgress?: (progress: SearchProgress) => void;
-  readonly onTrouble?: OnTrouble;
+  readonly onTrouble?: RetryListener;
 }
 
 /**
@@ -78,7 +89,7 @@ export interface LogSearchContext {
  */
 export async function searchLogs(
   source: LogSource,
-  search: Search,
+  search: LogSearchRequest,
   context: LogSearchContext,
 ): Promise<SearchResult> {
   if (source.search === undefined && search.query.pattern !== undefined) {
@@ -93,7 +104,7 @@ export async function searchLogs(
 
 class SearchRun {
   private readonly found = new Map<string, FoundEvent>();
-  private readonly unread: TimeRange[] = [];
+  private readonly unread: MsRange[] = [];
   private failure: HumanError | undefined;
   private isCapped = false;
   private readonly stop = new AbortController();
@@ -102,25 +113,25 @@ class SearchRun {
   /** The latest plausible event time, in Unix ms. */
   private readonly usualEnd: number;
   /** Total ms to search, up to `usualEnd`. */
-  private readonly whole: number;
-  private searched = 0;
+  private readonly totalMs: number;
+  private searchedMs = 0;
 
   constructor(
     private readonly source: LogSource,
-    private readonly search: Search,
+    private readonly search: LogSearchRequest,
     private readonly context: LogSearchContext,
   ) {
     const { range, parts = [range] } = search;
     const { clock, signal } = context;
     this.signal = AbortSignal.any([signal, this.stop.signal]);
     this.usualEnd = clock.now() + (source.clockAhead ?? 0) + maxFutureMs;
-    this.whole = parts.reduce((sum, part) => sum + this.lengthOf(part), 0);
+    this.totalMs = parts.reduce((sum, part) => sum + this.lengthOf(part), 0);
     const ages = [
       { from: 0, to: newestFirstSince },
       { from: newestFirstSince, to: endOfTime },
     ];
     this.queue = new SliceQueue(
-      ages.flatMap((age) => parts.flatMap((part) => overlap(part, age) ?? [])),
+      ages.flatMap((age) => parts.flatMap((part) => intersectRanges(part, age) ?? [])),
     );
   }
 
@@ -128,7 +139,7 @@ class SearchRun {
     await Promise.all(Array.from({ length: readers }, () => this.read()));
     return {
       events: [...this.found.values()].sort(compareEvents),
-      unread: joined(this.unread),
+      unread: mergeRanges(this.unread),
       failure: this.failure,
       isCapped: this.isCapped,
     };
@@ -154,7 +165,7 @@ class SearchRun {
   }
 
   /** Reads a slice to its end, or splits it among idle readers. */
-  private async readSlice(slice: TimeRange): Promise<void> {
+  private async readSlice(slice: MsRange): Promise<void> {
     const { clock, random, onTrouble } = this.context;
     const retries = new Retries(clock, random, onTrouble);
     let from: string | undefined;
@@ -170,13 +181,13 @@ class SearchRun {
           pages++;
           // Split slices start over, so split only if the idle readers can redo these pages in one
           // round.
-          if (next !== undefined && this.queue.waiting >= pages && this.share(slice)) return;
+          if (next !== undefined && this.queue.waiting >= pages && this.splitSlice(slice)) return;
         }
-        this.searched += this.lengthOf(slice);
+        this.searchedMs += this.lengthOf(slice);
         this.report();
         return;
       } catch (error) {
-        if ((await retries.failed(error, this.signal)) === 'fromTime') from = undefined;
+        if ((await retries.backOff(error, this.signal)) === 'fromTime') from = undefined;
       }
     }
   }
@@ -184,7 +195,7 @@ class SearchRun {
   private add(items: readonly FoundEvent[]): void {
     const { query, streams } = this.search;
     const own = items.filter(({ stream }) => streams?.includes(stream) ?? true);
-    for (const event of matching(
+    for (const event of filterByQuery(
       query,
       own,
       ({ message }) => message,
@@ -193,16 +204,16 @@ class SearchRun {
       this.found.set(event.id, event);
     }
     this.report();
-    if (this.found.size < maxFound) return;
+    if (this.found.size < maxSearchResults) return;
     this.isCapped = true;
     this.stop.abort();
   }
 
   /** Splits a slice among idle readers. Returns false if it is too short. */
-  private share({ from, to }: TimeRange): boolean {
+  private splitSlice({ from, to }: MsRange): boolean {
     // The last part of an open-ended range stays open.
     const end = from < this.usualEnd ? this.usualEnd : from + maxFutureMs;
-    const parts = evenParts({ from, to: Math.min(to, end) }, this.queue.waiting + 1);
+    const parts = splitRangeEvenly({ from, to: Math.min(to, end) }, this.queue.waiting + 1);
     const last = parts.pop();
     if (last === undefined || parts.length === 0) return false;
     this.queue.add([...parts, { from: last.from, to }]);
@@ -210,25 +221,31 @@ class SearchRun {
   }
 
   private report(): void {
-    const { found, searched, whole } = this;
-    const part = searched / Math.max(1, whole);
+    const { found, searchedMs, totalMs } = this;
+    const part = searchedMs / Math.max(1, totalMs);
     this.context.onProgress?.({ part, found: found.size });
   }
 
-  private lengthOf({ from, to }: TimeRange): number {
+  private lengthOf({ from, to }: MsRange): number {
     return Math.min(to, this.usualEnd) - Math.min(from, this.usualEnd);
   }
 
   /** Yields matching events, or all events if the source does not support filter patterns. */
-  private async *pages(range: TimeRange, from: string | undefined): AsyncIterable<FoundPage> {
+  private async *pages(range: MsRange, from: string | undefined): AsyncIterable<FoundPage> {
     const { search, signal, source } = this;
     const { cluster, query, streams } = search;
     if (source.search !== undefined) {
-      yield* source.search(cluster, { pattern: queryPattern(query), range, signal, streams, from });
+      yield* source.search(cluster, {
+        pattern: buildFilterPattern(query),
+        range,
+        signal,
+        streams,
+        from,
+      });
       return;
     }
     const names =
-      streams ?? (await allItems(source.streams(cluster, signal))).map(({ name }) => name);
+      streams ?? (await collectPages(source.streams(cluster, signal))).map(({ name }) => name);
     for (const name of names) {
       const stream = { cluster, name };
       let count = 0;
@@ -246,11 +263,11 @@ class SearchRun {
 
 /** A search's work queue. Idle readers wait for others to split their slices. */
 class SliceQueue {
-  private readonly idle: ((slice: TimeRange | undefined) => void)[] = [];
+  private readonly idle: ((slice: MsRange | undefined) => void)[] = [];
   private reading = 0;
 
   /** @param slices taken from the end */
-  constructor(private readonly slices: TimeRange[]) {}
+  constructor(private readonly slices: MsRange[]) {}
 
   /** The number of idle readers. */
   get waiting(): number {
@@ -258,7 +275,7 @@ class SliceQueue {
   }
 
   /** Returns the next slice, or undefined when all are done. Call `done` after reading it. */
-  take(): Promise<TimeRange | undefined> {
+  take(): Promise<MsRange | undefined> {
     const next = this.slices.pop();
     if (next !== undefined) this.reading++;
     if (next !== undefined || this.reading === 0) return Promise.resolve(next);
@@ -266,7 +283,7 @@ class SliceQueue {
   }
 
   /** Adds slices and hands the last ones to idle readers. */
-  add(slices: readonly TimeRange[]): void {
+  add(slices: readonly MsRange[]): void {
     this.slices.push(...slices);
     while (this.idle.length > 0 && this.slices.length > 0) {
       this.reading++;

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
-import { maxFound, type SearchResult } from './logSearch';
+import { maxSearchResults, type SearchResult } from './logSearch';
 import { formatIsoRange } from '../timeRange';
 
 /** Missing ranges to list. */
@@ -16,7 +16,7 @@ export function incompleteSearchMessage({ unread, failure }: SearchResult): stri
     ? printable(failure.message, 1024)
     : l10n.t(
         'The search stopped at {0} events. Search a shorter time, or for less.',
-        maxFound.toLocaleString(),
+        maxSearchResults.toLocaleString(),
       );
   // Put the missing ranges first, as a narrow window cuts off the line.
   return l10n.t('Not searched to the end: {0}. {1}', times.join(', '), reason);

@@ -1,6 +1,6 @@
 import type { StoredEvent } from '../logGroup';
-import type { Spool } from '../spool/spool';
-import type { TimeRange } from '../timeRange';
+import type { EventCache } from '../spool/spool';
+import type { MsRange } from '../timeRange';
 
 /** Search results for one stream. */
 export interface StoredSearch {
@@ -17,19 +17,19 @@ interface Head {
 
 /** Reads the search results that version 0.1.0 kept in the cache, a folder for each stream of each search. */
 export class SearchResultStore {
-  constructor(private readonly spool: Spool) {}
+  constructor(private readonly cache: EventCache) {}
 
   /**
    * @param key identifies the account and search
    * @returns undefined if the result is missing or incomplete
    */
-  async found(
+  async load(
     key: readonly string[],
     stream: string,
-    { from, to }: TimeRange,
+    { from, to }: MsRange,
   ): Promise<StoredSearch | undefined> {
-    return this.spool.use(['search', ...key, stream], async (spool) => {
-      const [first, ...events] = await spool.collect({ from: from - 1, to });
+    return this.cache.use(['search', ...key, stream], async (cache) => {
+      const [first, ...events] = await cache.collect({ from: from - 1, to });
       if (first?.timestamp !== from - 1) return undefined;
       const { count, missing } = JSON.parse(first.message) as Head;
       return count === events.length ? { events, missing } : undefined;

@@ -2,11 +2,11 @@ import { createHash, type Hash } from 'node:crypto';
 import * as path from 'node:path';
 import { firstAtLeast } from '../../log/ordering/binarySearch';
 import type { StoredEvent } from '../logGroup';
-import type { TimeRange } from '../timeRange';
-import { FileTooShort, ifMissing, isFileGone, type SpoolFiles } from './spoolFiles';
+import type { MsRange } from '../timeRange';
+import { FileTooShort, ifMissing, isFileGone, type CacheFiles } from './spoolFiles';
 
 /** Metadata encoded in a segment's file name. Segments are immutable. */
-export interface SegmentName extends TimeRange {
+export interface SegmentName extends MsRange {
   /** When the first request was sent, in Unix ms. Events ingested later may be missing. */
   readonly readAt: number;
   readonly events: number;
@@ -50,7 +50,7 @@ export interface SegmentIndex {
 const indexBytesPerEvent = 16;
 
 /** In bytes, including the index. */
-export function sizeOf({ bytes, events }: SegmentName): number {
+export function segmentSize({ bytes, events }: SegmentName): number {
   return bytes + events * indexBytesPerEvent;
 }
 
@@ -67,7 +67,7 @@ export function newChecksum(): Hash {
 }
 
 /** The checksum that follows the index in its file. Segments of earlier releases have none. */
-export function checksumOf(text: Hash, name: SegmentName, index: Uint8Array): Buffer {
+export function finishChecksum(text: Hash, name: SegmentName, index: Uint8Array): Buffer {
   return text.copy().update(index).update(indexFileName(name)).digest();
 }
 
@@ -76,7 +76,7 @@ export function checksumOf(text: Hash, name: SegmentName, index: Uint8Array): Bu
  * process has replaced it. Rejects if a file cannot be opened, which says nothing about its content.
  */
 export async function checkSegment(
-  files: SpoolFiles,
+  files: CacheFiles,
   folder: string,
   name: SegmentName,
 ): Promise<'intact' | 'damaged' | 'noChecksum' | 'removed'> {
@@ -88,7 +88,7 @@ export async function checkSegment(
     if (index.length === length) return 'noChecksum';
     const text = newChecksum();
     if (name.bytes > 0) text.update(await files.read(textFile, 0, name.bytes));
-    const checksum = checksumOf(text, name, index.subarray(0, length));
+    const checksum = finishChecksum(text, name, index.subarray(0, length));
     return checksum.equals(index.subarray(length)) ? 'intact' : 'damaged';
   } catch (error) {
     if (!isFileGone(error) && !(error instanceof FileTooShort)) throw error;
@@ -99,7 +99,7 @@ export async function checkSegment(
 }
 
 export async function readIndex(
-  files: SpoolFiles,
+  files: CacheFiles,
   folder: string,
   name: SegmentName,
   fileName = indexFileName(name),
@@ -123,11 +123,11 @@ const batchBytes = 1 << 18;
  * Yields a segment's events in a range, in batches. Rejects if another window has evicted the
  * segment.
  */
-export async function* segmentEvents(
-  files: SpoolFiles,
+export async function* readSegmentEvents(
+  files: CacheFiles,
   folder: string,
   name: SegmentName,
-  range: TimeRange,
+  range: MsRange,
 ): AsyncGenerator<readonly StoredEvent[]> {
   if (name.events === 0) return;
   const index = await readIndex(files, folder, name);

@@ -1,15 +1,15 @@
 import * as path from 'node:path';
 import type { StoredEvent } from '../logGroup';
-import type { TimeRange } from '../timeRange';
+import type { MsRange } from '../timeRange';
 import {
-  checksumOf,
+  finishChecksum,
   indexFileName,
   newChecksum,
   textFileName,
   type SegmentName,
   encodeIndex,
 } from './segment';
-import type { SpoolFiles } from './spoolFiles';
+import type { CacheFiles } from './spoolFiles';
 
 /** The rows of one page. */
 interface Rows {
@@ -24,7 +24,7 @@ interface Rows {
  */
 export class SegmentWriter {
   private readonly pages: Rows[] = [];
-  private covered: TimeRange | undefined;
+  private covered: MsRange | undefined;
   private readonly checksum = newChecksum();
   /** Bytes of text written so far. */
   bytes = 0;
@@ -32,7 +32,7 @@ export class SegmentWriter {
 
   /** @param readAt when the first request was sent, Unix ms */
   constructor(
-    private readonly files: SpoolFiles,
+    private readonly files: CacheFiles,
     private readonly folder: string,
     readonly id: string,
     private readonly readAt: number,
@@ -43,12 +43,12 @@ export class SegmentWriter {
    * @param events all events in the range, in order
    * @param range must be adjacent to the range written so far
    */
-  async add(events: readonly StoredEvent[], range: TimeRange): Promise<void> {
+  async add(events: readonly StoredEvent[], range: MsRange): Promise<void> {
     const { from, to } = this.covered ?? range;
     // After a failed write, a later page would make the segment claim the events between them.
     if (range.from > to || range.to < from) throw new RangeError('The page is not adjacent.');
     if (events.length > 0) {
-      const { bytes, lengths } = encoded(events);
+      const { bytes, lengths } = encodeMessages(events);
       await this.append(bytes);
       this.checksum.update(bytes);
       const rows = {
@@ -90,7 +90,7 @@ export class SegmentWriter {
     }
     const index = encodeIndex({ timestamps, offsets, lengths });
     await this.files.makeFolder(this.folder);
-    const sealed = Buffer.concat([index, checksumOf(this.checksum, name, index)]);
+    const sealed = Buffer.concat([index, finishChecksum(this.checksum, name, index)]);
     await this.files.write(path.join(this.folder, indexFileName(name)), sealed);
     return name;
   }
@@ -109,7 +109,7 @@ export class SegmentWriter {
 }
 
 /** Concatenates the messages as UTF-8 and returns their byte lengths. */
-function encoded(events: readonly StoredEvent[]): {
+function encodeMessages(events: readonly StoredEvent[]): {
   readonly bytes: Uint8Array;
   readonly lengths: readonly number[];
 } {

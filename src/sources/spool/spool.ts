@@ -2,21 +2,21 @@ import * as path from 'node:path';
 import * as l10n from '@vscode/l10n';
 import { getOrAdd } from '../../log/maps';
 import { HumanError } from '../humanError';
-import { checkSegment, parseIndexFileName, sizeOf } from './segment';
+import { checkSegment, parseIndexFileName, segmentSize } from './segment';
 import {
   abandonedAfterMs,
   type DirectoryOptions,
   diskDirectory,
   folderName,
   inUseMs,
-  SpoolDirectory,
+  CacheDirectory,
   uncommittedFiles,
 } from './spoolDirectory';
 import { mapFiles } from './spoolFiles';
-import { allTime, overlap, type TimeRange } from '../timeRange';
-import { type StreamSpool, usedFile } from './streamSpool';
+import { allTime, intersectRanges, type MsRange } from '../timeRange';
+import { type StreamCache, usedFile } from './streamSpool';
 
-export interface SpoolOptions extends DirectoryOptions {
+export interface EventCacheOptions extends DirectoryOptions {
   /** Returns the current size limit in bytes. */
   readonly limit: () => number;
 }
@@ -26,8 +26,8 @@ const checkedWholeBytes = 16 << 20;
 
 /** A stream in use in this window, with one range per `open` call. */
 interface OpenStream {
-  readonly spool: StreamSpool;
-  readonly ranges: TimeRange[];
+  readonly cache: StreamCache;
+  readonly ranges: MsRange[];
 }
 
 interface Removable {
@@ -51,7 +51,7 @@ interface MeasuredStream {
  * The window's cache: a copy of what CloudWatch has. Over the size limit, it evicts the least recently
  * used streams, then the segments of open streams that are outside the ranges in use.
  */
-export class Spool extends SpoolDirectory<SpoolOptions> {
+export class EventCache extends CacheDirectory<EventCacheOptions> {
   private readonly streams = new Map<string, OpenStream>();
   /** Last use of the streams that this window has released, in Unix ms. */
   private readonly releasedAt = new Map<string, number>();
@@ -64,50 +64,53 @@ export class Spool extends SpoolDirectory<SpoolOptions> {
    * @param key identifies the account and stream
    * @param range the part to protect from eviction
    */
-  open(key: readonly string[], range: TimeRange = allTime): Promise<StreamSpool> {
+  open(key: readonly string[], range: MsRange = allTime): Promise<StreamCache> {
     return this.openFolder(folderName(key), range);
   }
 
   /** Like `open`, by the name of the stream's folder. */
-  async openFolder(name: string, range: TimeRange = allTime): Promise<StreamSpool> {
-    const entry = getOrAdd(this.streams, name, () => ({ spool: this.spoolIn(name), ranges: [] }));
+  async openFolder(name: string, range: MsRange = allTime): Promise<StreamCache> {
+    const entry = getOrAdd(this.streams, name, () => ({
+      cache: this.createStreamCache(name),
+      ranges: [],
+    }));
     entry.ranges.push(range);
-    await entry.spool.refresh();
-    await this.discardUnusable(entry.spool, range);
-    if (entry.spool.bytes > 0) await entry.spool.touch();
-    return entry.spool;
+    await entry.cache.refresh();
+    await this.discardUnusable(entry.cache, range);
+    if (entry.cache.bytes > 0) await entry.cache.touch();
+    return entry.cache;
   }
 
   /** Keeps a stream open while `work` runs. */
   async use<Result>(
     key: readonly string[],
-    work: (spool: StreamSpool) => Promise<Result>,
-    range: TimeRange = allTime,
+    work: (cache: StreamCache) => Promise<Result>,
+    range: MsRange = allTime,
   ): Promise<Result> {
-    const spool = await this.open(key, range);
+    const cache = await this.open(key, range);
     try {
-      return await work(spool);
+      return await work(cache);
     } finally {
-      this.release(spool, range);
+      this.release(cache, range);
     }
   }
 
   /** @param range the object passed to `open` */
-  release(spool: StreamSpool, range: TimeRange = allTime): void {
-    const name = path.basename(spool.folder);
+  release(cache: StreamCache, range: MsRange = allTime): void {
+    const name = path.basename(cache.folder);
     const { ranges = [] } = this.streams.get(name) ?? {};
     ranges.splice(ranges.indexOf(range) >>> 0, 1);
     if (ranges.length > 0) return;
     this.streams.delete(name);
-    if (spool.usedAt !== undefined) this.releasedAt.set(name, spool.usedAt);
+    if (cache.usedAt !== undefined) this.releasedAt.set(name, cache.usedAt);
   }
 
   /** Removes superseded segments, unless someone else may be reading them. */
-  async sweep(spool: StreamSpool): Promise<void> {
-    const { ranges = [] } = this.streams.get(path.basename(spool.folder)) ?? {};
+  async sweep(cache: StreamCache): Promise<void> {
+    const { ranges = [] } = this.streams.get(path.basename(cache.folder)) ?? {};
     if (ranges.length !== 1) return;
-    await spool.compact();
-    await spool.sweep(this.options.clock.now() - inUseMs);
+    await cache.compact();
+    await cache.sweep(this.options.clock.now() - inUseMs);
   }
 
   /**
@@ -134,14 +137,14 @@ export class Spool extends SpoolDirectory<SpoolOptions> {
   }
 
   /** Drops the segments that are damaged or cannot be opened, so that they are fetched again. */
-  private async discardUnusable(spool: StreamSpool, range: TimeRange): Promise<void> {
+  private async discardUnusable(cache: StreamCache, range: MsRange): Promise<void> {
     const { files } = this.options;
-    const needed = spool.bytes <= checkedWholeBytes ? allTime : range;
-    for (const segment of spool.listSegments()) {
-      if (this.checked.has(segment.id) || overlap(segment, needed) === undefined) continue;
-      const state = await checkSegment(files, spool.folder, segment).catch(() => 'damaged');
+    const needed = cache.bytes <= checkedWholeBytes ? allTime : range;
+    for (const segment of cache.listSegments()) {
+      if (this.checked.has(segment.id) || intersectRanges(segment, needed) === undefined) continue;
+      const state = await checkSegment(files, cache.folder, segment).catch(() => 'damaged');
       if (state === 'intact' || state === 'noChecksum') this.checked.add(segment.id);
-      else await spool.remove(segment);
+      else await cache.remove(segment);
     }
   }
 
@@ -157,9 +160,9 @@ export class Spool extends SpoolDirectory<SpoolOptions> {
     for (const { name, bytes } of this.idle(streams)) {
       yield { bytes, remove: () => files.remove(path.join(folder, name)) };
     }
-    for (const { spool, ranges } of this.streams.values()) {
-      for (const segment of spool.outside(ranges)) {
-        yield { bytes: sizeOf(segment), remove: () => spool.remove(segment) };
+    for (const { cache, ranges } of this.streams.values()) {
+      for (const segment of cache.segmentsOutside(ranges)) {
+        yield { bytes: segmentSize(segment), remove: () => cache.remove(segment) };
       }
     }
   }
@@ -188,7 +191,7 @@ export class Spool extends SpoolDirectory<SpoolOptions> {
       const isWritten = written > this.options.clock.now() - inUseMs;
       const bytes = names
         .flatMap((file) => parseIndexFileName(file) ?? [])
-        .reduce((sum, segment) => sum + sizeOf(segment), 0);
+        .reduce((sum, segment) => sum + segmentSize(segment), 0);
       const used = await files.touched(path.join(inside, usedFile));
       return { name, bytes, used, isWritten };
     });
@@ -215,8 +218,8 @@ export class Spool extends SpoolDirectory<SpoolOptions> {
  * @param folder an absolute path, created on first write
  * @param limit returns the current size limit in bytes
  */
-export function diskSpool(folder: string, limit: () => number): Spool {
-  return new Spool({ ...diskDirectory(folder), limit });
+export function openEventCache(folder: string, limit: () => number): EventCache {
+  return new EventCache({ ...diskDirectory(folder), limit });
 }
 
 /** @param total bytes in use or about to be written */

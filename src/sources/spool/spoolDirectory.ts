@@ -2,14 +2,14 @@ import { createHash, randomUUID } from 'node:crypto';
 import * as path from 'node:path';
 import { type Clock, systemClock } from '../clock';
 import { parseIndexFileName } from './segment';
-import { mapFiles, nodeSpoolFiles, type SpoolFiles } from './spoolFiles';
+import { mapFiles, nodeCacheFiles, type CacheFiles } from './spoolFiles';
 import { readLabel, type StreamLabel, writeLabel } from './streamLabel';
-import { StreamSpool } from './streamSpool';
+import { StreamCache } from './streamSpool';
 
 export interface DirectoryOptions {
   /** An absolute path, created on first write. */
   readonly folder: string;
-  readonly files: SpoolFiles;
+  readonly files: CacheFiles;
   readonly clock: Clock;
   /** Returns an ID that is unique across processes. */
   readonly newId: () => string;
@@ -24,18 +24,18 @@ export const inUseMs = 600_000;
  * Fetched streams on disk, one folder each. It deletes nothing: `EventCache` adds eviction for the window,
  * and `EventArchive` adds the safeguards of `--cache`.
  */
-export class SpoolDirectory<Options extends DirectoryOptions = DirectoryOptions> {
+export class CacheDirectory<Options extends DirectoryOptions = DirectoryOptions> {
   constructor(protected readonly options: Options) {}
 
   /** Opens a stream's folder without pinning or changing it. */
-  async peek(name: string): Promise<StreamSpool> {
-    const spool = this.spoolIn(name);
-    await spool.refresh();
-    return spool;
+  async peek(name: string): Promise<StreamCache> {
+    const cache = this.createStreamCache(name);
+    await cache.refresh();
+    return cache;
   }
 
   /** The name of every folder, with its label if it has one. */
-  async labels(): Promise<Map<string, StreamLabel | undefined>> {
+  async readLabels(): Promise<Map<string, StreamLabel | undefined>> {
     const { folder, files } = this.options;
     const names = await files.list(folder);
     const labels = await mapFiles(names, (name) => this.readLabel(path.join(folder, name)));
@@ -51,15 +51,15 @@ export class SpoolDirectory<Options extends DirectoryOptions = DirectoryOptions>
     return readLabel(this.options.files, folder).catch(() => undefined);
   }
 
-  protected spoolIn(name: string): StreamSpool {
+  protected createStreamCache(name: string): StreamCache {
     const { folder, files, clock, newId } = this.options;
-    return new StreamSpool(files, path.join(folder, name), newId, () => clock.now());
+    return new StreamCache(files, path.join(folder, name), newId, () => clock.now());
   }
 }
 
 /** The options for a directory on the real disk. */
 export function diskDirectory(folder: string): DirectoryOptions {
-  return { folder, files: nodeSpoolFiles, clock: systemClock, newId: randomUUID };
+  return { folder, files: nodeCacheFiles, clock: systemClock, newId: randomUUID };
 }
 
 export function folderName(key: readonly string[]): string {

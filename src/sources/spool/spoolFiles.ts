@@ -16,7 +16,7 @@ import * as path from 'node:path';
 import { renameFile } from '../files/renameFile';
 
 /** The cache's file system, replaceable so that tests can simulate a full disk. Paths are absolute. */
-export interface SpoolFiles {
+export interface CacheFiles {
   /** Returns an empty list if the folder does not exist. */
   list(folder: string): Promise<readonly string[]>;
   makeFolder(folder: string): Promise<void>;
@@ -39,7 +39,7 @@ export interface SpoolFiles {
 
 export class FileTooShort extends RangeError {}
 
-export const nodeSpoolFiles: SpoolFiles = {
+export const nodeCacheFiles: CacheFiles = {
   list: (folder) => readdir(folder).catch(ifMissing([])),
   makeFolder: async (folder) => {
     await mkdir(folder, { recursive: true });
@@ -73,8 +73,8 @@ export const nodeSpoolFiles: SpoolFiles = {
 };
 
 /** Flushes each write, so that a power failure cannot lose both a segment and its replacement. */
-export const durableSpoolFiles: SpoolFiles = {
-  ...nodeSpoolFiles,
+export const durableCacheFiles: CacheFiles = {
+  ...nodeCacheFiles,
   append: (file, bytes) => appendFile(file, bytes, { flush: true }),
   write: (file, bytes) => writeByRenaming(file, bytes, { flush: true }),
 };
@@ -84,17 +84,17 @@ async function writeByRenaming(
   bytes: Uint8Array,
   options: { readonly flush: boolean },
 ): Promise<void> {
-  const beside = path.join(path.dirname(file), `${randomUUID()}.part`);
+  const temporary = path.join(path.dirname(file), `${randomUUID()}.part`);
   try {
-    await writeFile(beside, bytes, options);
-    await renameFile(beside, file);
+    await writeFile(temporary, bytes, options);
+    await renameFile(temporary, file);
   } catch (error) {
-    await rm(beside, { force: true });
+    await rm(temporary, { force: true });
     throw error;
   }
 }
 
-export async function readWholeText(files: SpoolFiles, file: string): Promise<string> {
+export async function readWholeText(files: CacheFiles, file: string): Promise<string> {
   return String(await files.read(file, 0, await files.size(file)));
 }
 

@@ -1,7 +1,7 @@
 /** The file in a cache folder that identifies its log stream. */
 import * as path from 'node:path';
-import type { TimeRange } from '../timeRange';
-import { ifMissing, readWholeText, type SpoolFiles } from './spoolFiles';
+import type { MsRange } from '../timeRange';
+import { ifMissing, readWholeText, type CacheFiles } from './spoolFiles';
 
 export const labelFileName = 'stream.json';
 
@@ -15,7 +15,7 @@ export interface StreamLabel {
   /** Hashes of the connection settings used for this stream, to find it when it cannot be listed. */
   readonly aliases: readonly string[];
   /** What releases up to 0.5.0 recorded: see `archive/lapses.ts`. Unix ms. */
-  readonly lapses: readonly TimeRange[];
+  readonly lapses: readonly MsRange[];
 }
 
 export class DamagedLabel extends Error {}
@@ -25,7 +25,7 @@ export class DamagedLabel extends Error {}
  * @throws DamagedLabel, or the error of the file system
  */
 export async function readLabel(
-  files: SpoolFiles,
+  files: CacheFiles,
   folder: string,
 ): Promise<StreamLabel | undefined> {
   const file = path.join(folder, labelFileName);
@@ -50,7 +50,7 @@ function parseLabel(text: string): StreamLabel | undefined {
 }
 
 export async function writeLabel(
-  files: SpoolFiles,
+  files: CacheFiles,
   folder: string,
   label: StreamLabel,
 ): Promise<void> {

@@ -1,9 +1,9 @@
 import * as path from 'node:path';
 import { firstAtLeast } from '../../log/ordering/binarySearch';
-import { inOrder } from '../eventOrder';
-import { eventsMissingFrom } from '../knownEvents';
+import { sortStoredEvents } from '../eventOrder';
+import { findVanishedEvents } from '../knownEvents';
 import type { StoredEvent } from '../logGroup';
-import { allTime, overlap, type TimeRange, uncovered } from '../timeRange';
+import { allTime, intersectRanges, type MsRange, subtractRanges } from '../timeRange';
 import {
   indexFileName,
   parseIndexFileName,
@@ -11,11 +11,11 @@ import {
   textFileName,
   type SegmentName,
   setAsideSuffix,
-  sizeOf,
-  segmentEvents,
+  segmentSize,
+  readSegmentEvents,
 } from './segment';
 import { SegmentWriter } from './segmentWriter';
-import { ifMissing, isFileGone, type SpoolFiles } from './spoolFiles';
+import { ifMissing, isFileGone, type CacheFiles } from './spoolFiles';
 
 /**
  * How late an event may be ingested. A range read sooner than this is shown, but refetched on the
@@ -27,16 +27,16 @@ export const settleMs = 3_600_000;
 export const usedFile = 'used';
 
 /** The number of partly superseded segments that triggers compaction. */
-const maxLeft = 16;
+const maxRemnants = 16;
 /** Smaller segments are compacted too. */
 const smallBytes = 1 << 18;
 
-interface Piece extends TimeRange {
+interface Piece extends MsRange {
   readonly segment: SegmentName;
 }
 
 /** Groups sorted pieces into contiguous runs. */
-function touching(pieces: readonly Piece[]): readonly (readonly Piece[])[] {
+function groupAdjacent(pieces: readonly Piece[]): readonly (readonly Piece[])[] {
   const runs: Piece[][] = [];
   for (const piece of pieces) {
     const run = runs.at(-1);
@@ -56,7 +56,7 @@ async function flatten(batches: AsyncIterable<readonly StoredEvent[]>): Promise<
  * The cached segments of one stream. Segments are immutable, so several windows can read and write
  * concurrently. Where they overlap, the most recently read one wins.
  */
-export class StreamSpool {
+export class StreamCache {
   private segments: readonly SegmentName[] = [];
   /** IDs of removed segments, which a concurrent `refresh` may still have listed. */
   private readonly removed = new Set<string>();
@@ -70,7 +70,7 @@ export class StreamSpool {
    * @param now returns Unix ms
    */
   constructor(
-    private readonly files: SpoolFiles,
+    private readonly files: CacheFiles,
     readonly folder: string,
     private readonly newId: () => string,
     private readonly now: () => number,
@@ -100,27 +100,29 @@ export class StreamSpool {
 
   /** Bytes of texts and indexes. */
   get bytes(): number {
-    return this.segments.reduce((sum, segment) => sum + sizeOf(segment), 0);
+    return this.segments.reduce((sum, segment) => sum + segmentSize(segment), 0);
   }
 
   /**
    * Returns the cached parts of a range, merged and oldest first.
    * @param currentIds the segments of the current fetch, by default all. Others count only up to their `readAt`.
    */
-  covered(range: TimeRange, now?: ReadonlySet<string>): readonly TimeRange[] {
-    const parts = this.until(({ id, readAt }) => (now?.has(id) === false ? readAt : Infinity));
-    return uncovered(range, uncovered(range, parts));
+  cachedRanges(range: MsRange, currentIds?: ReadonlySet<string>): readonly MsRange[] {
+    const parts = this.until(({ id, readAt }) =>
+      currentIds?.has(id) === false ? readAt : Infinity,
+    );
+    return subtractRanges(range, subtractRanges(range, parts));
   }
 
   /**
    * Returns the parts of a range to fetch: uncached, or read too soon to include late events.
    * @param lateness returns how late events may be for a segment that was read at a time, in ms
    */
-  wanted(
-    range: TimeRange,
+  rangesToFetch(
+    range: MsRange,
     lateness: (readAt: number) => number = () => settleMs,
-  ): readonly TimeRange[] {
-    return uncovered(
+  ): readonly MsRange[] {
+    return subtractRanges(
       range,
       this.until(({ readAt }) => readAt - lateness(readAt)),
     );
@@ -156,7 +158,7 @@ export class StreamSpool {
   }
 
   /** When the least recently read part of a range was read, in Unix ms; 0 if none is cached. */
-  readAt(range: TimeRange): number {
+  readAt(range: MsRange): number {
     const times = this.pieces(range).map(({ segment }) => segment.readAt);
     return times.length === 0 ? 0 : Math.min(...times);
   }
@@ -165,12 +167,15 @@ export class StreamSpool {
    * Yields the cached events of a range in order, in batches. If another process replaces a segment
    * meanwhile, reading continues in the replacement.
    */
-  async *events(range: TimeRange): AsyncGenerator<readonly StoredEvent[]> {
+  async *events(range: MsRange): AsyncGenerator<readonly StoredEvent[]> {
     for (const { segment, from, to } of this.pieces(range)) {
       /** Held back, so that reading can resume at a whole millisecond. */
       let held: readonly StoredEvent[] = [];
       try {
-        for await (const batch of segmentEvents(this.files, this.folder, segment, { from, to })) {
+        for await (const batch of readSegmentEvents(this.files, this.folder, segment, {
+          from,
+          to,
+        })) {
           const events = [...held, ...batch];
           const last = events.at(-1)?.timestamp;
           const cut = events.findIndex(({ timestamp }) => timestamp === last);
@@ -183,7 +188,7 @@ export class StreamSpool {
         this.removed.add(segment.id);
         await this.refresh();
         const replacements = this.segments.filter(({ readAt }) => readAt >= segment.readAt);
-        if (uncovered(rest, replacements).length > 0) throw error;
+        if (subtractRanges(rest, replacements).length > 0) throw error;
         held = [];
         yield* this.events(rest);
       }
@@ -192,18 +197,18 @@ export class StreamSpool {
   }
 
   /** Reads a range that fits in memory. */
-  collect(range: TimeRange): Promise<StoredEvent[]> {
+  collect(range: MsRange): Promise<StoredEvent[]> {
     return flatten(this.events(range));
   }
 
-  async count(range: TimeRange): Promise<number> {
+  async count(range: MsRange): Promise<number> {
     let sum = 0;
     for await (const events of this.events(range)) sum += events.length;
     return sum;
   }
 
   /** Cuts a range where its segments meet, so that the events of each part fit in memory. */
-  cut({ from, to }: TimeRange): readonly TimeRange[] {
+  splitAtSegments({ from, to }: MsRange): readonly MsRange[] {
     const [, ...later] = this.pieces({ from, to });
     const starts = [from, ...later.map((piece) => piece.from)];
     return starts.map((start, at) => ({ from: start, to: starts[at + 1] ?? to }));
@@ -220,22 +225,22 @@ export class StreamSpool {
         const hidden = await this.readPiece({ segment, ...range }).catch(ifMissing([]));
         if (hidden.length === 0) continue;
         const visible = await this.collect(range);
-        const missing = eventsMissingFrom(visible, hidden);
+        const missing = findVanishedEvents(visible, hidden);
         if (missing.length === 0) continue;
-        await this.add(inOrder([...missing, ...visible]), range, successor.readAt + 1);
+        await this.add(sortStoredEvents([...missing, ...visible]), range, successor.readAt + 1);
       }
     }
   }
 
   /** Returns the segments outside all the ranges, least recently read first. */
-  outside(ranges: readonly TimeRange[]): readonly SegmentName[] {
+  segmentsOutside(ranges: readonly MsRange[]): readonly SegmentName[] {
     return this.segments
-      .filter((segment) => ranges.every((range) => overlap(segment, range) === undefined))
+      .filter((segment) => ranges.every((range) => intersectRanges(segment, range) === undefined))
       .sort((one, other) => one.readAt - other.readAt);
   }
 
   /** @param readAt when the first request is sent, by the service's clock, Unix ms */
-  writer(readAt: number): SegmentWriter {
+  createWriter(readAt: number): SegmentWriter {
     return new SegmentWriter(this.files, this.folder, this.newId(), readAt);
   }
 
@@ -244,8 +249,8 @@ export class StreamSpool {
    * @param events all events in the range, in order
    * @param readAt request time by the service's clock, in Unix ms
    */
-  async add(events: readonly StoredEvent[], range: TimeRange, readAt: number): Promise<void> {
-    const writer = this.writer(readAt);
+  async add(events: readonly StoredEvent[], range: MsRange, readAt: number): Promise<void> {
+    const writer = this.createWriter(readAt);
     await writer.add(events, range);
     await this.commit(writer);
   }
@@ -256,7 +261,7 @@ export class StreamSpool {
     if (segment === undefined) return 0;
     this.segments = [...this.segments, segment];
     await this.touch();
-    return sizeOf(segment);
+    return segmentSize(segment);
   }
 
   /**
@@ -279,12 +284,12 @@ export class StreamSpool {
     const settled = this.pieces(allTime).filter(
       ({ segment, to }) => to <= segment.readAt - settleMs,
     );
-    if (settled.filter(isPart).length < maxLeft) return;
+    if (settled.filter(isPart).length < maxRemnants) return;
     const left = settled.filter((piece) => isPart(piece) || piece.segment.bytes < smallBytes);
-    for (const run of touching(left)) {
+    for (const run of groupAdjacent(left)) {
       if (run.length < 2) continue;
       // Use the latest `readAt`, so that the new segment supersedes its sources.
-      const writer = this.writer(Math.max(...run.map(({ segment: { readAt } }) => readAt)));
+      const writer = this.createWriter(Math.max(...run.map(({ segment: { readAt } }) => readAt)));
       for (const piece of run) await writer.add(await this.readPiece(piece), piece);
       await this.commit(writer);
     }
@@ -298,23 +303,23 @@ export class StreamSpool {
   }
 
   private readPiece({ segment, ...range }: Piece): Promise<StoredEvent[]> {
-    return flatten(segmentEvents(this.files, this.folder, segment, range));
+    return flatten(readSegmentEvents(this.files, this.folder, segment, range));
   }
 
   /** The segments' ranges, each cut off at a time (Unix ms). */
-  private until(endOf: (segment: SegmentName) => number): readonly TimeRange[] {
-    return this.segments.flatMap((one) => overlap(one, { from: 0, to: endOf(one) }) ?? []);
+  private until(endOf: (segment: SegmentName) => number): readonly MsRange[] {
+    return this.segments.flatMap((one) => intersectRanges(one, { from: 0, to: endOf(one) }) ?? []);
   }
 
-  private pieces(range: TimeRange): readonly Piece[] {
-    const taken: TimeRange[] = [];
+  private pieces(range: MsRange): readonly Piece[] {
+    const taken: MsRange[] = [];
     const pieces: Piece[] = [];
     // On a tie, the segment written last wins.
     const newestFirst = this.segments.toReversed().sort((one, other) => other.readAt - one.readAt);
     for (const segment of newestFirst) {
-      const inside = overlap(segment, range);
+      const inside = intersectRanges(segment, range);
       if (inside === undefined) continue;
-      for (const part of uncovered(inside, taken)) pieces.push({ segment, ...part });
+      for (const part of subtractRanges(inside, taken)) pieces.push({ segment, ...part });
       taken.push(inside);
     }
     return pieces.sort((one, other) => one.from - other.from);

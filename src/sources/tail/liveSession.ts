@@ -4,14 +4,14 @@ import { HumanError } from '../humanError';
 import type { LiveUpdate } from '../logSource';
 
 /** A session sends an update every second and is considered dead after this many ms without one. */
-const maxSilence = 15_000;
+const maxSilenceMs = 15_000;
 /** Updates to buffer before applying backpressure. */
-const maxKept = 30;
+const maxBuffered = 30;
 
 /** Buffers a live session's updates while the consumer is busy. */
 export class LiveSession {
-  private readonly kept: LiveUpdate[] = [];
-  private isAsking = false;
+  private readonly buffered: LiveUpdate[] = [];
+  private isReceiving = false;
   private ending: { readonly error?: unknown } | undefined;
   private wake = (): void => undefined;
 
@@ -22,9 +22,9 @@ export class LiveSession {
   ) {}
 
   /** Drains the buffer without waiting. */
-  arrived(): readonly LiveUpdate[] {
-    const updates = this.kept.splice(0);
-    this.ask();
+  drain(): readonly LiveUpdate[] {
+    const updates = this.buffered.splice(0);
+    this.requestNext();
     return updates;
   }
 
@@ -34,35 +34,36 @@ export class LiveSession {
    * @throws if the session broke
    */
   async next(): Promise<LiveUpdate | undefined> {
-    this.ask();
-    while (this.kept.length === 0) {
+    this.requestNext();
+    while (this.buffered.length === 0) {
       if (this.ending !== undefined) {
         if ('error' in this.ending) throw this.ending.error;
         return undefined;
       }
       await new Promise<void>((resolve) => (this.wake = resolve));
     }
-    const update = this.kept.shift();
-    this.ask();
+    const update = this.buffered.shift();
+    this.requestNext();
     return update;
   }
 
-  private ask(): void {
-    if (this.isAsking || this.ending !== undefined || this.kept.length >= maxKept) return;
-    this.isAsking = true;
+  private requestNext(): void {
+    if (this.isReceiving || this.ending !== undefined || this.buffered.length >= maxBuffered)
+      return;
+    this.isReceiving = true;
     void this.receive()
       .catch((error: unknown) => (this.ending = { error }))
       .finally(() => {
-        this.isAsking = false;
+        this.isReceiving = false;
         this.wake();
-        this.ask();
+        this.requestNext();
       });
   }
 
   private async receive(): Promise<void> {
     const { clock, signal, updates } = this;
     const timer = new AbortController();
-    const silence = clock.sleep(maxSilence, AbortSignal.any([timer.signal, signal])).then(() => {
+    const silence = clock.sleep(maxSilenceMs, AbortSignal.any([timer.signal, signal])).then(() => {
       throw new HumanError(
         l10n.t('The Live Tail session has gone silent. Check the network and the VPN.'),
         'retry',
@@ -72,7 +73,7 @@ export class LiveSession {
     try {
       const next = await Promise.race([updates.next(), silence]);
       if (next.done === true) this.ending = {};
-      else this.kept.push(next.value);
+      else this.buffered.push(next.value);
     } finally {
       timer.abort();
       silence.catch(() => undefined); // no longer awaited

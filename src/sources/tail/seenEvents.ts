@@ -2,13 +2,13 @@ import { eventKey } from '../knownEvents';
 import type { StoredEvent } from '../logGroup';
 
 /** How far back to look for late events, in ms. */
-export const maxDelay = 3_600_000;
+export const maxDelayMs = 3_600_000;
 /** Events to remember. A stream with more per hour gets a shorter look-back. */
 const maxKnown = 50_000;
 /** Events to remember regardless of age, to deduplicate very late live events. */
 const minKnown = 2000;
 /** Interval between sweeps, in ms of log time. */
-const sweepEvery = 15_000;
+const sweepEveryMs = 15_000;
 
 interface Known {
   readonly timestamp: number;
@@ -26,7 +26,7 @@ export class SeenEvents {
   private confirmed: number;
   private readonly known = new Map<string, Known>();
   /** Occurrences of each event in the current read. */
-  private reading = new Map<string, number>();
+  private occurrences = new Map<string, number>();
   private sweptAt = -Infinity;
 
   /** @param since the start time, in Unix ms */
@@ -40,7 +40,7 @@ export class SeenEvents {
   }
 
   /** Where to resume reading, in Unix ms. */
-  get place(): number {
+  get resumeAt(): number {
     return this.confirmed;
   }
 
@@ -57,14 +57,14 @@ export class SeenEvents {
 
   /** Call before each pass over the pages. */
   beginReading(): void {
-    this.reading = new Map();
+    this.occurrences = new Map();
   }
 
   /**
    * Returns a page's new events.
    * @param now Unix ms; keeps future-dated events from advancing the read position
    */
-  ofPage(events: readonly StoredEvent[], now: number): readonly StoredEvent[] {
+  takeNew(events: readonly StoredEvent[], now: number): readonly StoredEvent[] {
     const fresh = events.filter((event) => this.isFresh(event));
     for (const { timestamp } of events) {
       this.confirmed = Math.max(this.confirmed, Math.min(timestamp, now));
@@ -102,27 +102,27 @@ export class SeenEvents {
 
   private isFresh(event: StoredEvent): boolean {
     const key = eventKey(event);
-    const place = (this.reading.get(key) ?? 0) + 1;
-    this.reading.set(key, place);
+    const occurrence = (this.occurrences.get(key) ?? 0) + 1;
+    this.occurrences.set(key, occurrence);
     const known = this.known.get(key);
-    if (known === undefined) this.known.set(key, { timestamp: event.timestamp, count: place });
-    else if (place <= known.count) return false;
-    else known.count = place;
+    if (known === undefined) this.known.set(key, { timestamp: event.timestamp, count: occurrence });
+    else if (occurrence <= known.count) return false;
+    else known.count = occurrence;
     return true;
   }
 
   /** Forgets events that are too old or exceed the limit. */
   private sweep(): void {
     const isFull = this.known.size > maxKnown * 1.2;
-    if (!isFull && this.confirmed - this.sweptAt < sweepEvery) return;
+    if (!isFull && this.confirmed - this.sweptAt < sweepEveryMs) return;
     this.sweptAt = this.confirmed;
     for (const [key, { timestamp }] of this.known) {
       if (this.known.size <= minKnown) return;
-      const isOld = timestamp < this.confirmed - maxDelay;
+      const isOld = timestamp < this.confirmed - maxDelayMs;
       const isTooMuch = timestamp < this.confirmed && this.known.size > maxKnown;
       if (!isOld && !isTooMuch) continue;
       this.known.delete(key);
-      this.reading.delete(key);
+      this.occurrences.delete(key);
       this.since = Math.max(this.since, timestamp + 1);
     }
   }

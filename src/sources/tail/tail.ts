@@ -1,11 +1,15 @@
 import * as l10n from '@vscode/l10n';
-import { matching, queryPattern, type SearchQuery } from '../../log/cloudwatchSearch/searchQuery';
+import {
+  filterByQuery,
+  buildFilterPattern,
+  type SearchQuery,
+} from '../../log/cloudwatchSearch/searchQuery';
 import { compareEvents } from '../eventOrder';
 import type { StreamEvent } from '../fetch/eventMerge';
 import { asHumanError, HumanError } from '../humanError';
 import type { LiveUpdate } from '../logSource';
 import { LiveSession } from './liveSession';
-import type { StreamReading, TailedEvent, TailedStream } from './tailedStream';
+import type { TailPassOptions, TailedEvent, TailedStream } from './tailedStream';
 import { TailedStreams, type TailScope } from './tailedStreams';
 
 export interface TailOptions extends TailScope {
@@ -37,7 +41,7 @@ export interface TailState {
   readonly unasked?: string | undefined;
 }
 
-interface TailReadOptions extends StreamReading {
+interface TailReadOptions extends TailPassOptions {
   /** `unconfirmed`: only streams for which the session may have missed events. */
   readonly which?: 'all' | 'unconfirmed';
   /** Looks for new and woken streams even if that is not due. */
@@ -46,10 +50,10 @@ interface TailReadOptions extends StreamReading {
   readonly session?: LiveSession;
 }
 
-const defaultInterval = 2000;
+const defaultIntervalMs = 2000;
 /** How often live events are confirmed against pages, in ms. */
-const confirmEvery = 20_000;
-const maxPause = 30_000;
+const confirmEveryMs = 20_000;
+const maxPauseMs = 30_000;
 /** How long temporary errors are retried after the end time. */
 const lastRetriesMs = 60_000;
 /** A client log is recognised by its first batch, so that must not be just a line or two. */
@@ -66,7 +70,7 @@ const maxSessionFailures = 3;
  * events come in a later batch.
  * @throws HumanError if the log can no longer be read
  */
-export function tail(options: TailOptions): AsyncGenerator<readonly TailedEvent[]> {
+export function tailEvents(options: TailOptions): AsyncGenerator<readonly TailedEvent[]> {
   return new Tail(options).events();
 }
 
@@ -101,13 +105,13 @@ class Tail {
           yield* this.read({ lookBack: true, isThorough: true });
           // The first response may show that the service's clock is behind.
           if (this.streams.hasEnded() && this.streams.unconfirmed.length === 0) return;
-        } else if (this.whyNotLive === undefined) yield* this.live();
+        } else if (this.whyNotLive === undefined) yield* this.runSession();
         const reason = this.whyNotLive;
         if (reason !== undefined) yield* this.poll(reason);
         await this.pause();
       } catch (error) {
         if (isAborted(signal)) return;
-        if (!this.canPass(error)) yield* this.fail(error);
+        if (!this.isRetryable(error)) yield* this.fail(error);
         else if (this.isOutOfTime(error)) yield* this.fail(unfinishedError(error));
         else await this.backOff(error);
       }
@@ -115,8 +119,8 @@ class Tail {
   }
 
   private *fail(error: unknown): Generator<readonly TailedEvent[], never> {
-    if (this.backlog !== undefined) this.change({ failure: asHumanError(error) });
-    yield* this.released(Infinity);
+    if (this.backlog !== undefined) this.updateState({ failure: asHumanError(error) });
+    yield* this.releaseBacklog(Infinity);
     throw error;
   }
 
@@ -137,7 +141,7 @@ class Tail {
     this.pollingReason = reason;
     try {
       yield* this.read();
-      this.worked();
+      this.recordSuccess();
       this.reportCurrent();
     } finally {
       this.pollingReason = undefined;
@@ -147,12 +151,12 @@ class Tail {
   private async pause(): Promise<void> {
     const { clock, interval, signal } = this.options;
     const begun = clock.now();
-    do await clock.sleep(defaultInterval, signal);
-    while (clock.now() - begun < (interval?.() ?? defaultInterval));
+    do await clock.sleep(defaultIntervalMs, signal);
+    while (clock.now() - begun < (interval?.() ?? defaultIntervalMs));
   }
 
   /** Runs one session, or reads once if it fails to start. */
-  private async *live(): AsyncGenerator<readonly TailedEvent[]> {
+  private async *runSession(): AsyncGenerator<readonly TailedEvent[]> {
     const { clock, signal } = this.options;
     const ending = new AbortController();
     const updates = this.updates(AbortSignal.any([ending.signal, signal]));
@@ -163,12 +167,12 @@ class Tail {
         first = await session.next();
       } catch (error) {
         if (isAborted(signal)) throw error;
-        yield* this.withoutSession(error);
+        yield* this.handleFailedStart(error);
         return;
       }
       this.sessionFailures = 0;
       this.wasSampled = false;
-      this.change({ way: 'live', reason: undefined, isSampled: false });
+      this.updateState({ way: 'live', reason: undefined, isSampled: false });
       if (first !== undefined) yield* this.follow(first, session);
     } finally {
       ending.abort();
@@ -182,7 +186,7 @@ class Tail {
     session: LiveSession,
   ): AsyncGenerator<readonly TailedEvent[]> {
     const { clock } = this.options;
-    yield* this.taken([first]);
+    yield* this.emitLive([first]);
     // Read everything that precedes the session. A stream that is far behind ignores live events
     // and gets them from its pages, in order. The second pass picks up what arrived after its last
     // page.
@@ -192,30 +196,30 @@ class Tail {
     }
     let confirmedAt = clock.now();
     for (let next = await session.next(); next !== undefined; next = await session.next()) {
-      yield* this.taken([next]);
+      yield* this.emitLive([next]);
       if (this.whyNotLive !== undefined || this.streams.hasEnded()) return;
-      if (clock.now() - confirmedAt < confirmEvery) continue;
+      if (clock.now() - confirmedAt < confirmEveryMs) continue;
       const which = this.wasSampled ? 'all' : 'unconfirmed';
       this.wasSampled = false;
       yield* this.read({ which, lookBack: true, session });
       confirmedAt = clock.now();
       this.reportCurrent();
-      if (this.state.isSampled && !next.isSampled) this.change({ isSampled: false });
+      if (this.state.isSampled && !next.isSampled) this.updateState({ isSampled: false });
     }
   }
 
   /** Yields the new events in live updates. */
-  private *taken(updates: readonly LiveUpdate[]): Generator<readonly TailedEvent[]> {
+  private *emitLive(updates: readonly LiveUpdate[]): Generator<readonly TailedEvent[]> {
     for (const update of updates) {
-      yield* this.unlessHeld(this.freshLive(update));
+      yield* this.emitOrHold(this.freshLive(update));
       if (!update.isSampled) continue;
       this.wasSampled = true;
-      if (!this.state.isSampled) this.change({ isSampled: true });
+      if (!this.state.isSampled) this.updateState({ isSampled: true });
     }
   }
 
   /** Handles a failed session start. Switches to polling if a retry cannot help. */
-  private async *withoutSession(error: unknown): AsyncGenerator<readonly TailedEvent[]> {
+  private async *handleFailedStart(error: unknown): AsyncGenerator<readonly TailedEvent[]> {
     if (!(error instanceof HumanError)) throw error;
     if (error.nature === 'signIn') throw error;
     if (error.nature !== 'passing') {
@@ -231,7 +235,7 @@ class Tail {
     const { cluster, query, source, streams } = this.options;
     const updates = source.liveTail?.(cluster, {
       streams,
-      ...(query && { pattern: queryPattern(query) }),
+      ...(query && { pattern: buildFilterPattern(query) }),
       signal,
     });
     if (updates === undefined) throw new Error('A source without a live tail is polled.');
@@ -245,15 +249,18 @@ class Tail {
     const fresh = events
       .filter(({ streamName }) => streams?.includes(streamName) ?? true)
       .filter(({ event }) => event.timestamp < end)
-      .flatMap(({ streamName, event }) => this.streams.named(streamName).live(event, now) ?? [])
+      .flatMap(
+        ({ streamName, event }) =>
+          this.streams.getOrCreate(streamName).acceptLive(event, now) ?? [],
+      )
       .sort(compareStreamEvents);
-    return this.wanted(fresh);
+    return this.applyQuery(fresh);
   }
 
-  private wanted(events: readonly TailedEvent[]): readonly TailedEvent[] {
+  private applyQuery(events: readonly TailedEvent[]): readonly TailedEvent[] {
     const { query } = this.options;
     if (query === undefined) return events;
-    return matching(
+    return filterByQuery(
       query,
       events,
       ({ event }) => event.message,
@@ -269,7 +276,7 @@ class Tail {
   private async *read(options: TailReadOptions = {}): AsyncGenerator<readonly TailedEvent[]> {
     const { which = 'all', isThorough = false, session, ...how } = options;
     const { source, signal } = this.options;
-    const due = which === 'all' ? await this.streams.due(isThorough) : this.streams.unconfirmed;
+    const due = which === 'all' ? await this.streams.findDue(isThorough) : this.streams.unconfirmed;
     const to = this.streams.end;
     this.reportUnasked();
     const isBacklog = this.backlog !== undefined;
@@ -281,17 +288,17 @@ class Tail {
     try {
       for (let next = open.shift(); next !== undefined; next = open.shift()) {
         const events = await this.nextPage(next.stream, next.pages);
-        this.worked();
+        this.recordSuccess();
         this.reportUnasked();
         if (events !== undefined) {
           open.push(next);
-          yield* this.unlessHeld(this.wanted(events));
+          yield* this.emitOrHold(this.applyQuery(events));
         }
-        if (session !== undefined) yield* this.taken(session.arrived());
+        if (session !== undefined) yield* this.emitLive(session.drain());
         if (isBacklog) open.sort((one, other) => one.stream.last - other.stream.last);
-        yield* this.released(open[0]?.stream.last ?? 0);
+        yield* this.releaseBacklog(open[0]?.stream.last ?? 0);
       }
-      yield* this.released(Infinity);
+      yield* this.releaseBacklog(Infinity);
       this.backlog = undefined;
     } finally {
       for (const { pages } of open) await pages.return(undefined);
@@ -308,7 +315,7 @@ class Tail {
       if (page.done !== true) return page.value;
     } catch (error) {
       if (this.streams.suspendIfEndless(stream, error)) return undefined;
-      if (this.canPass(error) || !(await this.streams.forgetDeleted(stream))) throw error;
+      if (this.isRetryable(error) || !(await this.streams.forgetDeleted(stream))) throw error;
     }
     this.streams.resume(stream);
     return undefined;
@@ -316,36 +323,36 @@ class Tail {
 
   private reportUnasked(): void {
     const { unasked } = this.streams;
-    if (unasked !== this.state.unasked) this.change({ unasked });
+    if (unasked !== this.state.unasked) this.updateState({ unasked });
   }
 
   private reportCurrent(): void {
     if (!this.streams.hasSuspended) this.options.onCurrent?.();
   }
 
-  private *unlessHeld(events: readonly TailedEvent[]): Generator<readonly TailedEvent[]> {
+  private *emitOrHold(events: readonly TailedEvent[]): Generator<readonly TailedEvent[]> {
     if (this.backlog !== undefined) this.backlog.push(...events);
     else if (events.length > 0) yield events;
   }
 
   /** Yields the backlog before a time (Unix ms) that every stream has reached. */
-  private *released(before: number): Generator<readonly TailedEvent[]> {
+  private *releaseBacklog(before: number): Generator<readonly TailedEvent[]> {
     const ready = this.backlog?.filter(({ event }) => event.timestamp < before) ?? [];
     if (ready.length < (before === Infinity ? 1 : minBacklogBatch)) return;
     this.backlog = this.backlog?.filter(({ event }) => event.timestamp >= before);
     yield ready.sort(compareStreamEvents);
   }
 
-  private worked(): void {
+  private recordSuccess(): void {
     this.hasWorked = true;
     this.failures = 0;
-    if (this.state.trouble !== undefined) this.change({ trouble: undefined });
+    if (this.state.trouble !== undefined) this.updateState({ trouble: undefined });
     const { pollingReason: reason } = this;
     if (reason === undefined || reason === this.state.reason) return;
-    this.change({ way: 'polling', reason, isSampled: false });
+    this.updateState({ way: 'polling', reason, isSampled: false });
   }
 
-  private canPass(error: unknown): error is HumanError {
+  private isRetryable(error: unknown): error is HumanError {
     const nature = error instanceof HumanError ? error.nature : undefined;
     // The user can sign in again, and the next attempt reloads credentials.
     return nature === 'passing' || (nature === 'signIn' && this.hasWorked);
@@ -354,12 +361,12 @@ class Tail {
   private async backOff(error: HumanError): Promise<void> {
     const { clock, signal } = this.options;
     this.failures++;
-    this.change({ trouble: error });
-    const pause = Math.min(maxPause, defaultInterval * 2 ** Math.min(this.failures, 5));
+    this.updateState({ trouble: error });
+    const pause = Math.min(maxPauseMs, defaultIntervalMs * 2 ** Math.min(this.failures, 5));
     await clock.sleep(pause, signal).catch(() => undefined); // an abort ends the loop
   }
 
-  private change(change: Partial<TailState>): void {
+  private updateState(change: Partial<TailState>): void {
     this.state = { ...this.state, ...change };
     this.options.onState?.(this.state);
   }

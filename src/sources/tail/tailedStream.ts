@@ -1,11 +1,11 @@
 import type { Clock } from '../clock';
-import { inside, inOrder } from '../eventOrder';
-import { CatchingUp } from '../fetch/catchingUp';
+import { eventsInRange, sortStoredEvents } from '../eventOrder';
+import { CatchUpDetector } from '../fetch/catchingUp';
 import type { StreamEvent } from '../fetch/eventMerge';
-import type { EventPage, LogSource, ReadOptions } from '../logSource';
+import type { EventPage, LogSource, StreamReadOptions } from '../logSource';
 import type { StoredEvent, StreamName } from '../logGroup';
-import { endOfTime, type TimeRange } from '../timeRange';
-import { maxDelay, SeenEvents } from './seenEvents';
+import { endOfTime, type MsRange } from '../timeRange';
+import { maxDelayMs, SeenEvents } from './seenEvents';
 
 export interface TailedEvent extends StreamEvent {
   /** Whether the event arrived after its time had already been read. */
@@ -16,12 +16,12 @@ export interface TailedEvent extends StreamEvent {
  * How often to look for late events, in ms. Covers the last minute, or the last hour if that fits
  * in one page.
  */
-const lookBackEvery = 20_000;
+const lookBackEveryMs = 20_000;
 const lastMinute = 60_000;
 /** The delay that counts as late, in ms. CloudWatch normally takes a few seconds. */
-const lateAfter = 60_000;
+const lateAfterMs = 60_000;
 
-export interface StreamReading {
+export interface TailPassOptions {
   /** Forces a check of the last minute for late events. */
   readonly lookBack?: boolean;
   /** Ignores live events ahead of the read position, as the pages will include them. */
@@ -33,8 +33,8 @@ export interface StreamReading {
 }
 
 type PagesOf = (
-  direction: ReadOptions['direction'],
-  range: TimeRange,
+  direction: StreamReadOptions['direction'],
+  range: MsRange,
 ) => AsyncIterable<EventPage> | Iterable<EventPage>;
 
 /** One stream of a tail. Emits each event once, whether it arrives live or in a page. */
@@ -64,7 +64,7 @@ export class TailedStream {
     private readonly clock: Clock,
   ) {
     this.seen = new SeenEvents(begin());
-    const soon = clock.now() + lookBackEvery;
+    const soon = clock.now() + lookBackEveryMs;
     this.next = { minute: soon, all: soon };
   }
 
@@ -75,7 +75,7 @@ export class TailedStream {
   read(
     source: LogSource,
     signal: AbortSignal,
-    how: StreamReading,
+    how: TailPassOptions,
   ): AsyncGenerator<readonly TailedEvent[]> {
     this.isBehind = how.isFirst === true;
     return this.pages(source, signal, how);
@@ -84,7 +84,7 @@ export class TailedStream {
   private async *pages(
     source: LogSource,
     signal: AbortSignal,
-    how: StreamReading,
+    how: TailPassOptions,
   ): AsyncGenerator<readonly TailedEvent[]> {
     const { lookBack: looksBack = false, isBacklog = false, to = endOfTime } = how;
     const { clock, seen, preloaded, stream } = this;
@@ -92,13 +92,16 @@ export class TailedStream {
     const pagesOf: PagesOf = (direction, range) =>
       preloaded === undefined
         ? source.read(stream, { direction, range, signal })
-        : [{ events: inside(preloaded, range.from, range.to), next: undefined }];
+        : [{ events: eventsInRange(preloaded, range.from, range.to), next: undefined }];
     const begun = clock.now();
     // A session does not send late events that were ingested before it started.
     const isAll = this.isBehind || begun >= this.next.all;
     const isMinute = isAll || looksBack || begun >= this.next.minute;
-    const range = { from: isMinute ? seen.horizon(isAll ? maxDelay : lastMinute) : seen.place, to };
-    const catchingUp = new CatchingUp(() => clock.now());
+    const range = {
+      from: isMinute ? seen.horizon(isAll ? maxDelayMs : lastMinute) : seen.resumeAt,
+      to,
+    };
+    const catchingUp = new CatchUpDetector(() => clock.now());
     seen.beginReading();
     this.isUnconfirmed = false;
     let isTooLate = false;
@@ -106,14 +109,16 @@ export class TailedStream {
     let count = 0;
     try {
       for await (const { events } of pagesOf('newer', range)) {
-        isTooLate = this.beganTooLate();
+        isTooLate = this.correctStart();
         if (isTooLate) break;
         count++;
         this.last = Math.max(this.last, events.at(-1)?.timestamp ?? 0);
-        const fresh = inOrder(seen.ofPage(events, clock.now() + (source.clockAhead ?? 0)));
+        const fresh = sortStoredEvents(
+          seen.takeNew(events, clock.now() + (source.clockAhead ?? 0)),
+        );
         isWhole = catchingUp.isDone(events, fresh.length, source.clockAhead);
         if (isBacklog && this.last < begun + (source.clockAhead ?? 0)) isWhole = false;
-        yield fresh.map((event) => this.came(event, this.readUntil));
+        yield fresh.map((event) => this.toTailedEvent(event, this.readUntil));
         if (!isWhole) continue;
         // Leave any remainder for the next round, so that other streams are not blocked.
         this.isUnconfirmed = true;
@@ -125,18 +130,18 @@ export class TailedStream {
       if (isWhole) {
         this.readUntil = begun + (source.clockAhead ?? 0);
         // The more pages a full look-back takes, the less often it runs.
-        if (isAll) this.next = { ...this.next, all: begun + lookBackEvery * Math.max(1, count) };
-        if (isMinute) this.next = { ...this.next, minute: begun + lookBackEvery };
+        if (isAll) this.next = { ...this.next, all: begun + lookBackEveryMs * Math.max(1, count) };
+        if (isMinute) this.next = { ...this.next, minute: begun + lookBackEveryMs };
       } else this.isUnconfirmed = true;
     }
     if (isTooLate) yield* this.pages(source, signal, how);
-    else if (!this.hasLearned) await this.learn(pagesOf);
+    else if (!this.hasLearned) await this.recordEarlierEvents(pagesOf);
   }
 
   /** Records the events that predate the tail. Any found in that period afterwards are late. */
-  private async learn(pagesOf: PagesOf): Promise<void> {
+  private async recordEarlierEvents(pagesOf: PagesOf): Promise<void> {
     const { seen } = this;
-    const range = { from: Math.min(seen.start, seen.place - maxDelay), to: seen.start };
+    const range = { from: Math.min(seen.start, seen.resumeAt - maxDelayMs), to: seen.start };
     seen.beginReading();
     if (range.from < range.to) {
       for await (const { events, next } of pagesOf('older', range)) {
@@ -152,7 +157,7 @@ export class TailedStream {
    * Moves the start back and returns true if the first response shows that the service's clock is
    * behind.
    */
-  private beganTooLate(): boolean {
+  private correctStart(): boolean {
     if (this.hasBegun) return false;
     this.hasBegun = true;
     const begin = this.begin();
@@ -165,15 +170,15 @@ export class TailedStream {
    * Returns a live event unless it was already emitted or a page will include it.
    * @param now by the service's clock, in Unix ms
    */
-  live(event: StoredEvent, now: number): TailedEvent | undefined {
+  acceptLive(event: StoredEvent, now: number): TailedEvent | undefined {
     this.isUnconfirmed = true;
     this.preloaded = undefined;
-    if (this.isBehind && event.timestamp > this.seen.place) return undefined;
-    return this.seen.isNewLive(event) ? this.came(event, now) : undefined;
+    if (this.isBehind && event.timestamp > this.seen.resumeAt) return undefined;
+    return this.seen.isNewLive(event) ? this.toTailedEvent(event, now) : undefined;
   }
 
   /** @param known the time to measure lateness against, in Unix ms */
-  private came(event: StoredEvent, known: number): TailedEvent {
-    return { stream: this.stream, event, isLate: event.timestamp < known - lateAfter };
+  private toTailedEvent(event: StoredEvent, known: number): TailedEvent {
+    return { stream: this.stream, event, isLate: event.timestamp < known - lateAfterMs };
   }
 }

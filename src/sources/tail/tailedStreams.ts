@@ -1,15 +1,15 @@
 import * as l10n from '@vscode/l10n';
 import { getOrAdd } from '../../log/maps';
 import type { Clock } from '../clock';
-import { activeStreams } from '../fetch/activeStreams';
+import { findActiveStreams } from '../fetch/activeStreams';
 import { fewStreams } from '../fetch/fetchPlan';
-import { smallStreams } from '../fetch/smallStreams';
+import { readSmallStreams } from '../fetch/smallStreams';
 import { HumanError } from '../humanError';
 import type { Cluster, LogStream } from '../logGroup';
-import { allStreams, type LogSource } from '../logSource';
+import { listAllStreams, type LogSource } from '../logSource';
 import { EndlessPagesError } from '../pageGuard';
 import { endOfTime } from '../timeRange';
-import { maxDelay } from './seenEvents';
+import { maxDelayMs } from './seenEvents';
 import { TailedStream } from './tailedStream';
 
 /** What to tail. */
@@ -30,9 +30,9 @@ export interface TailScope {
 }
 
 /** How often to look for new streams, in ms. */
-const listEvery = 60_000;
+const listEveryMs = 60_000;
 /** How often idle streams are asked whether they have woken up, if that takes few requests. */
-const checkEvery = 10_000;
+const checkEveryMs = 10_000;
 /** How long after the end time its last events may take to arrive, in ms. */
 const deliveryMs = 10_000;
 /** How long a stream whose pages never end is left alone. */
@@ -46,13 +46,13 @@ export class TailedStreams {
   private listed: readonly LogStream[] = [];
   private active: readonly string[];
   /** By this machine's clock, in Unix ms. */
-  private readonly begun: number;
+  private readonly startedAtMs: number;
   private readonly next = { list: -Infinity, check: -Infinity };
   /** Idle streams have no unread events before this time, by the service's clock. */
   private idleUntil = 0;
 
   constructor(private readonly scope: TailScope) {
-    this.begun = scope.clock.now();
+    this.startedAtMs = scope.clock.now();
     this.active = scope.streams ?? [];
   }
 
@@ -73,27 +73,29 @@ export class TailedStreams {
 
   /** Unix ms. */
   get end(): number {
-    return this.scope.until?.(this.byService(this.begun)) ?? endOfTime;
+    return this.scope.until?.(this.toServiceTime(this.startedAtMs)) ?? endOfTime;
   }
 
   hasEnded(): boolean {
-    return this.byService(this.scope.clock.now()) >= this.end + deliveryMs;
+    return this.toServiceTime(this.scope.clock.now()) >= this.end + deliveryMs;
   }
 
   /**
    * The streams to read now. After a transient failure, continues with the known ones.
    * @param isThorough looks for new and woken streams even if that is not due
    */
-  async due(isThorough: boolean): Promise<readonly TailedStream[]> {
+  async findDue(isThorough: boolean): Promise<readonly TailedStream[]> {
     const { clock, streams } = this.scope;
     try {
       if (streams === undefined && (isThorough || clock.now() >= this.next.check))
-        await this.check(isThorough);
+        await this.refreshActive(isThorough);
     } catch (error) {
       const passes = error instanceof HumanError && error.nature === 'passing';
       if (!passes || isThorough || this.streams.size === 0) throw error;
     }
-    return [...new Set([...this.active.map((name) => this.named(name)), ...this.unconfirmed])];
+    return [
+      ...new Set([...this.active.map((name) => this.getOrCreate(name)), ...this.unconfirmed]),
+    ];
   }
 
   /**
@@ -124,7 +126,7 @@ export class TailedStreams {
   async forgetDeleted({ stream: { name } }: TailedStream): Promise<boolean> {
     const { source, cluster, signal } = this.scope;
     if (this.active.includes(name)) return false;
-    this.listed = await allStreams(source, cluster, signal);
+    this.listed = await listAllStreams(source, cluster, signal);
     return this.listed.every((one) => one.name !== name) && this.streams.delete(name);
   }
 
@@ -132,7 +134,7 @@ export class TailedStreams {
    * Gets or creates a stream.
    * @param earlier how long before the tail's start a new one begins, in ms
    */
-  named(name: string, earlier = 0): TailedStream {
+  getOrCreate(name: string, earlier = 0): TailedStream {
     const { cluster, clock } = this.scope;
     return getOrAdd(
       this.streams,
@@ -141,47 +143,49 @@ export class TailedStreams {
     );
   }
 
-  private async check(mustList: boolean): Promise<void> {
+  private async refreshActive(mustList: boolean): Promise<void> {
     const { cluster, clock, signal, source } = this.scope;
     const now = clock.now();
     if (mustList || now >= this.next.list) {
-      this.listed = await allStreams(source, cluster, signal);
-      this.next.list = now + listEvery;
+      this.listed = await listAllStreams(source, cluster, signal);
+      this.next.list = now + listEveryMs;
     }
     // This must follow the list request, whose response gives the clock skew.
-    const from = Math.min(Math.max(this.begin - maxDelay, this.idleUntil), this.end - 1);
+    const from = Math.min(Math.max(this.begin - maxDelayMs, this.idleUntil), this.end - 1);
     const range = { from, to: this.end };
-    const { active, unknown, unasked } = await activeStreams(this.listed, range, this.scope);
+    const { active, unknown, unasked } = await findActiveStreams(this.listed, range, this.scope);
     const added = active.filter(({ name }) => !this.streams.has(name));
     if (this.idleUntil === 0) await this.preload(added);
     // These streams were idle at the last check, so even an event from before the start has just arrived.
-    else for (const { name } of added) this.named(name, maxDelay);
-    for (const { name } of [...active, ...unknown]) this.named(name).isUnconfirmed = true;
-    const recent = this.byService(now) - maxDelay;
+    else for (const { name } of added) this.getOrCreate(name, maxDelayMs);
+    for (const { name } of [...active, ...unknown]) this.getOrCreate(name).isUnconfirmed = true;
+    const recent = this.toServiceTime(now) - maxDelayMs;
     if (unasked === undefined) this.idleUntil = recent;
     const awake = [...active, ...unknown].filter(
-      ({ name, lastEventTime = 0 }) => Math.max(lastEventTime, this.named(name).last) >= recent,
+      ({ name, lastEventTime = 0 }) =>
+        Math.max(lastEventTime, this.getOrCreate(name).last) >= recent,
     );
     this.active = [...active.slice(0, fewStreams), ...awake].map(({ name }) => name).sort();
     this.idleNote = unasked;
-    this.next.check = now + (unknown.length > fewStreams ? listEvery : checkEvery);
+    this.next.check = now + (unknown.length > fewStreams ? listEveryMs : checkEveryMs);
   }
 
   /** Fetches the backlogs of many small streams together. */
   private async preload(streams: readonly LogStream[]): Promise<void> {
-    const range = { from: Math.max(0, this.begin - maxDelay), to: this.end };
+    const range = { from: Math.max(0, this.begin - maxDelayMs), to: this.end };
     const all = streams.map((stream) => ({ stream, range }));
-    for await (const batch of smallStreams(all, this.scope))
-      for (const { wanted, events } of batch) this.named(wanted.stream.name).preloaded = events;
+    for await (const batch of readSmallStreams(all, this.scope))
+      for (const { wanted, events } of batch)
+        this.getOrCreate(wanted.stream.name).preloaded = events;
   }
 
   /** Unix ms. Capped at the service's current time, as a future start would show nothing. */
   private get begin(): number {
-    const now = this.byService(this.begun);
+    const now = this.toServiceTime(this.startedAtMs);
     return Math.min(this.scope.since(now), now);
   }
 
-  private byService(time: number): number {
+  private toServiceTime(time: number): number {
     return time + (this.scope.source.clockAhead ?? 0);
   }
 }

@@ -1,8 +1,8 @@
 import * as vscode from 'vscode';
-import type { ShownEvent } from '../../answers/namedLog';
-import { ShownEvents } from '../../answers/decoded/shownEvents';
+import type { LogRow } from '../../answers/namedLog';
+import { VisibleEvents } from '../../answers/decoded/shownEvents';
 import {
-  decodedAddress,
+  parseDecodedUri,
   type DecodedAddress,
   type IncidentLookup,
 } from '../documents/asText/decodedAddress';
@@ -10,25 +10,25 @@ import { eventStart } from '../editor/eventRange';
 import { auditLanguage, isAudit } from '../editor/languages';
 import { maxSyncedBytes } from '../editor/largeTabs';
 import type { ExplorerTab } from '../explorer/explorerTab';
-import { idOfRow } from '../../answers/explorerModel/columns/eventIds';
+import { eventIdOfRow } from '../../answers/explorerModel/columns/eventIds';
 import { HumanError } from '../../sources/humanError';
-import type { Context } from './context';
-import { reveal } from './goTo/showAt';
+import type { CommandContext } from './context';
+import { revealPosition } from './goTo/showAt';
 import { selectedLines, selectedRows } from '../editor/selectedEvents';
 import { explorerUri } from '../documents/explorerAddress';
 import type { SourceLog } from '../documents/asText/sourceLogs';
 import { clusterInPath } from '../../log/containers/streamNames';
 import { activeTabUri } from '../openTexts';
-import { statOf } from '../documents/files/atomicFiles';
+import { tryStat } from '../documents/files/atomicFiles';
 
 /** The events a command acts on. */
 export interface ChosenEvents {
   readonly address: DecodedAddress;
   readonly logs: readonly SourceLog[];
   /** The event at or before the cursor. */
-  readonly event: ShownEvent | undefined;
+  readonly event: LogRow | undefined;
   /** The selected events in display order, without duplicates. */
-  readonly selected: readonly ShownEvent[];
+  readonly selected: readonly LogRow[];
   /** Whether the logs are still loading. */
   readonly isReading?: boolean;
   readonly withIncidents?: IncidentLookup | undefined;
@@ -36,7 +36,7 @@ export interface ChosenEvents {
 
 /** The events in the active editor (raw, decoded or explorer) and the cursor's position in them. */
 export interface ActiveLog extends ChosenEvents {
-  readonly events: ShownEvents;
+  readonly events: VisibleEvents;
   /** Index of the event at or before the cursor; -1 before the first. */
   readonly at: number;
   /** Cursor offset in the raw text (UTF-16 code units); undefined in other views. */
@@ -45,21 +45,22 @@ export interface ActiveLog extends ChosenEvents {
   readonly show: (entry: number) => void;
 }
 
-export type LogContext = Pick<Context, 'activeExplorer' | 'audit' | 'decoded' | 'logs'>;
+export type LogContext = Pick<CommandContext, 'activeExplorer' | 'audit' | 'decoded' | 'logs'>;
 
 /**
- * @param otherwise the error message
+ * @param noLogMessage the error message
  * @throws HumanError if the active editor shows no log
  */
-export async function activeLog(
+export async function getActiveLog(
   context: LogContext,
-  otherwise = vscode.l10n.t('Open an audit log first, and put the cursor in it.'),
+  noLogMessage = vscode.l10n.t('Open an audit log first, and put the cursor in it.'),
 ): Promise<ActiveLog> {
   const tab = context.activeExplorer();
-  if (tab !== undefined) return inExplorer(tab);
+  if (tab !== undefined) return readExplorer(tab);
   const editor = vscode.window.activeTextEditor;
-  const active = editor && ((await inView(editor, context)) ?? inRawLog(editor, context));
-  if (active === undefined) throw await noLogError(otherwise);
+  const active =
+    editor && ((await readDecodedView(editor, context)) ?? readRawLog(editor, context));
+  if (active === undefined) throw await noLogError(noLogMessage);
   return active;
 }
 
@@ -67,36 +68,36 @@ export async function activeLog(
  * Checks that a command on a single event has one to act on.
  * @throws HumanError in an explorer that shows no selected row
  */
-export function requireSelection(context: Pick<Context, 'activeExplorer'>): void {
+export function requireSelection(context: Pick<CommandContext, 'activeExplorer'>): void {
   if (context.activeExplorer()?.hasSelection === false)
     throw new HumanError(vscode.l10n.t('Select an event in the Events tab first.'));
 }
 
 /** The event at the cursor, if the active editor shows `chosen` as raw or decoded text. */
-export async function cursorEvent(
+export async function findCursorEvent(
   context: LogContext,
   chosen: unknown,
-): Promise<ReturnType<ShownEvents['at']>> {
+): Promise<ReturnType<VisibleEvents['at']>> {
   const document = vscode.window.activeTextEditor?.document;
   if (!(chosen instanceof vscode.Uri) || document?.uri.toString() !== chosen.toString())
     return undefined;
-  if (!isAudit(document) && decodedAddress(chosen) === undefined) return undefined;
+  if (!isAudit(document) && parseDecodedUri(chosen) === undefined) return undefined;
   // A cursor at the very start has not been moved.
   if (vscode.window.activeTextEditor?.selection.active.isEqual(new vscode.Position(0, 0)))
     return undefined;
-  const { events, at } = await activeLog(context);
+  const { events, at } = await getActiveLog(context);
   return events.at(at);
 }
 
-function inExplorer(tab: ExplorerTab): ActiveLog {
+function readExplorer(tab: ExplorerTab): ActiveLog {
   const { events, at } = tab.events();
-  const { address, explored } = tab.document;
+  const { address, source } = tab.document;
   const { logs } = tab;
-  const { isReading, isFollowing, soFar } = explored.reading;
+  const { isReading, isFollowing, loaded } = source.loading;
   // The tab's model lags behind its loader. Ignore that in a live tab, which is nearly always behind.
   const isBehind =
     !isFollowing &&
-    soFar.logs.some(({ log, notes }, at) => log !== logs[at]?.log || notes !== logs[at].notes);
+    loaded.logs.some(({ log, notes }, at) => log !== logs[at]?.log || notes !== logs[at].notes);
   return {
     address: { sources: [explorerUri(address)], search: tab.fixedSearch },
     logs,
@@ -108,20 +109,20 @@ function inExplorer(tab: ExplorerTab): ActiveLog {
     at,
     show: (entry) => {
       const event = events.at(entry);
-      if (event !== undefined) tab.reveal(idOfRow(event.of.table, event.row));
+      if (event !== undefined) tab.reveal(eventIdOfRow(event.auditLog.table, event.row));
     },
   };
 }
 
-async function inView(
+async function readDecodedView(
   editor: vscode.TextEditor,
   { decoded }: LogContext,
 ): Promise<ActiveLog | undefined> {
   const { uri } = editor.document;
-  const address = decodedAddress(uri);
-  const view = await decoded.current(uri);
+  const address = parseDecodedUri(uri);
+  const view = await decoded.syncView(uri);
   if (address === undefined || view === undefined) return undefined;
-  const events = ShownEvents.ofView(view);
+  const events = VisibleEvents.fromView(view);
   const at = view.entryAtOrBefore(editor.selection.active.line);
   return {
     address,
@@ -133,17 +134,17 @@ async function inView(
     at,
     show: (entry) => {
       const line = view.parts.lineOfEntry[entry];
-      if (line !== undefined) reveal(editor, new vscode.Position(line, 0));
+      if (line !== undefined) revealPosition(editor, new vscode.Position(line, 0));
     },
   };
 }
 
-function inRawLog(editor: vscode.TextEditor, { audit, logs }: LogContext): ActiveLog | undefined {
+function readRawLog(editor: vscode.TextEditor, { audit, logs }: LogContext): ActiveLog | undefined {
   const { document, selection } = editor;
   if (document.languageId !== auditLanguage) return undefined;
   const source = document.uri;
-  const log = audit.log(document);
-  const events = new ShownEvents([log]);
+  const log = audit.readSync(document);
+  const events = new VisibleEvents([log]);
   const offset = document.offsetAt(selection.active);
   const at = log.rowAtOrBefore(offset) ?? -1;
   return {
@@ -154,7 +155,7 @@ function inRawLog(editor: vscode.TextEditor, { audit, logs }: LogContext): Activ
     events,
     at,
     offset,
-    show: (row) => reveal(editor, eventStart(log, row)),
+    show: (row) => revealPosition(editor, eventStart(log, row)),
   };
 }
 
@@ -167,12 +168,12 @@ export function activeFile(): vscode.Uri | undefined {
 /**
  * The error for a command run without a log. Extensions cannot see files over 50 MB, so for those
  * it offers the explorer instead of asking to open a log that is already open.
- * @param otherwise the message for any other editor
+ * @param noLogMessage the message for any other editor
  */
-async function noLogError(otherwise: string): Promise<HumanError> {
+async function noLogError(noLogMessage: string): Promise<HumanError> {
   const file = vscode.window.activeTextEditor === undefined ? activeFile() : undefined;
-  const stat = file && (await statOf(file));
-  if (stat === undefined || stat.size <= maxSyncedBytes) return new HumanError(otherwise);
+  const stat = file && (await tryStat(file));
+  if (stat === undefined || stat.size <= maxSyncedBytes) return new HumanError(noLogMessage);
   return new HumanError(
     vscode.l10n.t(
       'This file is larger than 50 MB: VS Code does not let extensions read its text. The explorer reads any size.',

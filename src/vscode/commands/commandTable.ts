@@ -9,8 +9,8 @@ import { addException } from './record/addException';
 import { addListing } from './record/addListing';
 import { copyShapes } from './record/copyShapes';
 import * as clusterAt from './record/showClusterAt';
-import { verify } from './record/verify';
-import { checkLogs } from './cluster/checkLogs';
+import { verifyChosenLogs } from './record/verify';
+import { diagnoseMissingLogs } from './cluster/checkLogs';
 import * as copyEvent from './export/copyEvent';
 import { showLog } from './errorReporting';
 import { fetchGap, openNewerEvents, openOlderEvents, openStream, reloadStream } from './streams';
@@ -33,14 +33,14 @@ import { rowMenuCommands } from './views/rowMenu';
 import type { HandlerId } from '../commandIds';
 
 /** The handler of every command. A missing or misspelt id does not compile. */
-export const commands: Readonly<Record<HandlerId, CommandFactory>> = {
+export const commandHandlers: Readonly<Record<HandlerId, CommandFactory>> = {
   ...rowMenuCommands,
   'cloudhsm.addConnection': connections.addConnection,
   'cloudhsm.addException': addException,
   'cloudhsm.addFavourite': tree.addFavourite,
   'cloudhsm.addListing': addListing,
   'cloudhsm.changeRegion': connections.changeRegion,
-  'cloudhsm.checkLogs': checkLogs,
+  'cloudhsm.checkLogs': diagnoseMissingLogs,
   'cloudhsm.checkWholeLog': foldAndHide.checkWholeLog,
   'cloudhsm.chooseQueryRange': queries.chooseQueryRange,
   'cloudhsm.clearNameFilter': tree.clearNameFilter,
@@ -121,9 +121,9 @@ export const commands: Readonly<Record<HandlerId, CommandFactory>> = {
   'cloudhsm.signIn': connections.signIn,
   'cloudhsm.stopSharing': assistants.stopSharing,
   'cloudhsm.stopTail': explorer.stopTail,
-  'cloudhsm.tail': explorer.tail,
+  'cloudhsm.tail': explorer.showLiveEvents,
   'cloudhsm.unfoldSuccessfulEvents': foldAndHide.unfoldSuccessfulEvents,
-  'cloudhsm.verify': verify,
+  'cloudhsm.verify': verifyChosenLogs,
   'cloudhsm.writeAlarms': alarms.writeAlarms,
   'cloudhsm.writeAuditReport': writeAuditReport,
   'cloudhsm.writeSearchAlarm': alarms.writeSearchAlarm,

@@ -2,8 +2,8 @@ import * as vscode from 'vscode';
 import { printable } from '../../log/text/printable';
 import { withoutLinks } from '../../log/text/withoutLinks';
 import { plainLabel } from '../editor/plainLabel';
-import { connectionOf, type ConnectionNode, type MessageNode } from '../sidebar/nodes';
-import { type AwsProfile, defaultRegion } from '../../sources/cloudwatch/profiles';
+import { connectionNodeOf, type ConnectionNode, type MessageNode } from '../sidebar/nodes';
+import { type AwsProfile, findDefaultRegion } from '../../sources/cloudwatch/profiles';
 import { regionsToSearch } from '../../sources/cloudwatch/regions';
 import {
   type AwsConnection,
@@ -14,20 +14,20 @@ import {
 import { checkConnections } from '../../sources/connections/connectionCheck';
 import { HumanError } from '../../sources/humanError';
 import { typeInTerminal } from '../remedies';
-import type { CommandFactory, Context } from './context';
+import type { CommandFactory, CommandContext } from './context';
 import { pickOrType } from './pickers/pickOrType';
 import { withCancellableProgress } from './progress';
 import { pickRegions, searchAndPickRegions } from './pickers/regionPick';
 import { pickAmong, pickConnectionRow } from './pickers/rowPick';
 import { tryConnection } from './tryConnection';
-import { sampleUri } from './views/explore';
+import { findSampleUri } from './views/explore';
 import { askText, confirm } from '../prompts';
 import { executeCommand } from '../commandIds';
 
-const steps = 3;
+const stepCount = 3;
 
 function stepTitle(step: number): string {
-  return vscode.l10n.t('Add an AWS connection ({0}/{1})', step, steps);
+  return vscode.l10n.t('Add an AWS connection ({0}/{1})', step, stepCount);
 }
 
 /**
@@ -37,7 +37,7 @@ function stepTitle(step: number): string {
 export const addConnection: CommandFactory = (context) => async () => {
   const profile = await askForProfile(await context.profiles());
   if (profile === undefined) return;
-  const usualRegion = (await defaultRegion(profile.name)) ?? '';
+  const usualRegion = (await findDefaultRegion(profile.name)) ?? '';
   const draft: AwsConnection = {
     name: proposeName(context, profile.name),
     region: regionName.test(usualRegion) ? usualRegion : 'us-east-1',
@@ -61,12 +61,12 @@ export const addConnection: CommandFactory = (context) => async () => {
 };
 
 /** @returns why a new connection cannot have this name */
-function checkName({ connections }: Context, name: string): string | undefined {
+function checkName({ connections }: CommandContext, name: string): string | undefined {
   return checkConnections([...connections.all(), { name, region: 'us-east-1' }]).problems[0];
 }
 
 /** An unused name. It omits the region, which can be changed, and which the row shows anyway. */
-function proposeName(context: Context, profile: string | undefined): string {
+function proposeName(context: CommandContext, profile: string | undefined): string {
   let name = profileAsName(profile);
   for (let count = 2; checkName(context, name) !== undefined; count++)
     name = `${profileAsName(profile)} ${count}`;
@@ -74,7 +74,11 @@ function proposeName(context: Context, profile: string | undefined): string {
 }
 
 /** Adds and tries a copy of a connection in each of these regions that does not have one. */
-async function addRegions(context: Context, original: AwsConnection, regions: readonly string[]) {
+async function addRegions(
+  context: CommandContext,
+  original: AwsConnection,
+  regions: readonly string[],
+) {
   const added: string[] = [];
   for (const region of regions) {
     const copy = { ...original, name: proposeName(context, original.profile), region };
@@ -94,7 +98,7 @@ export const findClusters: CommandFactory = (context) => async (chosen?: Message
     throw new HumanError(vscode.l10n.t(sentence), 'addConnection');
   }
   const title = vscode.l10n.t('Look in all regions with which connection?');
-  const root = chosen ? connectionOf(chosen) : await pickAmong(context, searchable, title);
+  const root = chosen ? connectionNodeOf(chosen) : await pickAmong(context, searchable, title);
   if (root?.aws === undefined) return;
   await addRegions(context, root.aws, await searchAndPickRegions(context, root.aws));
 };
@@ -106,7 +110,7 @@ export const changeRegion: CommandFactory =
     const title = vscode.l10n.t('Change the region of which connection?');
     const asked = row ?? (await pickConnectionRow(context, title, false));
     if (asked === undefined) return;
-    const name = typeof asked === 'string' ? asked : (connectionOf(asked)?.name ?? '');
+    const name = typeof asked === 'string' ? asked : (connectionNodeOf(asked)?.name ?? '');
     const connection = context.connections.byName(name);
     if (connection === undefined) {
       throw new HumanError(vscode.l10n.t('There is no connection "{0}".', name), 'addConnection');
@@ -142,8 +146,8 @@ async function askForProfile(
     title: stepTitle(1),
     placeholder: vscode.l10n.t('Which profile of your AWS configuration?'),
     items,
-    typed: () => undefined,
-    refusal: (text) =>
+    parseTyped: () => undefined,
+    describeInvalid: (text) =>
       vscode.l10n.t('There is no profile “{0}”. To add one: aws configure --profile NAME', text),
   });
   return items.find(({ label }) => label === chosen);
@@ -168,10 +172,10 @@ export const removeConnection: CommandFactory = (context) => async (node?: Conne
 
 /** Shows the bundled sample in the sidebar and the explorer, turning its setting on if needed. */
 export const showSample: CommandFactory = (context) => async () => {
-  if (!context.sample.value) await context.sample.write(true);
+  if (!context.showSample.value) await context.showSample.write(true);
   context.tree.expand(sampleConnectionName);
   await vscode.commands.executeCommand('cloudhsm.clusters.focus');
-  await executeCommand('cloudhsm.explore', await sampleUri(context));
+  await executeCommand('cloudhsm.explore', await findSampleUri(context));
 };
 
 /**
@@ -179,11 +183,11 @@ export const showSample: CommandFactory = (context) => async () => {
  * probes it.
  */
 export const signIn: CommandFactory = (context) => async (node?: MessageNode) => {
-  const command = node === undefined ? await askedCommand(context) : node.error?.terminal;
+  const command = node === undefined ? await findSignInCommand(context) : node.error?.terminal;
   if (command !== undefined) void typeInTerminal(command);
 };
 
-async function askedCommand(context: Context): Promise<string | undefined> {
+async function findSignInCommand(context: CommandContext): Promise<string | undefined> {
   const connection = await pickConnectionRow(
     context,
     vscode.l10n.t('Sign in for which connection?'),

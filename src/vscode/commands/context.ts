@@ -25,9 +25,9 @@ import type { Connections } from '../../sources/connections/connections';
 import type { ConfigValue } from '../configValue';
 
 /** Everything a command depends on. Tests pass a fake. */
-export interface Context {
+export interface CommandContext {
   readonly connections: Connections;
-  readonly sample: ConfigValue<boolean>;
+  readonly showSample: ConfigValue<boolean>;
   readonly tree: ClusterTree;
   readonly streams: StreamDocuments;
   readonly decoded: DecodedDocuments;
@@ -37,12 +37,12 @@ export interface Context {
   readonly sourceOf: FindSource;
   /** The logs behind decoded views and exports. */
   readonly logs: SourceLogs;
-  readonly released: LegacyDocuments;
+  readonly legacyDocuments: LegacyDocuments;
   readonly queries: QueryDocuments;
   readonly queryRuns: QueryRuns;
   readonly results: ResultDocuments;
   /** Queries that may scan this many bytes or more need confirmation. */
-  readonly askAbove: () => number;
+  readonly askAboveBytes: () => number;
   /** A stream's ARN, if known. */
   readonly arnOf: (address: StreamAddress, signal?: AbortSignal) => Promise<string | undefined>;
   /** Unix ms. */
@@ -61,7 +61,7 @@ export interface Context {
   readonly teamRules: TeamRules;
   readonly listings: AddedListings;
   /** The user's last answers, kept for all windows. */
-  readonly memory: vscode.Memento;
+  readonly globalState: vscode.Memento;
   readonly assistants: Assistants;
   /** Tracks logs that are too large for extensions. */
   readonly largeLogs: Pick<LargeLogStatus, 'add'>;
@@ -74,6 +74,6 @@ export interface Context {
 }
 
 /** Called by VS Code with the arguments of a menu, tree node or key binding. */
-export type Command = (...args: never[]) => unknown;
+export type CommandHandler = (...args: never[]) => unknown;
 
-export type CommandFactory = (context: Context) => Command;
+export type CommandFactory = (context: CommandContext) => CommandHandler;

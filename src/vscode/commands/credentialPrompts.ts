@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { printable } from '../../log/text/printable';
 import { withoutLinks } from '../../log/text/withoutLinks';
-import { mfaCode, type AskForMfaCode } from '../../sources/cloudwatch/mfaSessions';
+import { parseMfaCode, type AskForMfaCode } from '../../sources/cloudwatch/mfaSessions';
 import { askText } from '../prompts';
 
 /** Prompts for an MFA code. The code is used once and never stored. */
@@ -11,11 +11,11 @@ export const askForMfaCode: AskForMfaCode = async (profile, device) => {
     prompt: withoutLinks(vscode.l10n.t('The six digits that {0} shows now.', printable(device))),
     placeHolder: '123456',
     validateInput: (typed) =>
-      mfaCode(typed) === undefined
+      parseMfaCode(typed) === undefined
         ? vscode.l10n.t('A code has six digits. Press Escape to cancel.')
         : undefined,
   });
-  return text === undefined ? undefined : mfaCode(text);
+  return text === undefined ? undefined : parseMfaCode(text);
 };
 
 export function showSignInWarning(message: string): void {

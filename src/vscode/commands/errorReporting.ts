@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { asHumanError, HumanError } from '../../sources/humanError';
 import { showError } from '../remedies';
-import type { CommandFactory, Context } from './context';
+import type { CommandFactory, CommandContext } from './context';
 
 function isCancellation(error: unknown): boolean {
   return (
@@ -16,14 +16,14 @@ function isCancellation(error: unknown): boolean {
  */
 export function withErrorReporting<Args extends unknown[], Result>(
   command: (...args: Args) => Result,
-  report: (error: unknown) => void,
+  logError: (error: unknown) => void,
 ) {
   const reported = async (...args: Args): Promise<Awaited<Result> | undefined> => {
     try {
       return await command(...args);
     } catch (error) {
       if (isCancellation(error)) return undefined;
-      report(error);
+      logError(error);
       await showError(asHumanError(error), () => reported(...args));
       return undefined;
     }
@@ -37,13 +37,13 @@ export const showLog: CommandFactory =
     log.show();
 
 /** Runs a request whose result is optional. Logs a `HumanError` as a warning and returns undefined. */
-export async function orWarn<Value>(
-  { log }: Context,
+export async function tryOrWarn<Value>(
+  { log }: CommandContext,
   signal: AbortSignal,
-  ask: () => Promise<Value> | undefined,
+  request: () => Promise<Value> | undefined,
 ): Promise<Value | undefined> {
   try {
-    return await ask();
+    return await request();
   } catch (error) {
     if (signal.aborted || !(error instanceof HumanError)) throw error;
     log.warn(error.message);

@@ -36,17 +36,17 @@ export async function withCancellableProgress<Result>(
       cancellable: true,
     },
     async (progress, token) => {
-      let shown = 0;
-      let shownMessage: string | undefined;
+      let reportedPart = 0;
+      let reportedMessage: string | undefined;
       show = (part, message) => {
         // Throttle: VS Code renders every report.
-        if (part - shown < 0.01 && message === shownMessage) return;
+        if (part - reportedPart < 0.01 && message === reportedMessage) return;
         progress.report({
-          increment: Math.max(0, part - shown) * 100,
+          increment: Math.max(0, part - reportedPart) * 100,
           ...(message !== undefined && { message: withoutLinks(message) }),
         });
-        shown = Math.max(shown, part);
-        shownMessage = message;
+        reportedPart = Math.max(reportedPart, part);
+        reportedMessage = message;
       };
       show(done, lastMessage);
       const subscription = token.onCancellationRequested(() => abort.abort());

@@ -8,7 +8,7 @@ import { baseName } from '../documents/files/tabName';
 import { insightsLanguage } from '../editor/languages';
 import { plainLabel } from '../editor/plainLabel';
 import { hasMistakes } from '../queries/queryDocuments';
-import { type ClusterNode, connectionOf } from '../sidebar/nodes';
+import { type ClusterNode, connectionNodeOf } from '../sidebar/nodes';
 import { systemClock } from '../../sources/clock';
 import { HumanError } from '../../sources/humanError';
 import { type InsightsProgress, runInsights } from '../../sources/insights/insightsRun';
@@ -21,24 +21,24 @@ import {
   formatCost,
 } from '../../sources/insights/queryCost';
 import {
-  readQueryDocument,
+  parseQueryDocument,
   type RunnableQuery,
-  writeQueryDocument,
+  formatQueryDocument,
 } from '../../sources/insights/queryDocument';
 import { type LibraryQuery, queryLibrary } from '../../sources/insights/queryLibrary';
-import { rangePresets, typedRange } from '../../sources/rangeChoice';
-import { allTime, endOfTime, type TimeRange } from '../../sources/timeRange';
+import { rangePresets, parseTypedRange } from '../../sources/rangeChoice';
+import { allTime, endOfTime, type MsRange } from '../../sources/timeRange';
 import { offerRemedy } from '../remedies';
-import type { CommandFactory, Context } from './context';
+import type { CommandFactory, CommandContext } from './context';
 import { pickOrType } from './pickers/pickOrType';
 import { type ShowProgress, withCancellableProgress } from './progress';
 import { pickCluster } from './pickers/clusterPick';
-import { orWarn } from './errorReporting';
+import { tryOrWarn } from './errorReporting';
 import { confirm, pickItem } from '../prompts';
 import { rangeBetween } from '../openTexts';
 
 /** The range of a new query, as text and in ms. */
-const firstRange = { typed: '7d', length: 7 * 86_400_000 };
+const defaultRange = { typed: '7d', length: 7 * 86_400_000 };
 
 /** Opens a library query or an empty one for a cluster, without running it. */
 export const queryInsights: CommandFactory =
@@ -50,11 +50,11 @@ export const queryInsights: CommandFactory =
             title: vscode.l10n.t('Query which cluster?'),
             withSample: false,
           })
-        : { connection: connectionOf(node).name, cluster: node.cluster };
+        : { connection: connectionNodeOf(node).name, cluster: node.cluster };
     if (picked === undefined) return;
     const { connection, cluster } = picked;
     const now = context.clock();
-    const range = { from: now - firstRange.length, to: now };
+    const range = { from: now - defaultRange.length, to: now };
     const bytes = estimateBytes([cluster], range, now);
     const query = await pickQuery(
       vscode.l10n.t('Query {0} with Logs Insights', plainLabel(cluster.name)),
@@ -66,10 +66,10 @@ export const queryInsights: CommandFactory =
     context.queries.cacheSize(connection, cluster);
     const document = await vscode.workspace.openTextDocument({
       language: insightsLanguage,
-      content: writeQueryDocument({
+      content: formatQueryDocument({
         connection,
         logGroups: [cluster.logGroup],
-        range: query.needsAllTime === true ? 'start to end' : firstRange.typed,
+        range: query.needsAllTime === true ? 'start to end' : defaultRange.typed,
         comments: query.comments,
         text: query.text,
       }),
@@ -100,9 +100,9 @@ function itemOf({ title, description, ...query }: LibraryQuery): QueryItem {
 
 /** Runs the active query and opens the result. Queries cost money: only this command runs one. */
 export const runQuery: CommandFactory = (context) => async () => {
-  const document = activeQuery();
+  const document = requireActiveQuery();
   const asked = context.clock();
-  const typed = runnable(context, document);
+  const typed = parseRunnable(context, document);
   const { version } = document;
   const { insights } = context.sourceOf(typed.connection);
   if (insights === undefined) {
@@ -115,13 +115,13 @@ export const runQuery: CommandFactory = (context) => async () => {
   }
   const title = queryTitle(document);
   const run = vscode.l10n.t('Query with Logs Insights: {0}', title);
-  if (!(await mayScan(context, typed, run))) return;
+  if (!(await confirmScan(context, typed, run))) return;
   // The service's clock skew is known by now. Ignore later edits: they were not confirmed.
   const query =
-    document.version === version ? runnable(context, document, insights.clockAhead) : typed;
+    document.version === version ? parseRunnable(context, document, insights.clockAhead) : typed;
   const table = await withCancellableProgress(run, (cancelled, progress) =>
     context.queryRuns.run(cancelled, (signal) =>
-      tableOf(context, document, insights, query, signal, progress),
+      fetchResultTable(context, document, insights, query, signal, progress),
     ),
   );
   const uri = await context.results.add({ title, query, asked, table });
@@ -130,18 +130,18 @@ export const runQuery: CommandFactory = (context) => async () => {
 };
 
 /** @throws HumanError if the header is invalid, after marking the mistakes */
-function runnable(
-  { queries }: Context,
+function parseRunnable(
+  { queries }: CommandContext,
   document: vscode.TextDocument,
   clockAhead?: number,
 ): RunnableQuery {
-  const query = queries.query(document, clockAhead);
+  const query = queries.parse(document, clockAhead);
   if (!hasMistakes(query)) return query;
   queries.mark(document, query);
   throw new HumanError(query[0]?.message ?? '');
 }
 
-function activeQuery(): vscode.TextDocument {
+function requireActiveQuery(): vscode.TextDocument {
   const document = vscode.window.activeTextEditor?.document;
   if (document?.languageId === insightsLanguage) return document;
   throw new HumanError(
@@ -150,10 +150,14 @@ function activeQuery(): vscode.TextDocument {
 }
 
 /** Estimates the scan, and asks for confirmation if it is large or unknown. */
-async function mayScan(context: Context, query: RunnableQuery, title: string): Promise<boolean> {
+async function confirmScan(
+  context: CommandContext,
+  query: RunnableQuery,
+  title: string,
+): Promise<boolean> {
   await loadSizes(context, query, title);
   const bytes = context.queries.estimate(query);
-  if (bytes !== undefined && bytes < context.askAbove()) return true;
+  if (bytes !== undefined && bytes < context.askAboveBytes()) return true;
   const detail =
     bytes === undefined
       ? unknownScanMessage()
@@ -172,14 +176,18 @@ function unknownScanMessage(): string {
 }
 
 /** Only logs failures: a query can run without permission to list log groups. */
-async function loadSizes(context: Context, query: RunnableQuery, title: string): Promise<void> {
+async function loadSizes(
+  context: CommandContext,
+  query: RunnableQuery,
+  title: string,
+): Promise<void> {
   await withCancellableProgress(title, (signal) =>
-    orWarn(context, signal, () => context.queries.loadSizes(query, signal)),
+    tryOrWarn(context, signal, () => context.queries.loadSizes(query, signal)),
   );
 }
 
-async function tableOf(
-  { queries }: Context,
+async function fetchResultTable(
+  { queries }: CommandContext,
   document: vscode.TextDocument,
   insights: InsightsSource,
   query: RunnableQuery,
@@ -205,7 +213,7 @@ async function tableOf(
   } catch (error) {
     // The document may have changed since.
     if (error instanceof QuerySyntaxError && document.version === version) {
-      const { textAt } = readQueryDocument(document.getText());
+      const { textAt } = parseQueryDocument(document.getText());
       const { from, to } = error.place ?? { from: 0, to: query.text.trimEnd().length };
       const place = { from: textAt + from, to: textAt + to };
       queries.mark(document, [{ message: error.message, place }]);
@@ -239,7 +247,7 @@ function warnIfIncomplete({ unread, rows }: InsightsTable): void {
 
 /** A query's first comment, or else its file name. */
 function queryTitle(document: vscode.TextDocument): string {
-  const { title } = readQueryDocument(document.getText());
+  const { title } = parseQueryDocument(document.getText());
   if (title !== undefined) return printable(title, 60);
   const file = baseName(document.uri);
   return document.isUntitled || file === ''
@@ -249,7 +257,7 @@ function queryTitle(document: vscode.TextDocument): string {
 
 /** Shows the most that the active query can scan, and the cost. */
 export const estimateQuery: CommandFactory = (context) => async () => {
-  const query = context.queries.query(activeQuery());
+  const query = context.queries.parse(requireActiveQuery());
   if (hasMistakes(query)) throw new HumanError(query[0]?.message ?? '');
   await loadSizes(context, query, vscode.l10n.t('Estimating the query'));
   const bytes = context.queries.estimate(query);
@@ -262,12 +270,12 @@ export const estimateQuery: CommandFactory = (context) => async () => {
 
 /** Asks for a time range and writes it to the active query's header. */
 export const chooseQueryRange: CommandFactory = (context) => async () => {
-  const document = activeQuery();
+  const document = requireActiveQuery();
   const title = vscode.l10n.t('The range of the query');
   const picked = await pickRange(title, context.clock());
   if (picked === undefined) return;
   const text = rangeText(picked, context.clock());
-  const place = readQueryDocument(document.getText()).header.get('range')?.place;
+  const place = parseQueryDocument(document.getText()).header.get('range')?.place;
   const edit = new vscode.WorkspaceEdit();
   if (place === undefined) {
     edit.insert(document.uri, new vscode.Position(0, 0), `# range: ${text}\n`);
@@ -279,7 +287,7 @@ export const chooseQueryRange: CommandFactory = (context) => async () => {
 };
 
 /** Common ranges that end now, by length in ms. They stay relative in a saved query. */
-const upToNow: ReadonlyMap<number, string> = new Map([
+const relativeRanges: ReadonlyMap<number, string> = new Map([
   [900_000, '15m'],
   [3_600_000, '1h'],
   [43_200_000, '12h'],
@@ -290,11 +298,11 @@ const upToNow: ReadonlyMap<number, string> = new Map([
 /** Allows for the time between choosing a range and writing it. */
 const nowToleranceMs = 120_000;
 
-/** Formats a range for `typedRange` to parse. */
-function rangeText({ from, to }: TimeRange, now: number): string {
+/** Formats a range for `parseTypedRange` to parse. */
+function rangeText({ from, to }: MsRange, now: number): string {
   if (from === 0 && to === endOfTime) return 'start to end';
-  const recent = Math.abs(now - to) < nowToleranceMs ? upToNow.get(to - from) : undefined;
-  // `typedRange` treats the end as inclusive.
+  const recent = Math.abs(now - to) < nowToleranceMs ? relativeRanges.get(to - from) : undefined;
+  // `parseTypedRange` treats the end as inclusive.
   return recent ?? `${isoTime(from)} to ${isoTime(to - 1)}`;
 }
 
@@ -303,7 +311,7 @@ function rangeText({ from, to }: TimeRange, now: number): string {
  * @param now Unix ms
  * @returns undefined on Escape
  */
-async function pickRange(title: string, now: number): Promise<TimeRange | undefined> {
+async function pickRange(title: string, now: number): Promise<MsRange | undefined> {
   const moments = { now, newest: undefined };
   const presets = rangePresets(moments);
   const read = new Map(presets.map(({ label, range }) => [label, range]));
@@ -315,13 +323,13 @@ async function pickRange(title: string, now: number): Promise<TimeRange | undefi
       ...(range !== allTime && { description: rangeLabel(range) }),
     })),
     typedFirst: true,
-    typed: (text) => {
-      const range = typedRange(text, moments);
+    parseTyped: (text) => {
+      const range = parseTypedRange(text, moments);
       if (range === undefined) return undefined;
       read.set(rangeLabel(range), range);
       return rangeLabel(range);
     },
-    refusal: (text) =>
+    describeInvalid: (text) =>
       ambiguousTimeMessage(text) ??
       vscode.l10n.t(
         'Type two times, the earlier one first, with “to” between them; or one time for a range that ends now.',
@@ -330,6 +338,6 @@ async function pickRange(title: string, now: number): Promise<TimeRange | undefi
   return answer === undefined ? undefined : read.get(answer);
 }
 
-function rangeLabel({ from, to }: TimeRange): string {
+function rangeLabel({ from, to }: MsRange): string {
   return vscode.l10n.t('{0} to {1}', isoTime(from), isoTime(to));
 }

@@ -2,18 +2,23 @@ import * as vscode from 'vscode';
 import { HumanError } from '../../sources/humanError';
 import { printable } from '../../log/text/printable';
 import type { SharedLogs } from '../assistants';
-import { explorerAddress } from '../documents/explorerAddress';
+import { parseExplorerUri } from '../documents/explorerAddress';
 import { mergedName } from '../documents/files/tabName';
 import { canRegisterServers } from '../serverProvider';
-import { connectionOf } from '../sidebar/nodes';
-import type { CommandFactory, Context } from './context';
+import { connectionNodeOf } from '../sidebar/nodes';
+import type { CommandFactory, CommandContext } from './context';
 import { withCancellableProgress } from './progress';
-import { addressOf, askForLogs, type Chosen, explorerTarget } from './views/explorerTarget';
+import {
+  decodedAddressOf,
+  askForLogs,
+  type LogArgument,
+  resolveExplorerTarget,
+} from './views/explorerTarget';
 import { confirm, pickItem } from '../prompts';
-import { allItems } from '../../sources/listPage';
-import { type Cluster, clusterAt, clusterLabel } from '../../sources/logGroup';
+import { collectPages } from '../../sources/listPage';
+import { type Cluster, clusterFromLogGroup, clusterLabel } from '../../sources/logGroup';
 
-export const shareWithAssistants: CommandFactory = (context) => async (chosen?: Chosen) => {
+export const shareWithAssistants: CommandFactory = (context) => async (chosen?: LogArgument) => {
   if (!vscode.workspace.isTrusted) {
     throw new HumanError(
       vscode.l10n.t('Logs cannot be shared in Restricted Mode. Trust this workspace first.'),
@@ -24,7 +29,7 @@ export const shareWithAssistants: CommandFactory = (context) => async (chosen?: 
     context,
     chosen ? [chosen] : await askForLogs(context, { title }),
   );
-  if (logs === undefined || !(await isAgreed(context, logs))) return;
+  if (logs === undefined || !(await askForConsent(context, logs))) return;
   if (!usesRegisteredServers()) {
     await offerConfiguration(context, logs);
     return;
@@ -65,25 +70,25 @@ export function usesRegisteredServers(uriScheme = vscode.env.uriScheme): boolean
 
 /** The files or the cluster behind a row or a tab. A stream stands for its whole cluster. */
 async function findSharedLogs(
-  context: Context,
-  chosen: readonly Chosen[],
+  context: CommandContext,
+  chosen: readonly LogArgument[],
 ): Promise<SharedLogs | undefined> {
   const [first] = chosen;
   if (first === undefined) return undefined;
   if (!(first instanceof vscode.Uri)) {
     const { cluster } = first.kind === 'cluster' ? first : first.parent;
-    return sharedCluster(connectionOf(first).name, cluster);
+    return sharedCluster(connectionNodeOf(first).name, cluster);
   }
-  const sources = chosen.flatMap((one) => addressOf(one).sources);
-  const address = explorerAddress((await explorerTarget({ sources, search: '' })).uri);
+  const sources = chosen.flatMap((one) => decodedAddressOf(one).sources);
+  const address = parseExplorerUri((await resolveExplorerTarget({ sources, search: '' })).uri);
   if (address?.kind === 'cluster') {
     const { connection, logGroup } = address;
     const clusters = await withCancellableProgress(
       vscode.l10n.t('Listing the clusters of {0}', connection),
-      (signal) => allItems(context.sourceOf(connection).clusters(signal)),
+      (signal) => collectPages(context.sourceOf(connection).clusters(signal)),
     );
     const listed = clusters.find((cluster) => cluster.logGroup === logGroup);
-    return sharedCluster(connection, listed ?? clusterAt(logGroup));
+    return sharedCluster(connection, listed ?? clusterFromLogGroup(logGroup));
   }
   const files = address?.sources;
   if (files === undefined || files.some(({ scheme }) => scheme !== 'file'))
@@ -106,8 +111,11 @@ function isSame(one: SharedLogs, other: SharedLogs): boolean {
   return JSON.stringify(one) === JSON.stringify(other);
 }
 
-async function isAgreed({ assistants }: Context, { label }: SharedLogs): Promise<boolean> {
-  if (assistants.isAgreed) return true;
+async function askForConsent(
+  { assistants }: CommandContext,
+  { label }: SharedLogs,
+): Promise<boolean> {
+  if (assistants.hasConsent) return true;
   const detail = vscode.l10n.t(
     'An assistant can then read findings, events, user names and key labels from these logs. What it reads is sent to the provider of the assistant. It cannot change anything, or read other logs.',
   );
@@ -117,8 +125,8 @@ async function isAgreed({ assistants }: Context, { label }: SharedLogs): Promise
   return agrees;
 }
 
-async function offerConfiguration({ assistants }: Context, logs: SharedLogs): Promise<void> {
-  const servers = (await assistants.launches([logs])).map(
+async function offerConfiguration({ assistants }: CommandContext, logs: SharedLogs): Promise<void> {
+  const servers = (await assistants.buildLaunches([logs])).map(
     ({ label, ...launch }) => [label, { type: 'stdio', ...launch }] as const,
   );
   const answer = await vscode.window.showInformationMessage(

@@ -1,18 +1,18 @@
 import * as vscode from 'vscode';
 import { sourceUrisOf } from '../documents/asText/decodedAddress';
-import { keepingCursors, keepingPlaces } from '../documents/readingPlaces';
-import { streamAddress } from '../documents/streams/streamAddress';
+import { preserveCursors, preserveScroll } from '../documents/readingPlaces';
+import { parseStreamUri } from '../documents/streams/streamAddress';
 import type { StreamDocuments } from '../documents/streams/streamDocuments';
-import { trailAddress } from '../documents/cluster/trailAddress';
+import { parseTrailUri } from '../documents/cluster/trailAddress';
 import { plainLabel } from '../editor/plainLabel';
 import type { AuditDocuments } from '../editor/reading/auditDocuments';
 import type { StreamNode } from '../sidebar/nodes';
 import { HumanError } from '../../sources/humanError';
-import type { TimeRange } from '../../sources/timeRange';
-import type { CommandFactory, Context } from './context';
+import type { MsRange } from '../../sources/timeRange';
+import type { CommandFactory, CommandContext } from './context';
 import { withCancellableProgress } from './progress';
 import { pickStreamRow } from './pickers/rowPick';
-import { activeTabUri, allTabs, sameUri, textUris } from '../openTexts';
+import { activeTabUri, allTabs, sameUri, textTabUris } from '../openTexts';
 import { rowUri } from './views/explorerTarget';
 import type { CommandId } from '../commandIds';
 
@@ -33,7 +33,7 @@ export const openStream: CommandFactory = (context) => async (chosen?: StreamNod
 function revealEnd(editor: vscode.TextEditor, audit: AuditDocuments): void {
   const { document, selection } = editor;
   if (!selection.isEmpty || !selection.active.isEqual(new vscode.Position(0, 0))) return;
-  const { table } = audit.log(document);
+  const { table } = audit.readSync(document);
   const start = document.positionAt(table.length === 0 ? 0 : table.start(table.length - 1));
   const end = document.lineAt(document.lineCount - 1).range.end;
   editor.selection = new vscode.Selection(start, start);
@@ -46,19 +46,19 @@ export const reloadStream: CommandFactory =
   ({ streams, trail }) =>
   async (target?: vscode.Uri) => {
     const unopened = vscode.window.activeTextEditor === undefined ? activeTabUri() : undefined;
-    const shown = target ?? vscode.window.activeTextEditor?.document.uri ?? unopened;
-    if (shown !== undefined && trailAddress(shown) !== undefined) {
+    const tabUri = target ?? vscode.window.activeTextEditor?.document.uri ?? unopened;
+    if (tabUri !== undefined && parseTrailUri(tabUri) !== undefined) {
       await withCancellableProgress(vscode.l10n.t('Fetching the CloudTrail events'), (signal) =>
-        trail.reload(shown, signal),
+        trail.reload(tabUri, signal),
       );
     } else {
-      const targets = fetchedTargets(streams, shown);
+      const targets = findStreamUris(streams, tabUri);
       for (const uri of targets) streams.forget(uri);
       await withCancellableProgress(
         vscode.l10n.t('Fetching the newest events of {0}', targetName(targets)),
         (signal) => Promise.all(targets.map((uri) => streams.open(uri, signal))),
       );
-      for (const uri of targets) streams.announce(uri);
+      for (const uri of targets) streams.notifyChanged(uri);
     }
     if (unopened !== undefined) await openAgain(unopened);
   };
@@ -66,7 +66,7 @@ export const reloadStream: CommandFactory =
 /** Shows the text in a tab that VS Code could not open. */
 async function openAgain(uri: vscode.Uri): Promise<void> {
   const document = await vscode.workspace.openTextDocument(uri);
-  const tab = allTabs().find((one) => textUris([one]).some((shown) => sameUri(shown, uri)));
+  const tab = allTabs().find((one) => textTabUris([one]).some((tabUri) => sameUri(tabUri, uri)));
   const viewColumn = tab?.group.viewColumn;
   // If this is the window's first text tab, VS Code would keep showing the error.
   if (tab !== undefined) await vscode.window.tabGroups.close(tab);
@@ -80,7 +80,7 @@ async function openAgain(uri: vscode.Uri): Promise<void> {
 export const openNewerEvents: CommandFactory =
   ({ decoded, streams }) =>
   async (target?: vscode.Uri) => {
-    const targets = fetchedTargets(streams, target);
+    const targets = findStreamUris(streams, target);
     let count = 0;
     let missing: string | undefined;
     const load = async (uri: vscode.Uri, signal: AbortSignal): Promise<void> => {
@@ -120,7 +120,7 @@ function newerEventsMessage(count: number): string {
 export const openOlderEvents: CommandFactory =
   ({ decoded, streams }) =>
   async (target?: vscode.Uri) => {
-    const targets = fetchedTargets(streams, target);
+    const targets = findStreamUris(streams, target);
     let count = 0;
     let total = 0;
     const grown: vscode.Uri[] = [];
@@ -142,13 +142,13 @@ export const openOlderEvents: CommandFactory =
       );
     } finally {
       // Show what arrived, even if another stream failed.
-      for (const uri of ended) streams.announce(uri);
+      for (const uri of ended) streams.notifyChanged(uri);
       if (grown.length > 0) {
-        const shown = [...grown, ...new Set(grown.flatMap((uri) => decoded.ownViewsOf(uri)))];
-        await keepingPlaces(shown, () => grown.forEach((uri) => streams.announce(uri)));
+        const affected = [...grown, ...new Set(grown.flatMap((uri) => decoded.ownViewsOf(uri)))];
+        await preserveScroll(affected, () => grown.forEach((uri) => streams.notifyChanged(uri)));
       }
     }
-    const isRange = targets.every((uri) => streamAddress(uri)?.range !== undefined);
+    const isRange = targets.every((uri) => parseStreamUri(uri)?.range !== undefined);
     const sentence =
       count > 0
         ? olderEventsMessage(count)
@@ -169,9 +169,11 @@ function olderEventsMessage(count: number): string {
 /** Quick fix for a gap: refetches just its time range. Defaults to the gap at the cursor. */
 export const fetchGap: CommandFactory =
   ({ decoded, streams }) =>
-  async (chosen?: vscode.Uri, chosenPart?: TimeRange) => {
+  async (chosen?: vscode.Uri, chosenPart?: MsRange) => {
     const [uri, part] =
-      chosen === undefined || chosenPart === undefined ? await gapAtCursor() : [chosen, chosenPart];
+      chosen === undefined || chosenPart === undefined
+        ? await findGapAtCursor()
+        : [chosen, chosenPart];
     const { count, isChanged } = await withCancellableProgress(
       vscode.l10n.t('Refetching the gap'),
       async (signal) => {
@@ -196,7 +198,7 @@ export const fetchGap: CommandFactory =
   };
 
 /** The arguments of the quick fix at the cursor. */
-async function gapAtCursor(): Promise<readonly [vscode.Uri, TimeRange]> {
+async function findGapAtCursor(): Promise<readonly [vscode.Uri, MsRange]> {
   const editor = vscode.window.activeTextEditor;
   const fixes =
     editor === undefined
@@ -216,13 +218,13 @@ async function gapAtCursor(): Promise<readonly [vscode.Uri, TimeRange]> {
       ),
     );
   }
-  return found as [vscode.Uri, TimeRange];
+  return found as [vscode.Uri, MsRange];
 }
 
 /** The streams behind `target` or the active editor, whether raw, decoded or merged. */
-function fetchedTargets(streams: StreamDocuments, target: vscode.Uri | undefined): vscode.Uri[] {
-  const shown = target ?? vscode.window.activeTextEditor?.document.uri;
-  const uris = shown === undefined ? [] : sourceUrisOf(shown);
+function findStreamUris(streams: StreamDocuments, target: vscode.Uri | undefined): vscode.Uri[] {
+  const tabUri = target ?? vscode.window.activeTextEditor?.document.uri;
+  const uris = tabUri === undefined ? [] : sourceUrisOf(tabUri);
   const targets = uris.filter((uri) => streams.get(uri) !== undefined);
   if (targets.length === 0)
     throw new HumanError(vscode.l10n.t('Open a log stream from the CloudHSM sidebar first.'));
@@ -231,15 +233,15 @@ function fetchedTargets(streams: StreamDocuments, target: vscode.Uri | undefined
 
 /** Names the streams for a notification. */
 function targetName(targets: readonly vscode.Uri[]): string {
-  const [first] = targets.map(streamAddress);
+  const [first] = targets.map(parseStreamUri);
   if (targets.length === 1 && first !== undefined) return first.stream;
   return vscode.l10n.t('{0} log streams', targets.length);
 }
 
 /** Updates a stream's document and decoded views, keeping cursors on their events. */
 function showAddedEvents(
-  { decoded, streams }: Pick<Context, 'decoded' | 'streams'>,
+  { decoded, streams }: Pick<CommandContext, 'decoded' | 'streams'>,
   uri: vscode.Uri,
 ): Promise<void> {
-  return keepingCursors([uri, ...decoded.ownViewsOf(uri)], () => streams.announce(uri));
+  return preserveCursors([uri, ...decoded.ownViewsOf(uri)], () => streams.notifyChanged(uri));
 }

@@ -4,27 +4,27 @@ import {
   type ConnectionNode,
   type FilterNode,
   type MoreNode,
-  type Node,
+  type TreeNode,
   type StreamNode,
-  connectionOf,
+  connectionNodeOf,
   listOf,
 } from '../sidebar/nodes';
-import { consoleLink, groupName } from '../../sources/cloudwatch/arn';
+import { consoleLink, logGroupNameOf } from '../../sources/cloudwatch/arn';
 import { HumanError } from '../../sources/humanError';
-import type { CommandFactory, Context } from './context';
+import type { CommandFactory, CommandContext } from './context';
 import { pickAmong, pickListRow, pickLogRow } from './pickers/rowPick';
 import { tryConnection } from './tryConnection';
 import { askText } from '../prompts';
 
 /** The cluster or stream that is selected in the tree. The Command Palette and keys pass no row. */
-function selectedLog({ tree: { selected } }: Context): ClusterNode | StreamNode | undefined {
+function selectedLog({ tree: { selected } }: CommandContext): ClusterNode | StreamNode | undefined {
   return selected?.kind === 'cluster' || selected?.kind === 'stream' ? selected : undefined;
 }
 
 /** A command on the log that was clicked, or else is selected, or else is picked. */
-function onLog(
+function createLogCommand(
   title: () => string,
-  act: (node: ClusterNode | StreamNode, context: Context) => Thenable<unknown>,
+  act: (node: ClusterNode | StreamNode, context: CommandContext) => Thenable<unknown>,
 ): CommandFactory {
   return (context) => async (chosen?: ClusterNode | StreamNode) => {
     const node = chosen ?? selectedLog(context) ?? (await pickLogRow(context, title()));
@@ -35,7 +35,7 @@ function onLog(
 /** Reloads a node's list, or the whole tree, with the credentials as they are now. */
 export const refreshRow: CommandFactory =
   ({ tree, renewCredentials }) =>
-  (node?: Node) => {
+  (node?: TreeNode) => {
     renewCredentials();
     return vscode.window.withProgress({ location: { viewId: 'cloudhsm.clusters' } }, () =>
       tree.refresh(node),
@@ -46,8 +46,8 @@ export const refreshRow: CommandFactory =
 export const refresh: CommandFactory = (context) => () => refreshRow(context)();
 
 /** Reloads a row's list, and the failed lists of other connections with the same credentials. */
-export const retry: CommandFactory = (context) => async (node?: Node) => {
-  const own = node && connectionOf(node);
+export const retry: CommandFactory = (context) => async (node?: TreeNode) => {
+  const own = node && connectionNodeOf(node);
   const hasFailedTest = own?.testError !== undefined;
   await Promise.all([
     refreshRow(context)(node as never),
@@ -58,12 +58,12 @@ export const retry: CommandFactory = (context) => async (node?: Node) => {
 
 /** Fetches the next page of a list. */
 export const loadMore: CommandFactory = (context) => async (chosen?: MoreNode) => {
-  const cut = context.tree.openedLists().filter((list) => listOf(list).canLoadMore);
-  if (chosen === undefined && cut.length === 0) {
+  const partialLists = context.tree.openedLists().filter((list) => listOf(list).canLoadMore);
+  if (chosen === undefined && partialLists.length === 0) {
     throw new HumanError(vscode.l10n.t('All open lists in the sidebar are fully loaded.'));
   }
   const title = vscode.l10n.t('Load more of which list?');
-  const list = chosen?.parent ?? (await pickAmong(context, cut, title));
+  const list = chosen?.parent ?? (await pickAmong(context, partialLists, title));
   if (list !== undefined) await context.tree.loadMore(list);
 };
 
@@ -101,7 +101,7 @@ export const clearNameFilter: CommandFactory = (context) => async (chosen?: Filt
   if (list !== undefined) await context.tree.filter(list, undefined);
 };
 
-export const addFavourite = onLog(
+export const addFavourite = createLogCommand(
   () => vscode.l10n.t('Show which log first?'),
   (node, { tree }) => tree.setFavourite(node, true),
 );
@@ -118,16 +118,16 @@ export const removeFavourite: CommandFactory =
   };
 
 /** Copies a cluster's log group name or a stream's name. */
-export const copyName = onLog(
+export const copyName = createLogCommand(
   () => vscode.l10n.t('Copy the name of which log?'),
   async (node) => {
-    const name = node.kind === 'cluster' ? groupName(node.cluster.logGroup) : node.stream.name;
+    const name = node.kind === 'cluster' ? logGroupNameOf(node.cluster.logGroup) : node.stream.name;
     await vscode.env.clipboard.writeText(name);
   },
 );
 
 /** Copies the ARN of a cluster's log group or of a stream, as AWS gave it. */
-export const copyArn = onLog(
+export const copyArn = createLogCommand(
   () => vscode.l10n.t('Copy the ARN of which log?'),
   async (node) => {
     const arn = node.kind === 'cluster' ? node.cluster.arn : node.stream.arn;
@@ -139,7 +139,7 @@ export const copyArn = onLog(
 );
 
 /** Opens the log group of a cluster, or a stream, in the AWS console of its partition. */
-export const openInConsole = onLog(
+export const openInConsole = createLogCommand(
   () => vscode.l10n.t('Open which log in the AWS console?'),
   async (node) => {
     const arn = node.kind === 'cluster' ? node.cluster.arn : node.stream.arn;

@@ -2,15 +2,15 @@ import * as vscode from 'vscode';
 import { printable } from '../../log/text/printable';
 import { withoutLinks } from '../../log/text/withoutLinks';
 import { connectionLabel } from '../../sources/connections/connection';
-import { errorText } from '../../sources/errorText';
+import { formatErrorForLog } from '../../sources/errorText';
 import { HumanError } from '../../sources/humanError';
-import type { Context } from './context';
+import type { CommandContext } from './context';
 import { withCancellableProgress } from './progress';
 import type { Cluster } from '../../sources/logGroup';
-import { firstPage } from '../../sources/logSource';
-import { firstItem } from '../../sources/listPage';
+import { readFirstPage } from '../../sources/logSource';
+import { findInPages } from '../../sources/listPage';
 
-type TryContext = Pick<Context, 'connections' | 'log' | 'sourceOf' | 'tree'>;
+type TryContext = Pick<CommandContext, 'connections' | 'log' | 'sourceOf' | 'tree'>;
 
 /**
  * Lists a connection's clusters and streams, reads a page and says how that went. A failure is shown
@@ -21,7 +21,7 @@ export async function tryConnection(context: TryContext, name: string): Promise<
   tree.expand(name);
   await vscode.commands.executeCommand('cloudhsm.clusters.focus');
   const root = tree.connectionNodes().find((one) => one.name === name);
-  await root?.clusters.shown();
+  await root?.clusters.loadVisible();
   const cluster = root?.clusters.loaded[0]?.cluster;
   if (root === undefined || cluster === undefined) return; // its rows say why
   try {
@@ -32,7 +32,7 @@ export async function tryConnection(context: TryContext, name: string): Promise<
     void vscode.window.showInformationMessage(withoutLinks(outcome));
   } catch (error) {
     if (!(error instanceof HumanError)) throw error;
-    log.warn(errorText(error));
+    log.warn(formatErrorForLog(error));
     await tree.showTestError(root, error);
   }
 }
@@ -47,7 +47,7 @@ async function tryReading(
   const source = context.sourceOf(name);
   const connection = context.connections.byName(name) ?? { name, region: '' };
   const label = connectionLabel(connection);
-  const stream = await firstItem(source.streams(cluster, signal));
+  const stream = await findInPages(source.streams(cluster, signal));
   if (stream === undefined) {
     return vscode.l10n.t(
       'The connection "{0}" lists clusters. Reading was not tested: {1} has no log stream yet.',
@@ -55,6 +55,6 @@ async function tryReading(
       printable(cluster.name),
     );
   }
-  await firstPage(source, stream, signal);
+  await readFirstPage(source, stream, signal);
   return vscode.l10n.t('The connection "{0}" works.', label);
 }

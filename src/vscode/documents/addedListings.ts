@@ -9,9 +9,9 @@ import {
 } from '../../log/listings/listing';
 import { readListingFile } from '../../sources/files/listingFile';
 import { watchFile } from './asText/sourceWatch';
-import { clusterUri, explorerAddress } from './explorerAddress';
-import { streamAddress } from './streams/streamAddress';
-import { groupName } from '../../sources/cloudwatch/arn';
+import { clusterUri, parseExplorerUri } from './explorerAddress';
+import { parseStreamUri } from './streams/streamAddress';
+import { logGroupNameOf } from '../../sources/cloudwatch/arn';
 
 const storageKey = 'listings';
 /** One save can fire several change events. */
@@ -56,7 +56,7 @@ export class AddedListings implements vscode.Disposable {
   add(logs: vscode.Uri, path: string, time?: ListingTime): Promise<void> {
     const all = this.all.map((one) => (one.path === path ? { ...one, time } : one));
     const isKnown = all.filter(appliesTo([logs])).some((one) => one.path === path);
-    return this.write(path, isKnown ? all : [...all, { logs: placesOf(logs), path, time }]);
+    return this.write(path, isKnown ? all : [...all, { logs: logKeysOf(logs), path, time }]);
   }
 
   /** Forgets a file. The file itself stays. */
@@ -109,31 +109,35 @@ export class AddedListings implements vscode.Disposable {
 }
 
 /** The URIs that key a tab's listings. A stream maps to its cluster; a cluster's client logs are ignored. */
-function placesOf(logs: vscode.Uri, spell = (logGroup: string) => logGroup): readonly string[] {
-  const address = explorerAddress(logs);
+function logKeysOf(
+  logs: vscode.Uri,
+  formatGroup = (logGroup: string) => logGroup,
+): readonly string[] {
+  const address = parseExplorerUri(logs);
   if (address === undefined) return [];
   if (address.kind === 'cluster')
-    return [clusterUri(address.connection, spell(address.logGroup)).toString()];
+    return [clusterUri(address.connection, formatGroup(address.logGroup)).toString()];
   return address.sources.map((source) => {
-    const stream = streamAddress(source);
-    return (stream ? clusterUri(stream.connection, spell(stream.logGroup)) : source).toString();
+    const stream = parseStreamUri(source);
+    return (
+      stream ? clusterUri(stream.connection, formatGroup(stream.logGroup)) : source
+    ).toString();
   });
 }
 
 /** A folder's listings apply to every log in it. */
 function appliesTo(logs: readonly vscode.Uri[]): (stored: StoredListing) => boolean {
   // Also match the plain name: a log group is addressed by its ARN only once another account shares that name.
-  const places = logs.flatMap((log) => [...placesOf(log), ...placesOf(log, groupName)]);
-  return (stored) =>
-    stored.logs.some((own) => places.some((place) => `${place}/`.startsWith(`${own}/`)));
+  const keys = logs.flatMap((log) => [...logKeysOf(log), ...logKeysOf(log, logGroupNameOf)]);
+  return (stored) => stored.logs.some((own) => keys.some((key) => `${key}/`.startsWith(`${own}/`)));
 }
 
 /** Reads a file that should be a listing. If it is not, the result is empty and has a problem. */
 export function readAddedFile(path: string, time = dayInName(path)): NamedListing {
-  return { ...(readListingFile(path) ?? unreadable(path)), file: path, time };
+  return { ...(readListingFile(path) ?? unreadableListing(path)), file: path, time };
 }
 
-function unreadable(path: string): Listing {
+function unreadableListing(path: string): Listing {
   const problem = existsSync(path)
     ? vscode.l10n.t(
         'it cannot be read as a list of keys or users. Save the output of “key list --verbose” or “user list” unchanged.',

@@ -7,10 +7,10 @@ import { isSameList, type NamedListing, namesKeys } from '../../log/listings/lis
 import { backgroundSlicing, inSlices } from '../../log/slices';
 import type { AuditLog } from '../../log/table/auditLog';
 import { systemClock } from '../../sources/clock';
-import { isOfSample, type LogListings, parentOf } from './logListings';
+import { isSampleStream, type LogListings, parentUri } from './logListings';
 
 /** Throttles the joins of a growing log: the next waits this many times as long as the last one took. */
-const restFactor = 10;
+const throttleFactor = 10;
 
 interface Join {
   readonly listings: readonly NamedListing[];
@@ -20,7 +20,7 @@ interface Join {
   /** The key labels. While the join runs, these are the previous join's. */
   names: ClusterNames | undefined;
   /** Until this time (Unix ms), a change to the logs starts no new join. */
-  restsUntil: number;
+  throttledUntil: number;
 }
 
 /**
@@ -39,7 +39,7 @@ export class DocumentLabels implements vscode.Disposable {
   constructor(
     private readonly listings: LogListings,
     private readonly nameOf: (uri: vscode.Uri) => string | undefined,
-    private readonly report: (error: unknown) => void,
+    private readonly logError: (error: unknown) => void,
   ) {
     this.subscription = vscode.Disposable.from(
       listings.onDidChange(() => this.changes.fire()),
@@ -52,16 +52,16 @@ export class DocumentLabels implements vscode.Disposable {
     const listings = this.listings.of(uri);
     if (!listings.some(namesKeys)) return undefined;
     const key = this.keyOf(uri);
-    const version = isOfSample(uri) ? 0 : (this.sharedFolder(uri)?.version ?? log);
+    const version = isSampleStream(uri) ? 0 : (this.sharedFolder(uri)?.version ?? log);
     const known = this.joins.get(key);
     const isCurrent =
       known !== undefined &&
       isSameList(known.listings, listings) &&
-      (known.version === version || systemClock.now() < known.restsUntil);
+      (known.version === version || systemClock.now() < known.throttledUntil);
     if (isCurrent) return known.names;
     known?.run.abort();
     const run = new AbortController();
-    const join = { listings, version, run, names: known?.names, restsUntil: Infinity };
+    const join = { listings, version, run, names: known?.names, throttledUntil: Infinity };
     this.joins.set(key, join);
     void this.run(join, uri, log);
     return join.names;
@@ -80,31 +80,31 @@ export class DocumentLabels implements vscode.Disposable {
   }
 
   private keyOf(uri: vscode.Uri): string {
-    return (isOfSample(uri) || this.sharedFolder(uri) ? parentOf(uri) : uri).toString();
+    return (isSampleStream(uri) || this.sharedFolder(uri) ? parentUri(uri) : uri).toString();
   }
 
   private async run(join: Join, uri: vscode.Uri, log: AuditLog): Promise<void> {
     const { listings, run } = join;
     const since = systemClock.now();
     try {
-      const logs = await this.logsWith(uri, log, run.signal);
+      const logs = await this.loadSiblingLogs(uri, log, run.signal);
       const set = new LogSet(logs.map((one) => ({ ...one, listings })));
       const before = labelsVersion(join.names);
       join.names = await inSlices(set.names(), backgroundSlicing, run.signal);
       if (labelsVersion(join.names) !== before) this.changes.fire();
     } catch (error) {
-      if (!run.signal.aborted) this.report(error);
+      if (!run.signal.aborted) this.logError(error);
     }
-    join.restsUntil = since + (systemClock.now() - since) * restFactor;
+    join.throttledUntil = since + (systemClock.now() - since) * throttleFactor;
   }
 
-  private async logsWith(
+  private async loadSiblingLogs(
     uri: vscode.Uri,
     log: AuditLog,
     signal: AbortSignal,
   ): Promise<readonly NamedLog[]> {
     const folder = this.sharedFolder(uri);
-    if (folder === undefined && !isOfSample(uri)) return [{ log, name: this.nameOf(uri) }];
+    if (folder === undefined && !isSampleStream(uri)) return [{ log, name: this.nameOf(uri) }];
     const [{ readLogs }, { sampleLogFolder }] = await Promise.all([
       import(/* webpackChunkName: "explorer-host" */ '../../answers/reading/fileReading.js'),
       import(/* webpackChunkName: "sample" */ '../../sources/sample/sampleFiles.js'),
@@ -115,7 +115,7 @@ export class DocumentLabels implements vscode.Disposable {
 
   private forgetClosed(): void {
     const open = vscode.workspace.textDocuments.filter(({ isClosed }) => !isClosed);
-    const wanted = new Set(open.flatMap(({ uri }) => [uri, parentOf(uri)].map(String)));
+    const wanted = new Set(open.flatMap(({ uri }) => [uri, parentUri(uri)].map(String)));
     for (const [key, { run }] of this.joins) {
       if (wanted.has(key)) continue;
       run.abort();

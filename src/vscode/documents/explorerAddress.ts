@@ -1,16 +1,16 @@
 import * as vscode from 'vscode';
-import { anyOf } from '../../log/search/searchText';
+import { formatAnyOfTerm } from '../../log/search/searchText';
 import { defaultLogGroupPrefix } from '../../sources/connections/connection';
 import { mergedName } from './files/tabName';
 import { explorerScheme } from './schemes';
 import {
-  streamAddress,
+  parseStreamUri,
   decodeSegments,
   encodeSegment,
   ownerSegments,
   splitOwner,
 } from './streams/streamAddress';
-import { groupName } from '../../sources/cloudwatch/arn';
+import { logGroupNameOf } from '../../sources/cloudwatch/arn';
 
 /** Marks an address whose fragment lists files, folders or documents. */
 const logsAuthority = 'logs';
@@ -28,7 +28,7 @@ export type ExplorerAddress =
 
 /** The address of a cluster: `cloudhsm:/sample/cluster-sampledemo2`. */
 export function clusterUri(connection: string, logGroup: string, search = ''): vscode.Uri {
-  const group = groupName(logGroup);
+  const group = logGroupNameOf(logGroup);
   const isUsual = group.startsWith(defaultLogGroupPrefix);
   const name = isUsual ? group.slice(defaultLogGroupPrefix.length) : group;
   // A custom log group is marked with `~` and given in full. The tab shows only the last segment.
@@ -51,7 +51,7 @@ export function streamsTabUri(cluster: vscode.Uri, streams: readonly string[]): 
   const names = streams.toSorted();
   const title = mergedName(names.map((name) => cluster.with({ path: `/${encodeSegment(name)}` })));
   const path = `${cluster.path}/${title}`;
-  return cluster.with({ path, query: anyOf('hsm', names), fragment: titledFragment });
+  return cluster.with({ path, query: formatAnyOfTerm('hsm', names), fragment: titledFragment });
 }
 
 /** The address of files, folders and documents that are shown together. */
@@ -79,12 +79,12 @@ export function exploredSources(address: ExplorerAddress): readonly vscode.Uri[]
 }
 
 /** Parses an explorer's URI; undefined if it is malformed. */
-export function explorerAddress(uri: vscode.Uri): ExplorerAddress | undefined {
+export function parseExplorerUri(uri: vscode.Uri): ExplorerAddress | undefined {
   if (uri.scheme !== explorerScheme) return { kind: 'logs', sources: [uri] };
   if (uri.authority === logsAuthority) {
-    const sources = parsedUris(uri.fragment.split(' '));
+    const sources = parseUris(uri.fragment.split(' '));
     if (sources === undefined) return undefined;
-    const cluster = sources.map(explorerAddress).find((address) => address?.kind === 'cluster');
+    const cluster = sources.map(parseExplorerUri).find((address) => address?.kind === 'cluster');
     return cluster === undefined
       ? { kind: 'logs', sources }
       : { ...cluster, clients: sources.filter(({ scheme }) => scheme !== explorerScheme) };
@@ -98,20 +98,20 @@ export function explorerAddress(uri: vscode.Uri): ExplorerAddress | undefined {
 }
 
 /** Whether an explorer includes the events of a file or stream. */
-export function explores(explorer: vscode.Uri, log: vscode.Uri): boolean {
-  const address = explorerAddress(explorer);
+export function explorerIncludes(explorer: vscode.Uri, log: vscode.Uri): boolean {
+  const address = parseExplorerUri(explorer);
   if (address?.kind !== 'cluster')
     return (
       address?.sources.some((source) =>
         `${log.toString()}/`.startsWith(`${source.toString()}/`),
       ) === true
     );
-  const { connection, logGroup, range } = streamAddress(log) ?? {};
+  const { connection, logGroup, range } = parseStreamUri(log) ?? {};
   return connection === address.connection && logGroup === address.logGroup && range === undefined;
 }
 
 /** Returns undefined if any text is not a URI. */
-export function parsedUris(texts: readonly string[]): readonly vscode.Uri[] | undefined {
+export function parseUris(texts: readonly string[]): readonly vscode.Uri[] | undefined {
   try {
     return texts.map((text) => vscode.Uri.parse(text, true));
   } catch {

@@ -23,7 +23,7 @@ export class FolderListings implements vscode.Disposable {
   version = 0;
   /** The files that were scanned: listings, logs and others. */
   files: readonly string[] = [];
-  private readonly unread = new Set<string>();
+  private readonly changedFiles = new Set<string>();
   private readonly lifetime = new AbortController();
   private readonly watch: vscode.Disposable;
   private reading: Promise<void>;
@@ -33,15 +33,15 @@ export class FolderListings implements vscode.Disposable {
   constructor(
     private readonly folder: vscode.Uri,
     private readonly onChanged: () => void,
-    private readonly report: (error: unknown) => void,
+    private readonly logError: (error: unknown) => void,
   ) {
     const watcher = vscode.workspace.createFileSystemWatcher(
       new vscode.RelativePattern(folder, '*'),
     );
     const touched = ({ fsPath }: vscode.Uri): void => {
       if (!textFile.test(path.basename(fsPath))) return;
-      this.unread.add(fsPath);
-      this.debounce ??= setTimeout(() => this.changed(), debounceMs);
+      this.changedFiles.add(fsPath);
+      this.debounce ??= setTimeout(() => this.rescan(), debounceMs);
     };
     this.watch = vscode.Disposable.from(
       watcher,
@@ -58,28 +58,28 @@ export class FolderListings implements vscode.Disposable {
     this.watch.dispose();
   }
 
-  private changed(): void {
+  private rescan(): void {
     this.debounce = undefined;
     this.reading = this.reading.then(() => this.read());
   }
 
   private async read(): Promise<void> {
     const { signal } = this.lifetime;
-    const touched = new Set(this.unread);
-    this.unread.clear();
-    const files = await textFilesIn(this.folder.fsPath);
+    const touched = new Set(this.changedFiles);
+    this.changedFiles.clear();
+    const files = await listTextFiles(this.folder.fsPath);
     const before = new Set(this.files);
     const known = new Map(this.listings.map((listing) => [listing.file, listing]));
     const found: NamedListing[] = [];
-    const look = (at: number): void => {
+    const scanFile = (at: number): void => {
       const file = files[at] ?? '';
-      const listing = before.has(file) && !touched.has(file) ? known.get(file) : listingIn(file);
+      const listing = before.has(file) && !touched.has(file) ? known.get(file) : readListing(file);
       if (listing !== undefined) found.push(listing);
     };
     try {
-      await inSlices(inBatches(0, files.length, look, 1), backgroundSlicing, signal);
+      await inSlices(inBatches(0, files.length, scanFile, 1), backgroundSlicing, signal);
     } catch (error) {
-      if (!signal.aborted) this.report(error);
+      if (!signal.aborted) this.logError(error);
       return;
     }
     this.files = files;
@@ -91,7 +91,7 @@ export class FolderListings implements vscode.Disposable {
 }
 
 /** Lists the files to scan. Empty if the folder cannot be listed, which can happen even if its log is readable. */
-async function textFilesIn(folder: string): Promise<readonly string[]> {
+async function listTextFiles(folder: string): Promise<readonly string[]> {
   const entries = await readdir(folder, { withFileTypes: true }).catch(() => []);
   // A link could lead to a pipe, which would block.
   const names = entries.flatMap((one) => (one.isFile() && textFile.test(one.name) ? one.name : []));
@@ -102,7 +102,7 @@ async function textFilesIn(folder: string): Promise<readonly string[]> {
     .map((name) => path.join(folder, name));
 }
 
-function listingIn(file: string): NamedListing | undefined {
+function readListing(file: string): NamedListing | undefined {
   const listing = readListingFile(file);
   return listing && !isEmptyListing(listing)
     ? { ...listing, file, time: dayInName(file) }

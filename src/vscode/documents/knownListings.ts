@@ -1,9 +1,9 @@
 import * as vscode from 'vscode';
-import type { ReadLogs } from '../../answers/reading/readableLogs';
+import type { LoadedLogs } from '../../answers/reading/readableLogs';
 import { isSameList, type NamedListing } from '../../log/listings/listing';
 import { isEmptyListing } from '../../log/listings/readListing';
 import type { AddedListings } from './addedListings';
-import { explores } from './explorerAddress';
+import { explorerIncludes } from './explorerAddress';
 
 interface Explored {
   readonly uri: vscode.Uri;
@@ -23,7 +23,7 @@ export class KnownListings implements vscode.Disposable {
 
   of(...logs: readonly vscode.Uri[]): readonly NamedListing[] {
     const explored = [...this.explorers].filter(({ uri }) =>
-      logs.some((log) => explores(uri, log)),
+      logs.some((log) => explorerIncludes(uri, log)),
     );
     const all = [...explored.flatMap(({ listings }) => listings), ...this.added.of(...logs)];
     const byFile = new Map(all.map((listing) => [listing.file, listing]));
@@ -33,7 +33,7 @@ export class KnownListings implements vscode.Disposable {
   /** Tracks the listings that an explorer has loaded, until the result is disposed. */
   follow(
     uri: vscode.Uri,
-    reading: { readonly soFar: ReadLogs; readonly onDidChange: vscode.Event<unknown> },
+    reading: { readonly loaded: LoadedLogs; readonly onDidChange: vscode.Event<unknown> },
   ): vscode.Disposable {
     const own: Explored = { uri, listings: [] };
     const set = (listings: readonly NamedListing[] = []): void => {
@@ -41,7 +41,7 @@ export class KnownListings implements vscode.Disposable {
       own.listings = [...listings];
       this.changes.fire();
     };
-    const update = (): void => set(reading.soFar.logs.at(-1)?.listings);
+    const update = (): void => set(reading.loaded.logs.at(-1)?.listings);
     const subscription = reading.onDidChange(update);
     this.explorers.add(own);
     update();

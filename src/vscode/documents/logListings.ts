@@ -2,10 +2,10 @@ import * as vscode from 'vscode';
 import { getOrAdd } from '../../log/maps';
 import { isSameList, type NamedListing } from '../../log/listings/listing';
 import { sampleConnectionName } from '../../sources/connections/connection';
-import { textUris } from '../openTexts';
+import { textTabUris } from '../openTexts';
 import { sourceUrisOf } from './asText/decodedAddress';
 import { FolderListings } from './folderListings';
-import { streamAddress } from './streams/streamAddress';
+import { parseStreamUri } from './streams/streamAddress';
 import type { KnownListings } from './knownListings';
 
 /** Finds the listings for a log that is open as text: from its folder, the sample or `KnownListings`. */
@@ -14,13 +14,13 @@ export class LogListings implements vscode.Disposable {
   readonly onDidChange = this.changes.event;
   private readonly folders = new Map<string, FolderListings>();
   private readonly subscription: vscode.Disposable;
-  private ofSample: readonly NamedListing[] | undefined;
+  private sampleListings: readonly NamedListing[] | undefined;
 
   /** @param readSample gives the listings of the sample cluster */
   constructor(
     private readonly known: Pick<KnownListings, 'of' | 'onDidChange'>,
     private readonly readSample: () => Promise<readonly NamedListing[]>,
-    private readonly report: (error: unknown) => void,
+    private readonly logError: (error: unknown) => void,
   ) {
     this.subscription = vscode.Disposable.from(
       known.onDidChange(() => this.changes.fire()),
@@ -31,7 +31,7 @@ export class LogListings implements vscode.Disposable {
   /** Returns the listings found so far without waiting. `onDidChange` fires when more are found. */
   of(...logs: readonly vscode.Uri[]): readonly NamedListing[] {
     const own = logs.flatMap((log) =>
-      isOfSample(log) ? this.sample() : (this.folderOf(log)?.listings ?? []),
+      isSampleStream(log) ? this.sample() : (this.folderOf(log)?.listings ?? []),
     );
     const all = [...own, ...this.known.of(...logs)];
     return [...new Map(all.map((listing) => [listing.file, listing])).values()];
@@ -39,17 +39,17 @@ export class LogListings implements vscode.Disposable {
 
   /** Whether a listing was added to this file, and not to its folder. */
   hasOwn(log: vscode.Uri): boolean {
-    return !isSameList(this.known.of(log), this.known.of(parentOf(log)));
+    return !isSameList(this.known.of(log), this.known.of(parentUri(log)));
   }
 
   /** Undefined unless the log is a file. */
   folderOf(log: vscode.Uri): FolderListings | undefined {
     if (log.scheme !== 'file') return undefined;
-    const folder = parentOf(log);
+    const folder = parentUri(log);
     return getOrAdd(
       this.folders,
       folder.toString(),
-      () => new FolderListings(folder, () => this.changes.fire(), this.report),
+      () => new FolderListings(folder, () => this.changes.fire(), this.logError),
     );
   }
 
@@ -58,18 +58,18 @@ export class LogListings implements vscode.Disposable {
   }
 
   private sample(): readonly NamedListing[] {
-    if (this.ofSample !== undefined) return this.ofSample;
+    if (this.sampleListings !== undefined) return this.sampleListings;
     this.readSample().then((listings) => {
-      this.ofSample = listings;
+      this.sampleListings = listings;
       this.changes.fire();
-    }, this.report);
-    return (this.ofSample = []);
+    }, this.logError);
+    return (this.sampleListings = []);
   }
 
   private forgetClosed(): void {
     const documents = vscode.workspace.textDocuments.filter(({ isClosed }) => !isClosed);
-    const open = [...documents.map(({ uri }) => uri), ...textUris()];
-    const wanted = new Set(open.flatMap(sourceUrisOf).map((log) => parentOf(log).toString()));
+    const open = [...documents.map(({ uri }) => uri), ...textTabUris()];
+    const wanted = new Set(open.flatMap(sourceUrisOf).map((log) => parentUri(log).toString()));
     for (const [key, folder] of this.folders) {
       if (wanted.has(key)) continue;
       folder.dispose();
@@ -78,10 +78,10 @@ export class LogListings implements vscode.Disposable {
   }
 }
 
-export function isOfSample(log: vscode.Uri): boolean {
-  return streamAddress(log)?.connection === sampleConnectionName;
+export function isSampleStream(log: vscode.Uri): boolean {
+  return parseStreamUri(log)?.connection === sampleConnectionName;
 }
 
-export function parentOf(log: vscode.Uri): vscode.Uri {
+export function parentUri(log: vscode.Uri): vscode.Uri {
   return log.with({ path: log.path.replace(/(?<=.)\/[^/]*$|(?<=^\/)[^/]*$/, '') });
 }

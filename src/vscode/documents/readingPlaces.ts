@@ -9,17 +9,17 @@ const timeoutMs = 5000;
  * would jump to the new text.
  * @param grow announces the new text, which editors show asynchronously
  */
-export async function keepingPlaces(uris: readonly vscode.Uri[], grow: () => void): Promise<void> {
-  const kept = Promise.all(editorsOf(uris).map(keepPlace));
+export async function preserveScroll(uris: readonly vscode.Uri[], grow: () => void): Promise<void> {
+  const kept = Promise.all(editorsOf(uris).map(restoreScroll));
   grow();
   await kept;
 }
 
-async function keepPlace(editor: vscode.TextEditor): Promise<void> {
+async function restoreScroll(editor: vscode.TextEditor): Promise<void> {
   const { document, selection, visibleRanges } = editor;
   const top = visibleRanges[0]?.start.line ?? 0;
   const { lineCount } = document;
-  await changed(document);
+  await waitForChange(document);
   const added = document.lineCount - lineCount;
   if (added <= 0) return;
   if (selection.isEmpty && selection.active.isEqual(new vscode.Position(0, 0))) {
@@ -35,18 +35,21 @@ async function keepPlace(editor: vscode.TextEditor): Promise<void> {
  * new text.
  * @param grow announces the new text, which editors show asynchronously
  */
-export async function keepingCursors(uris: readonly vscode.Uri[], grow: () => void): Promise<void> {
+export async function preserveCursors(
+  uris: readonly vscode.Uri[],
+  grow: () => void,
+): Promise<void> {
   const atEnd = editorsOf(uris).filter(({ document, selections }) =>
     selections.some(({ end }) => end.line === document.lineCount - 1),
   );
-  const kept = Promise.all(atEnd.map(keepCursor));
+  const kept = Promise.all(atEnd.map(restoreCursor));
   grow();
   await kept;
 }
 
-async function keepCursor(editor: vscode.TextEditor): Promise<void> {
+async function restoreCursor(editor: vscode.TextEditor): Promise<void> {
   const { selections } = editor;
-  await changed(editor.document);
+  await waitForChange(editor.document);
   editor.selections = selections;
 }
 
@@ -58,11 +61,11 @@ export async function waitForLineCount(
   document: vscode.TextDocument,
   lineCount: number,
 ): Promise<void> {
-  if (document.lineCount !== lineCount + 1) await changed(document);
+  if (document.lineCount !== lineCount + 1) await waitForChange(document);
 }
 
 /** Waits for the next change, with a timeout because the text may turn out to be the same. */
-function changed(document: vscode.TextDocument): Promise<void> {
+function waitForChange(document: vscode.TextDocument): Promise<void> {
   return waitFor(
     vscode.workspace.onDidChangeTextDocument,
     timeoutMs,

@@ -1,13 +1,13 @@
 import * as vscode from 'vscode';
 import { trimRawEvent } from '../../log/embedded/eventEnd';
-import type { Span } from '../../log/event/auditEvent';
+import type { TextSpan } from '../../log/event/auditEvent';
 import type { AuditLog } from '../../log/table/auditLog';
 import { describeField } from '../../cluster/describe/describeField';
-import { rawLogContext } from '../../cluster/describe/eventContext';
+import { createRawLogContext } from '../../cluster/describe/eventContext';
 import type { Locale } from '../../log/time/moments';
-import { rangeOf } from './eventRange';
+import { rangeOfSpan } from './eventRange';
 import type { AuditDocuments } from './reading/auditDocuments';
-import { descriptionMarkdown } from './descriptionMarkdown';
+import { renderHover } from './descriptionMarkdown';
 import type { LabelSource } from './reading/labelSource';
 
 /** Explains the value under the mouse. An opcode’s hover also says who sent the command. */
@@ -40,14 +40,14 @@ export class AuditHover implements vscode.HoverProvider {
       covers(labelSpan, valueSpan, offset),
     );
     if (field === undefined) return undefined;
-    const context = rawLogContext(log, row, this.labels?.namesOf(document.uri, log));
+    const context = createRawLogContext(log, row, this.labels?.namesOf(document.uri, log));
     return new vscode.Hover(
-      descriptionMarkdown(describeField(field, event, this.locale, context), document.uri),
-      rangeOf(field.labelSpan).union(rangeOf(field.valueSpan)),
+      renderHover(describeField(field, event, this.locale, context), document.uri),
+      rangeOfSpan(field.labelSpan).union(rangeOfSpan(field.valueSpan)),
     );
   }
 }
 
-function covers(from: Span, to: Span, offset: number): boolean {
+function covers(from: TextSpan, to: TextSpan, offset: number): boolean {
   return offset >= from.offset && offset <= to.offset + to.length;
 }

@@ -10,7 +10,7 @@ const maxLength = 1000;
  * Escapes all punctuation, so that the text cannot produce a link, command, image, HTML, icon or
  * line break.
  */
-export function escapeMarkdown(text: string): string {
+export function escapeHoverText(text: string): string {
   return printable(text, maxLength)
     .replace(/[!-/:-@[-`{-~]/g, '\\$&')
     .replace(/ {2,}/g, (blanks) => '&nbsp;'.repeat(blanks.length));
@@ -20,18 +20,18 @@ export function escapeMarkdown(text: string): string {
 const goToCommand = 'editor.action.goToLocations';
 
 /** @param document contains the events that the description links to */
-export function descriptionMarkdown(
+export function renderHover(
   { title, paragraphs, reference, page }: HoverDescription,
   document?: vscode.Uri,
 ): vscode.MarkdownString {
   const render = (phrases: readonly Phrase[]): string =>
     phrases
       .filter(({ length }) => length > 0)
-      .map((phrase) => phrase.map((part) => linkedMarkdown(part, document)).join(''))
+      .map((phrase) => phrase.map((part) => renderLinkedPart(part, document)).join(''))
       .join('\n\n');
   // The address is trusted: it is from the reference tables.
   const link =
-    page && `[${escapeMarkdown(page.title)}](${page.url} "${escapeMarkdown(page.tooltip)}")`;
+    page && `[${escapeHoverText(page.title)}](${page.url} "${escapeHoverText(page.tooltip)}")`;
   const sections = [render([title, ...paragraphs]), `${render(reference)} ${link ?? ''}`.trim()];
   const markdown = new vscode.MarkdownString(sections.filter(Boolean).join('\n\n---\n\n'));
   if (document?.scheme !== 'file' && paragraphs.flat().some(({ line }) => line !== undefined))
@@ -39,9 +39,9 @@ export function descriptionMarkdown(
   return markdown;
 }
 
-function linkedMarkdown(part: PhrasePart, document: vscode.Uri | undefined): string {
-  if (part.line === undefined || document === undefined) return partMarkdown(part);
-  return `[${partMarkdown(part)}](${lineAddress(document, part.line + 1)})`;
+function renderLinkedPart(part: PhrasePart, document: vscode.Uri | undefined): string {
+  if (part.line === undefined || document === undefined) return renderPart(part);
+  return `[${renderPart(part)}](${lineAddress(document, part.line + 1)})`;
 }
 
 /** The link to a line. VS Code drops links to documents other than files, so those use a command link. */
@@ -57,11 +57,11 @@ function lineAddress(uri: vscode.Uri, lineNumber: number): string {
   return vscode.Uri.from({ scheme: 'command', path: goToCommand, query }).toString();
 }
 
-function partMarkdown({ text, look }: PhrasePart): string {
-  if (look === undefined) return escapeMarkdown(text);
+function renderPart({ text, look }: PhrasePart): string {
+  if (look === undefined) return escapeHoverText(text);
   if (look === 'strong') {
     // The renderer misses the end of bold text after a space, or after one of these, even if escaped.
-    const bold = escapeMarkdown(text)
+    const bold = escapeHoverText(text)
       .replace(/\\([`<[])/g, (_, mark: string) => `&#${mark.charCodeAt(0)};`)
       .replace(/^ | $/g, '&nbsp;');
     return `**${bold}**`;

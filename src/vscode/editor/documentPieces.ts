@@ -1,20 +1,20 @@
 /** Cuts bounded pieces out of a document of any size. */
 import * as vscode from 'vscode';
 import { eventClue, eventReach, knownNameAt } from '../../log/embedded/eventClue';
-import type { Extent } from '../../log/embedded/mappedText';
+import type { TextExtent } from '../../log/embedded/mappedText';
 import { rangeBetween } from '../openTexts';
 
 /** A part of a document. `start` and `end` mark the requested text, with `eventReach` characters on each side. */
-export interface Piece extends Extent {
+export interface DocumentPiece extends TextExtent {
   readonly text: string;
-  readonly rangeOf: (extent: Extent) => vscode.Range;
+  readonly rangeOf: (extent: TextExtent) => vscode.Range;
 }
 
 /** The text around a position, if it looks like part of an event or the position is on a known name. */
-export function pieceWithClue(
+export function findEventPiece(
   document: vscode.TextDocument,
   position: vscode.Position,
-): Piece | undefined {
+): DocumentPiece | undefined {
   const offset = document.offsetAt(position);
   const piece = cutPiece(document, { start: offset, end: offset });
   const hasClue = eventClue.test(piece.text) || knownNameAt(piece.text, piece.start) !== undefined;
@@ -31,8 +31,11 @@ const margin = 2048;
 const hasCodes = /\(0x|op_code/;
 
 /** The visible parts of a document that look as if they contain events. */
-export function visiblePieces({ document, visibleRanges }: vscode.TextEditor): readonly Piece[] {
-  const extents: Extent[] = [];
+export function findVisiblePieces({
+  document,
+  visibleRanges,
+}: vscode.TextEditor): readonly DocumentPiece[] {
+  const extents: TextExtent[] = [];
   for (const range of visibleRanges) {
     const end = document.offsetAt(range.end) + margin;
     let lineStart = document.offsetAt(range.start);
@@ -52,7 +55,7 @@ export function visiblePieces({ document, visibleRanges }: vscode.TextEditor): r
     .filter(({ text }) => hasCodes.test(text) && eventClue.test(text));
 }
 
-function cutPiece(document: vscode.TextDocument, { start, end }: Extent): Piece {
+function cutPiece(document: vscode.TextDocument, { start, end }: TextExtent): DocumentPiece {
   const range = rangeBetween(document, start - eventReach, end + eventReach);
   // A position cannot stand between CR and LF, so the start may have moved.
   const offset = document.offsetAt(range.start);

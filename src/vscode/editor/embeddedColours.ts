@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { findFields } from '../../log/embedded/embeddedFields';
 import { colourOfField, type FieldColour, fieldColours } from '../../log/embedded/fieldColour';
-import { type Piece, visiblePieces } from './documentPieces';
+import { type DocumentPiece, findVisiblePieces } from './documentPieces';
 import { isAudit } from './languages';
 import { isRawAt } from './reading/rawLines';
 
@@ -21,7 +21,7 @@ export class EmbeddedColours implements vscode.Disposable {
 
   /** @param isOn false removes the colours */
   paint(editor: vscode.TextEditor, isOn: boolean): void {
-    const pieces = isOn ? visiblePieces(editor) : [];
+    const pieces = isOn ? findVisiblePieces(editor) : [];
     const values = pieces.flatMap((piece) => findColouredValues(editor.document, piece));
     for (const { colour, type } of this.decorations) {
       const ranges = values.filter((value) => value.colour === colour).map(({ range }) => range);
@@ -36,7 +36,7 @@ export class EmbeddedColours implements vscode.Disposable {
 
 function findColouredValues(
   document: vscode.TextDocument,
-  piece: Piece,
+  piece: DocumentPiece,
 ): readonly { readonly colour: FieldColour; readonly range: vscode.Range }[] {
   const fences =
     document.languageId === 'markdown' ? findOwnFences(document, piece.rangeOf(piece)) : [];

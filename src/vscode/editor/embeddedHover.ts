@@ -2,16 +2,16 @@ import * as vscode from 'vscode';
 import { describeField } from '../../cluster/describe/describeField';
 import { findFieldAt } from '../../log/embedded/embeddedFields';
 import type { Locale } from '../../log/time/moments';
-import { descriptionMarkdown } from './descriptionMarkdown';
-import { type Piece, pieceWithClue } from './documentPieces';
+import { renderHover } from './descriptionMarkdown';
+import { type DocumentPiece, findEventPiece } from './documentPieces';
 import { isRawAt } from './reading/rawLines';
 
 /** Explains a field or a known name outside a raw log. It reads one event, so it omits what needs the others. */
-export function embeddedHover(piece: Piece, locale: Locale): vscode.Hover | undefined {
+export function buildEmbeddedHover(piece: DocumentPiece, locale: Locale): vscode.Hover | undefined {
   const found = findFieldAt(piece.text, piece.start);
   if (found === undefined) return undefined;
   return new vscode.Hover(
-    descriptionMarkdown(describeField(found.field, found.event, locale)),
+    renderHover(describeField(found.field, found.event, locale)),
     piece.rangeOf(found),
   );
 }
@@ -27,8 +27,8 @@ export function withEmbeddedHovers(
         ? await raw.provideHover(document, position, token)
         : undefined;
       if (hover !== undefined) return hover;
-      const piece = pieceWithClue(document, position);
-      return piece && embeddedHover(piece, locale);
+      const piece = findEventPiece(document, position);
+      return piece && buildEmbeddedHover(piece, locale);
     },
   };
 }

@@ -20,7 +20,7 @@ export type FetchedLookup = (uri: vscode.Uri) => FetchedDocument | undefined;
  * The CodeLenses above and below a raw log: decode it, or fetch older or newer events. A stream opens scrolled to
  * its end, so the link to older events appears at both ends.
  */
-export class EndLenses implements vscode.CodeLensProvider {
+export class RawLogLenses implements vscode.CodeLensProvider {
   readonly onDidChangeCodeLenses: vscode.Event<void>;
 
   /** @param onDidChange fires when more was fetched */
@@ -55,14 +55,14 @@ export class EndLenses implements vscode.CodeLensProvider {
       'cloudhsm.openNewerEvents',
     );
     return [
-      ...at(0, ...(missing === undefined ? wholeLog(stream) : [again]), ...older, decode),
+      ...at(0, ...(missing === undefined ? wholeLogLabel(stream) : [again]), ...older, decode),
       ...at(lineCount - 1, ...older, newer, decode),
     ];
   }
 }
 
 /** The label of a log that has no older events to fetch. */
-function wholeLog({ isRange, hasOlder }: FetchedDocument): readonly vscode.Command[] {
+function wholeLogLabel({ isRange, hasOlder }: FetchedDocument): readonly vscode.Command[] {
   if (isRange) return [{ title: vscode.l10n.t('All events of the range are here.'), command: '' }];
   return hasOlder ? [] : [{ title: vscode.l10n.t('The stream begins here.'), command: '' }];
 }

@@ -1,16 +1,16 @@
 import * as vscode from 'vscode';
 import { knownNameAt } from '../../log/embedded/eventClue';
-import { type Piece, pieceWithClue } from './documentPieces';
+import { type DocumentPiece, findEventPiece } from './documentPieces';
 import {
   auditLanguage,
   clientLanguage,
   decodedLanguage,
-  headLength,
+  detectionLength,
   mayHoldEvents,
 } from './languages';
 
 /** Gives hovers and the menus of a log to documents that hold events but keep their own language. */
-export class EventDocuments implements vscode.HoverProvider {
+export class ForeignDocumentHover implements vscode.HoverProvider {
   private readonly known = new Map<string, vscode.Uri>();
 
   /**
@@ -19,7 +19,7 @@ export class EventDocuments implements vscode.HoverProvider {
    */
   constructor(
     private readonly enabled: { valueFor(resource: vscode.Uri): boolean },
-    private readonly explain: (piece: Piece) => Promise<vscode.Hover | undefined>,
+    private readonly explain: (piece: DocumentPiece) => Promise<vscode.Hover | undefined>,
   ) {}
 
   register(): vscode.Disposable {
@@ -42,7 +42,7 @@ export class EventDocuments implements vscode.HoverProvider {
     position: vscode.Position,
   ): Promise<vscode.Hover | undefined> {
     if ([auditLanguage, decodedLanguage].includes(document.languageId)) return undefined;
-    const piece = pieceWithClue(document, position);
+    const piece = findEventPiece(document, position);
     if (piece === undefined || !this.enabled.valueFor(document.uri)) return undefined;
     const name = knownNameAt(piece.text, piece.start);
     // The hover of a client's line explains its response, but not its opcode.
@@ -51,7 +51,7 @@ export class EventDocuments implements vscode.HoverProvider {
     const hover = await this.explain(piece);
     // Language detection scans only the start of a document, so it may have missed this event.
     const isEvent = hover !== undefined && /usecs:|op_code/.test(piece.text);
-    if (isEvent && document.offsetAt(position) > headLength && mayHoldEvents(document))
+    if (isEvent && document.offsetAt(position) > detectionLength && mayHoldEvents(document))
       this.add(document.uri);
     return hover;
   }

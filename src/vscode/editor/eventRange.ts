@@ -1,11 +1,11 @@
 import * as vscode from 'vscode';
-import type { Span } from '../../log/event/auditEvent';
+import type { TextSpan } from '../../log/event/auditEvent';
 import type { AuditLog } from '../../log/table/auditLog';
 
 // An outline creates 100,000 of these, and the module lookup costs as much as the construction.
 const { Position, Range } = vscode;
 
-export function rangeOf({ line, column, length }: Span): vscode.Range {
+export function rangeOfSpan({ line, column, length }: TextSpan): vscode.Range {
   return new Range(line, column, line, column + length);
 }
 

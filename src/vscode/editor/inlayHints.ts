@@ -1,17 +1,17 @@
 import * as vscode from 'vscode';
-import { ownRecord } from '../../cluster/subjects/ownRecord';
+import { getSingleLogRecord } from '../../cluster/subjects/ownRecord';
 import type { AuditLog } from '../../log/table/auditLog';
-import { printedActor } from '../../log/event/who';
+import { printedSenderName } from '../../log/event/who';
 import { rowOf } from '../../cluster/record/recordLog';
 import { printable } from '../../log/text/printable';
-import { shortMeaning } from '../../cluster/describe/shortMeaning';
+import { describeFieldBriefly } from '../../cluster/describe/shortMeaning';
 import { formatDuration } from '../../log/time/moments';
 import { eventRange } from './eventRange';
 import type { AuditDocuments } from './reading/auditDocuments';
 import type { LabelSource } from './reading/labelSource';
-import { handleIn } from '../../cluster/describe/describeLabel';
+import { keyHandleOfField } from '../../cluster/describe/describeLabel';
 import type { ClusterNames } from '../../cluster/names/clusterNames';
-import { shownLabel } from '../../log/listings/keyLabel';
+import { formatKeyLabel } from '../../log/listings/keyLabel';
 import type { ConfigValue } from '../configValue';
 
 /** Longer hints are truncated; the tooltip has the full text. */
@@ -63,13 +63,13 @@ function* eventHints(
 ): Generator<vscode.InlayHint> {
   for (const field of log.event(row).fields) {
     const { line, column, length } = field.valueSpan;
-    const handle = handleIn(field);
+    const handle = keyHandleOfField(field);
     const label = handle === undefined ? undefined : names?.label(handle, log.table.time(row));
     const parts = [
       textPart(field.id === 'time' ? formatElapsed(log, row) : undefined),
-      textPart(shortMeaning(field)),
-      textPart(label === undefined ? undefined : shownLabel(label)),
-      field.id === 'opcode' ? whoHint(log, row, uri) : undefined,
+      textPart(describeFieldBriefly(field)),
+      textPart(label === undefined ? undefined : formatKeyLabel(label)),
+      field.id === 'opcode' ? senderHint(log, row, uri) : undefined,
     ].filter((part) => part !== undefined);
     if (parts.length === 0) continue;
     // One hint for all, because VS Code runs hints at the same position together.
@@ -83,14 +83,14 @@ function* eventHints(
 }
 
 /** Names the sender if the event does not, with a link to the login. */
-function whoHint(
+function senderHint(
   log: AuditLog,
   row: number,
   uri: vscode.Uri,
 ): vscode.InlayHintLabelPart | undefined {
   const { table } = log;
-  const actor = ownRecord(log).by(0, row);
-  if (actor.name === undefined || printedActor(table, row) !== undefined) return undefined;
+  const actor = getSingleLogRecord(log).senderAt(0, row);
+  if (actor.name === undefined || printedSenderName(table, row) !== undefined) return undefined;
   const name = printable(actor.name, maxLength);
   const part = new vscode.InlayHintLabelPart(
     actor.sure === 'inferred'
@@ -110,10 +110,10 @@ function formatElapsed({ table }: AuditLog, row: number): string | undefined {
   return elapsed >= 0 ? `+${formatDuration(BigInt(Math.round(elapsed)))}` : undefined;
 }
 
-function textPart(words: string | undefined): vscode.InlayHintLabelPart | undefined {
-  if (words === undefined) return undefined;
-  if (words.length <= maxLength) return new vscode.InlayHintLabelPart(words);
-  const part = new vscode.InlayHintLabelPart(`${words.slice(0, maxLength)}…`);
-  part.tooltip = words;
+function textPart(text: string | undefined): vscode.InlayHintLabelPart | undefined {
+  if (text === undefined) return undefined;
+  if (text.length <= maxLength) return new vscode.InlayHintLabelPart(text);
+  const part = new vscode.InlayHintLabelPart(`${text.slice(0, maxLength)}…`);
+  part.tooltip = text;
   return part;
 }

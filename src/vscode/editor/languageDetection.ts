@@ -4,7 +4,7 @@ import { nextTurn } from '../lazy';
 import {
   auditLanguage,
   clientLanguage,
-  headLength,
+  detectionLength,
   isOwnLanguage,
   mayHoldEvents,
 } from './languages';
@@ -31,7 +31,7 @@ interface DetectionHost {
   /** Receives each document that holds events but keeps its language. */
   readonly onEvents: (uri: vscode.Uri) => void;
   /** Logs errors, such as a document closing during detection. */
-  readonly report: (error: unknown) => void;
+  readonly logError: (error: unknown) => void;
 }
 
 /**
@@ -44,18 +44,18 @@ export class LanguageDetection implements vscode.Disposable {
   private readonly subscription: vscode.Disposable;
 
   constructor(private readonly host: DetectionHost) {
-    const look = (document: vscode.TextDocument): void => {
+    const inspect = (document: vscode.TextDocument): void => {
       void this.detect(document).then(() => {
         if (!document.isClosed) this.languages.set(document.uri.toString(), document.languageId);
-      }, host.report);
+      }, host.logError);
     };
     this.subscription = vscode.Disposable.from(
       onEachDocument((document) => {
         this.noteLanguage(document);
-        look(document);
+        inspect(document);
       }),
       vscode.workspace.onDidChangeTextDocument((change) => {
-        if (mayAddLog(change)) look(change.document);
+        if (mayAddLog(change)) inspect(change.document);
       }),
       vscode.workspace.onDidCloseTextDocument(({ uri, isClosed, isUntitled }) => {
         // A language change also fires close and open, although the document stays open.
@@ -78,7 +78,7 @@ export class LanguageDetection implements vscode.Disposable {
   private setChosen(key: string, isChosen: boolean): void {
     if (this.chosen.includes(key) === isChosen) return;
     const all = isChosen ? [...this.chosen, key] : this.chosen.filter((one) => one !== key);
-    this.host.state.update(chosenKey, all.slice(-maxChosen)).then(undefined, this.host.report);
+    this.host.state.update(chosenKey, all.slice(-maxChosen)).then(undefined, this.host.logError);
   }
 
   /** A change to another language is the user's choice, and going back to ours undoes it. */
@@ -96,7 +96,7 @@ export class LanguageDetection implements vscode.Disposable {
     // Keep the rest out of activation: the first read of the settings takes milliseconds.
     await nextTurn();
     const mayChange = mayBeRaw(document) && !this.chosen.includes(document.uri.toString());
-    const length = mayChange ? clientHeadLength : headLength;
+    const length = mayChange ? clientHeadLength : detectionLength;
     const text = document.getText(rangeBetween(document, 0, length));
     const mayBeLog = mayChange && (rawClue.test(text) || clientClue.test(text));
     const hasClue = hasEventClue(text);
@@ -105,7 +105,7 @@ export class LanguageDetection implements vscode.Disposable {
       mayBeLog && !isAssociated(document) ? await detectLanguage(document, text) : undefined;
     if (language !== undefined && !isAssignedByName(document))
       await vscode.languages.setTextDocumentLanguage(document, language);
-    else if (hasClue && (await textKind()).holdsEvents(text)) this.host.onEvents(document.uri);
+    else if (hasClue && (await loadTextKind()).holdsEvents(text)) this.host.onEvents(document.uri);
   }
 }
 
@@ -125,7 +125,8 @@ function mayAddLog({ document, contentChanges }: vscode.TextDocumentChangeEvent)
   });
 }
 
-const textKind = () => import(/* webpackChunkName: "language" */ '../../answers/input/textKind.js');
+const loadTextKind = () =>
+  import(/* webpackChunkName: "language" */ '../../answers/input/textKind.js');
 
 async function detectLanguage(
   document: vscode.TextDocument,
@@ -133,11 +134,11 @@ async function detectLanguage(
 ): Promise<string | undefined> {
   const isLogFile = document.languageId === 'log' || /\.log$/i.test(document.uri.path);
   if (rawClue.test(head)) {
-    const { isRawLog, holdsEvents } = await textKind();
+    const { isRawLogText, holdsEvents } = await loadTextKind();
     const { isMostlyWritten } = await import(
       /* webpackChunkName: "language" */ '../../log/text/writtenLines.js'
     );
-    if (isRawLog(head) && (isLogFile || !isMostlyWritten(head))) return auditLanguage;
+    if (isRawLogText(head) && (isLogFile || !isMostlyWritten(head))) return auditLanguage;
     // The responses in wrapped events read like a client's errors.
     if (holdsEvents(head)) return undefined;
   }

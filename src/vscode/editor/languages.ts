@@ -29,7 +29,7 @@ export function isOwnLanguage(languageId: string): boolean {
 }
 
 /** The documents that are scanned for events. The pattern covers files whose language another extension sets. */
-const searched: vscode.DocumentSelector = [
+const scannedDocuments: vscode.DocumentSelector = [
   'json',
   'jsonc',
   'jsonl',
@@ -42,9 +42,11 @@ const searched: vscode.DocumentSelector = [
 ];
 
 /** Characters to scan for events when a document opens. */
-export const headLength = 1 << 18;
+export const detectionLength = 1 << 18;
 
 /** Whether a document may hold events, and has none of our languages. */
 export function mayHoldEvents(document: vscode.TextDocument): boolean {
-  return !isOwnLanguage(document.languageId) && vscode.languages.match(searched, document) > 0;
+  return (
+    !isOwnLanguage(document.languageId) && vscode.languages.match(scannedDocuments, document) > 0
+  );
 }

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
-import { type FileHead, fileHead } from '../../sources/files/fileHead';
+import { type FileHead, readFileHead } from '../../sources/files/fileHead';
 import { hasEventClue } from '../../sources/files/packedClue';
-import { allTabs, openDocument, textUris } from '../openTexts';
+import { allTabs, findOpenDocument, textTabUris } from '../openTexts';
 
 /** VS Code hides larger files from extensions. */
 export const maxSyncedBytes = 50 * 1024 * 1024;
@@ -17,25 +17,25 @@ const logName = /\.(hsmaudit|log|txt|jsonl?|ndjson|csv|t?gz)$|\/[^./]*$/i;
  * large or compressed.
  */
 export function watchLargeTabs(
-  found: (uri: vscode.Uri, head: FileHead) => Promise<unknown>,
-  report: (error: unknown) => void,
+  onFound: (uri: vscode.Uri, head: FileHead) => Promise<unknown>,
+  logError: (error: unknown) => void,
 ): vscode.Disposable {
   const seen = new Set<string>();
   const check = async (uri: vscode.Uri): Promise<void> => {
-    if (openDocument(uri) !== undefined) return;
+    if (findOpenDocument(uri) !== undefined) return;
     // The tab itself says why a file cannot be opened.
-    const head = await fileHead(uri.fsPath).catch(() => undefined);
+    const head = await readFileHead(uri.fsPath).catch(() => undefined);
     if (head === undefined || !hasEventClue(head.text)) return;
-    if (head.isCompressed || head.fileBytes > maxSyncedBytes) await found(uri, head);
+    if (head.isCompressed || head.fileBytes > maxSyncedBytes) await onFound(uri, head);
   };
-  const look = (tabs: readonly vscode.Tab[]): void => {
-    for (const uri of textUris(tabs)) {
+  const inspectTabs = (tabs: readonly vscode.Tab[]): void => {
+    for (const uri of textTabUris(tabs)) {
       if (uri.scheme !== 'file' || !logName.test(uri.path)) continue;
       if (seen.has(uri.toString())) continue;
       seen.add(uri.toString());
-      setTimeout(() => void check(uri).catch(report), syncDelayMs);
+      setTimeout(() => void check(uri).catch(logError), syncDelayMs);
     }
   };
-  look(allTabs());
-  return vscode.window.tabGroups.onDidChangeTabs(({ opened }) => look(opened));
+  inspectTabs(allTabs());
+  return vscode.window.tabGroups.onDidChangeTabs(({ opened }) => inspectTabs(opened));
 }

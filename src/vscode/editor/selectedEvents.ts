@@ -1,13 +1,13 @@
 import type * as vscode from 'vscode';
 import type { DecodedView } from '../../answers/decoded/decodedView';
-import type { ShownEvent } from '../../answers/namedLog';
+import type { LogRow } from '../../answers/namedLog';
 import type { AuditLog } from '../../log/table/auditLog';
 
 /** The events that the selections of a raw log touch, each once. */
 export function* selectedRows(
   log: AuditLog,
   { document, selections }: vscode.TextEditor,
-): Generator<ShownEvent, void, undefined> {
+): Generator<LogRow, void, undefined> {
   const { table } = log;
   let next = 0; // two selections may touch one event
   for (const selection of inOrder(selections)) {
@@ -26,7 +26,7 @@ export function* selectedRows(
 export function* selectedLines(
   view: DecodedView,
   { selections }: vscode.TextEditor,
-): Generator<ShownEvent, void, undefined> {
+): Generator<LogRow, void, undefined> {
   let next = 0;
   for (const selection of inOrder(selections)) {
     const [first, last] = touchedLines(selection);

@@ -4,7 +4,7 @@ import type {
   AuditField,
   CertificateEvent,
   ResponseField,
-  Span,
+  TextSpan,
   NumberField,
 } from '../../log/event/auditEvent';
 import type { AuditLog } from '../../log/table/auditLog';
@@ -48,7 +48,7 @@ export class ViewportColours implements vscode.DocumentRangeSemanticTokensProvid
     document: vscode.TextDocument,
     { start, end }: vscode.Range,
   ): Promise<vscode.SemanticTokens | undefined> {
-    if (!isTooLarge(document)) return undefined;
+    if (!isTooLargeToTokenise(document)) return undefined;
     const log = await this.documents.read(document);
     if (log === undefined) return undefined;
     const builder = new vscode.SemanticTokensBuilder(colourLegend);
@@ -64,12 +64,12 @@ export class ViewportColours implements vscode.DocumentRangeSemanticTokensProvid
 }
 
 /** Whether VS Code skips tokenising the document. */
-export function isTooLarge(document: vscode.TextDocument): boolean {
+export function isTooLargeToTokenise(document: vscode.TextDocument): boolean {
   if (document.lineCount > maxLines) return true;
   return document.offsetAt(new vscode.Position(document.lineCount, 0)) > maxCharacters;
 }
 
-type Token = readonly [span: Span, type: ColourType];
+type Token = readonly [span: TextSpan, type: ColourType];
 
 function tokens(log: AuditLog, row: number): Iterable<Token> {
   const event = log.event(row);
@@ -119,7 +119,7 @@ function* valueTokens(field: AuditField): Generator<Token> {
 }
 
 /** `163` and `HSM Error: RET_USER_LOGIN_FAILURE`, without the colon between them. */
-function responseParts({ codeSpan, value, valueSpan }: ResponseField): readonly Span[] {
+function responseParts({ codeSpan, value, valueSpan }: ResponseField): readonly TextSpan[] {
   if (codeSpan === undefined) return [valueSpan];
   const behind = codeSpan.offset + codeSpan.length - valueSpan.offset;
   const gap = /^[\s:]*/.exec(value.slice(behind))?.[0].length ?? 0;
@@ -144,7 +144,7 @@ function textType({ id, value }: AuditField): ColourType {
 }
 
 /** The rest of a value, from `gap` characters after its first part: `usecs:…` or `(0xd)`. */
-function after(first: Span, gap: number, whole: Span): Span {
+function after(first: TextSpan, gap: number, whole: TextSpan): TextSpan {
   const end = whole.offset + whole.length;
   const offset = Math.min(first.offset + first.length + gap, end);
   return { ...whole, offset, length: end - offset, column: whole.column + offset - whole.offset };

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import type { ConfigValue } from '../configValue';
-import { visiblePieces } from './documentPieces';
+import { findVisiblePieces } from './documentPieces';
 import type { EmbeddedColours } from './embeddedColours';
 import { clientLanguage, decodedLanguage, isAudit } from './languages';
 
@@ -15,7 +15,7 @@ const delayMs = 40;
 export function watchVisibleEvents(
   enabled: ConfigValue<boolean>,
   loadColours: () => Promise<EmbeddedColours>,
-  report: (error: unknown) => void,
+  logError: (error: unknown) => void,
 ): vscode.Disposable {
   const { window, workspace } = vscode;
   const painted = new WeakSet<vscode.TextEditor>();
@@ -25,7 +25,7 @@ export function watchVisibleEvents(
     const { document } = editor;
     const isOn =
       ![clientLanguage, decodedLanguage].includes(document.languageId) &&
-      visiblePieces(editor).length > 0 &&
+      findVisiblePieces(editor).length > 0 &&
       (isAudit(document) || enabled.valueFor(document.uri));
     if (isOn) painted.add(editor);
     else if (!painted.delete(editor)) return;
@@ -36,7 +36,7 @@ export function watchVisibleEvents(
   const schedule = (document?: vscode.TextDocument): void => {
     for (const editor of window.visibleTextEditors) {
       if (timers.has(editor) || (document ?? editor.document) !== editor.document) continue;
-      const timer = setTimeout(() => void update(editor).catch(report), delayMs);
+      const timer = setTimeout(() => void update(editor).catch(logError), delayMs);
       timers.set(editor, timer);
     }
   };

@@ -5,12 +5,12 @@ import type { Search } from '../../log/search/search';
 import { clockOfNow } from '../../log/search/searchTimes';
 import { printable } from '../../log/text/printable';
 import type { HoldRequest, HeldLogs } from '../documents/asText/decodedDocuments';
-import { explorerAddress, explorerUri } from '../documents/explorerAddress';
+import { parseExplorerUri, explorerUri } from '../documents/explorerAddress';
 import { mergedName } from '../documents/files/tabName';
 import type { KnownListings } from '../documents/knownListings';
 import { explorerScheme } from '../documents/schemes';
 import { HumanError } from '../../sources/humanError';
-import { clusterAt } from '../../sources/logGroup';
+import { clusterFromLogGroup } from '../../sources/logGroup';
 import {
   openExplorerSource,
   type ExplorerSource,
@@ -20,7 +20,7 @@ import {
 import { ExplorerTab } from './explorerTab';
 import type { TabRequest } from './tabRequest';
 import type { TabHost } from './tabHost';
-import { type Audience, ReadAction } from '../../answers/reading/readableLogs';
+import { type TailViewer, ReadAction } from '../../answers/reading/readableLogs';
 import { sameUri } from '../openTexts';
 import { showPage } from '../panelPage';
 
@@ -33,7 +33,7 @@ export interface ExplorerHost extends ExplorerSourceHost, TabHost {
 export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<ExplorerDocument> {
   private readonly tabs = new Map<vscode.WebviewPanel, ExplorerTab>();
   /** Open logs by address, reference-counted across tabs and text views. */
-  private readonly readings = new Map<
+  private readonly sources = new Map<
     string,
     { readonly explored: Promise<ExplorerSource>; users: number }
   >();
@@ -65,7 +65,7 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
   }
 
   /** The URI of an open explorer of files, by the name that a link gives them. */
-  ofFiles(name: string): vscode.Uri | undefined {
+  findByFilesName(name: string): vscode.Uri | undefined {
     return [...this.tabs.values()].find(
       ({ document: { address } }) =>
         address.kind === 'logs' && mergedName(address.sources) === name,
@@ -99,25 +99,25 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
   /** Keeps the logs of an address open for a text view. */
   async hold({ source, search: text, isTail, isWhole, changed }: HoldRequest): Promise<HeldLogs> {
     const document = await this.openCustomDocument(source);
-    const { reading, now, sourceLog } = document.explored;
+    const { loading, now, sourceLog } = document.source;
     const search = parseSearch(text, clockOfNow(now() * 1000));
-    const audience: Audience = { isAsked: () => false, isShown: () => true };
+    const audience: TailViewer = { wantsLive: () => false, isVisible: () => true };
     const closed = new AbortController();
-    if (isWhole === true) reading.source.want(ReadAction.rest, search);
-    const covered = reading.cover(search, closed.signal);
-    if (isTail) reading.follow(audience);
-    const subscription = reading.onDidChange(changed);
+    if (isWhole === true) loading.loader.request(ReadAction.rest, search);
+    const covered = loading.loadFor(search, closed.signal);
+    if (isTail) loading.follow(audience);
+    const subscription = loading.onDidChange(changed);
     let release: (() => void) | undefined;
     return {
       logs: async () => {
         await covered;
-        const { error, soFar } = reading;
-        if (error !== undefined && soFar.logs.length === 0) throw error;
+        const { error, loaded } = loading;
+        if (error !== undefined && loaded.logs.length === 0) throw error;
         release?.();
-        release = closed.signal.aborted ? undefined : soFar.hold?.();
-        const logs = soFar.logs.map((log) => sourceLog(log, search));
+        release = closed.signal.aborted ? undefined : loaded.hold?.();
+        const logs = loaded.logs.map((log) => sourceLog(log, search));
         const notes = error === undefined ? [] : [printable(error.message, 1024)];
-        if (soFar.clients?.length)
+        if (loaded.clients?.length)
           notes.push(vscode.l10n.t('Client logs are left out. The explorer shows them.'));
         if (notes.length === 0) return logs;
         if (logs.length === 0) throw new HumanError(notes.join(' '));
@@ -126,32 +126,32 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
       dispose: () => {
         closed.abort();
         release?.();
-        reading.leave(audience);
+        loading.unfollow(audience);
         vscode.Disposable.from(subscription, document).dispose();
       },
     };
   }
 
   async openCustomDocument(uri: vscode.Uri): Promise<ExplorerDocument> {
-    const address = explorerAddress(uri);
+    const address = parseExplorerUri(uri);
     if (address === undefined) {
       throw new HumanError(
         vscode.l10n.t('{0} is not the address of a cluster or of logs.', uri.toString()),
       );
     }
     const key = explorerUri(address).toString();
-    const shared = getOrAdd(this.readings, key, () => ({
+    const shared = getOrAdd(this.sources, key, () => ({
       explored: openExplorerSource(address, this.host),
       users: 0,
     }));
     shared.users++;
-    const explored = await shared.explored;
+    const source = await shared.explored;
     const dispose = (): void => {
       if (--shared.users > 0) return;
-      this.readings.delete(key);
-      explored.dispose();
+      this.sources.delete(key);
+      source.dispose();
     };
-    return { uri, address, explored, dispose };
+    return { uri, address, source, dispose };
   }
 
   resolveCustomEditor(document: ExplorerDocument, panel: vscode.WebviewPanel): void {
@@ -160,10 +160,10 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
     tab.request(this.requests.get(uri.toString()) ?? {});
     this.requests.delete(uri.toString());
     this.tabs.set(panel, tab);
-    const followed = this.host.knownListings.follow(uri, document.explored.reading);
+    const followed = this.host.knownListings.follow(uri, document.source.loading);
     const closed = new AbortController();
     this.listHsms(tab, closed.signal).catch((error: unknown) => {
-      if (!closed.signal.aborted && !(error instanceof HumanError)) this.host.report(error);
+      if (!closed.signal.aborted && !(error instanceof HumanError)) this.host.logError(error);
     });
     panel.onDidDispose(() => {
       closed.abort();
@@ -181,7 +181,7 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
     if (address.kind !== 'cluster') return;
     const { connection, logGroup } = address;
     const health = await this.host.sourceOf(connection).health?.();
-    const facts = await health?.facts(clusterAt(logGroup), signal);
+    const facts = await health?.facts(clusterFromLogGroup(logGroup), signal);
     tab.setCurrentHsms(facts?.hsms.map(({ id }) => id) ?? []);
   }
 
@@ -190,7 +190,7 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
     uri: vscode.Uri,
     column: vscode.ViewColumn,
   ): [vscode.WebviewPanel, ExplorerTab] | undefined {
-    const its = [...this.tabs].filter(([, { document }]) => sameUri(document.uri, uri));
-    return its.find(([{ viewColumn }]) => viewColumn === column) ?? its[0];
+    const matching = [...this.tabs].filter(([, { document }]) => sameUri(document.uri, uri));
+    return matching.find(([{ viewColumn }]) => viewColumn === column) ?? matching[0];
   }
 }

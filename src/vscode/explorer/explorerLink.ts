@@ -36,7 +36,7 @@ type Member = keyof ClusterLink | keyof FilesLink;
 const linkPath = '/explore';
 
 /** Every member of a link, with the form that it must have. */
-const forms: Readonly<Record<Member, RegExp>> = {
+const patterns: Readonly<Record<Member, RegExp>> = {
   connection: /^.{1,256}$/,
   region: /^[a-z0-9-]{0,64}$/,
   // A log group of a linked account is named by its ARN.
@@ -56,7 +56,7 @@ export function writeLink(base: string, link: ExplorerLink): string {
       l10n.t('This search cannot be put in a link. Shorten it, and remove invisible characters.'),
     );
   const query = membersOf(link).flatMap(([name, value]) =>
-    value === '' ? [] : `${name}=${escaped(value)}`,
+    value === '' ? [] : `${name}=${encodeValue(value)}`,
   );
   return `${base}${linkPath}?${query.join('&')}`;
 }
@@ -73,12 +73,12 @@ export function readLink({
   readonly query: string;
 }): ExplorerLink {
   const given = new URLSearchParams(query);
-  const value = (name: Member): string => unescaped(given.get(name) ?? '');
+  const value = (name: Member): string => decodeValue(given.get(name) ?? '');
   const logs = given.has('files')
     ? { files: value('files') }
     : { connection: value('connection'), region: value('region'), logGroup: value('logGroup') };
   const link = { ...logs, search: value('search'), event: value('event') };
-  if (path !== linkPath || !isValid(link)) throw damagedLink();
+  if (path !== linkPath || !isValid(link)) throw damagedLinkError();
   return link;
 }
 
@@ -108,12 +108,12 @@ function membersOf(link: ExplorerLink): readonly (readonly [Member, string])[] {
 
 function isValid(link: ExplorerLink): boolean {
   return membersOf(link).every(
-    ([name, value]) => forms[name].test(value) && value.search(unprintable) < 0,
+    ([name, value]) => patterns[name].test(value) && value.search(unprintable) < 0,
   );
 }
 
 /** Percent-encodes with `~`. VS Code decodes a query before it hands it over, so `%26` would split a value. */
-function escaped(value: string): string {
+function encodeValue(value: string): string {
   return encodeURIComponent(value)
     .replace(/[~!'()*]/g, (sign) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`)
     .replace(/%(?:3A|2F)/g, decodeURIComponent)
@@ -121,15 +121,15 @@ function escaped(value: string): string {
     .replaceAll('%', '~');
 }
 
-function unescaped(value: string): string {
+function decodeValue(value: string): string {
   try {
     return decodeURIComponent(value.replaceAll('~', '%'));
   } catch {
-    throw damagedLink();
+    throw damagedLinkError();
   }
 }
 
-function damagedLink(): HumanError {
+function damagedLinkError(): HumanError {
   return new HumanError(
     l10n.t('This CloudHSM link is incomplete or damaged. Ask its sender to copy it again.'),
   );

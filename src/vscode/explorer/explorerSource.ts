@@ -4,52 +4,52 @@ import type { Search } from '../../log/search/search';
 import { clockOfNow } from '../../log/search/searchTimes';
 import { AuditLog } from '../../log/table/auditLog';
 import { printable } from '../../log/text/printable';
-import { searchAddress } from '../documents/asText/legacyAddresses';
-import { type BuildTime, reloadDelay } from '../documents/asText/reloadDelay';
+import { parseSearchUri } from '../documents/asText/legacyAddresses';
+import { type BuildTime, reloadDelayMs } from '../documents/asText/reloadDelay';
 import type { SourceLog, SourceLogs } from '../documents/asText/sourceLogs';
 import { watchFile } from '../documents/asText/sourceWatch';
 import { type ExplorerAddress, clusterUri } from '../documents/explorerAddress';
 import { baseName } from '../documents/files/tabName';
-import { fullyEncoded, streamUri } from '../documents/streams/streamAddress';
+import { encodeFully, streamUri } from '../documents/streams/streamAddress';
 import type { FindSource, StreamDocuments } from '../documents/streams/streamDocuments';
-import type { ReadingTurns } from '../../answers/reading/readingTurns';
-import type { GroupReader } from '../../sources/fetch/groupReader';
+import type { LoadQueue } from '../../answers/reading/readingTurns';
+import type { CachingFetcher } from '../../sources/fetch/groupReader';
 import type { FolderOptions } from '../../sources/fetch/streamFolders';
 import { systemClock } from '../../sources/clock';
 import { readGroupSafety } from '../../sources/clusterHealth/groupSafety';
 import { sampleConnectionName } from '../../sources/connections/connection';
 import { HumanError } from '../../sources/humanError';
 import type { LogSource } from '../../sources/logSource';
-import { searchedRange, allTime, type TimeRange } from '../../sources/timeRange';
-import { ClusterLogs, type ClusterMemory } from '../../answers/reading/clusterLogs';
+import { toMsRange, allTime, type MsRange } from '../../sources/timeRange';
+import { ClusterLoader, type ClusterMemory } from '../../answers/reading/clusterLogs';
 import { unreadSentence } from '../../answers/reading/clusterNotes';
-import { ClusterWithClients } from '../../answers/reading/clusterWithClients';
-import { FileLogs } from '../../answers/reading/fileLogs';
-import { ListedLogs } from '../../answers/reading/listedLogs';
+import { LoaderWithClients } from '../../answers/reading/clusterWithClients';
+import { FileLoader } from '../../answers/reading/fileLogs';
+import { LoaderWithListings } from '../../answers/reading/listedLogs';
 import type { AddedListings } from '../documents/addedListings';
-import { LogReading } from './logReading';
-import { type ReadableLogs, type ReadLog, ReadAction } from '../../answers/reading/readableLogs';
+import { TabLoading } from './logReading';
+import { type LogLoader, type LoadedLog, ReadAction } from '../../answers/reading/readableLogs';
 import { WatchedSafety } from './watchedSafety';
 import type { FileInput } from '../../answers/reading/fileReading';
-import { openDocument } from '../openTexts';
-import { clusterAt } from '../../sources/logGroup';
+import { findOpenDocument } from '../openTexts';
+import { clusterFromLogGroup } from '../../sources/logGroup';
 
 /** The logs opened for an explorer address. */
 export interface ExplorerSource {
-  readonly reading: LogReading;
+  readonly loading: TabLoading;
   /** The current time, Unix ms. It is fixed for the sample cluster. */
   readonly now: () => number;
   /** Only for a cluster. */
   readonly safety?: WatchedSafety;
   /** Adds a log's document URI, for exports and text views. */
-  readonly sourceLog: (log: ReadLog, search: Search) => SourceLog;
+  readonly sourceLog: (log: LoadedLog, search: Search) => SourceLog;
   dispose(): void;
 }
 
 /** The document behind one or more explorer tabs. */
 export interface ExplorerDocument extends vscode.CustomDocument {
   readonly address: ExplorerAddress;
-  readonly explored: ExplorerSource;
+  readonly source: ExplorerSource;
 }
 
 export interface ExplorerSourceHost {
@@ -58,13 +58,13 @@ export interface ExplorerSourceHost {
   readonly readGroup: (
     connection: string,
     group: Omit<FolderOptions, 'alias'>,
-  ) => Promise<GroupReader>;
-  readonly turns: ReadingTurns;
+  ) => Promise<CachingFetcher>;
+  readonly turns: LoadQueue;
   readonly documents: Pick<SourceLogs, 'open'>;
   readonly streams: Pick<StreamDocuments, 'get'>;
   readonly globalState: vscode.Memento;
   readonly listings: AddedListings;
-  readonly report: (error: unknown) => void;
+  readonly logError: (error: unknown) => void;
 }
 
 export async function openExplorerSource(
@@ -72,24 +72,24 @@ export async function openExplorerSource(
   host: ExplorerSourceHost,
 ): Promise<ExplorerSource> {
   return address.kind === 'cluster'
-    ? exploredCluster(address, host)
-    : exploredLogs(address.sources, host);
+    ? openClusterSource(address, host)
+    : openFilesSource(address.sources, host);
 }
 
-async function exploredCluster(
+async function openClusterSource(
   { connection, logGroup, clients = [] }: Extract<ExplorerAddress, { kind: 'cluster' }>,
   host: ExplorerSourceHost,
 ): Promise<ExplorerSource> {
-  const { sourceOf, readGroup, globalState, report } = host;
+  const { sourceOf, readGroup, globalState, logError } = host;
   const sample =
     connection === sampleConnectionName ? await sourceOf(connection).health?.() : undefined;
   const now = (): number => (sample ?? systemClock).now();
-  const key = `cluster ${fullyEncoded(clusterUri(connection, logGroup).path)}`;
-  const listed = clusterAt(logGroup);
+  const key = `cluster ${encodeFully(clusterUri(connection, logGroup).path)}`;
+  const listed = clusterFromLogGroup(logGroup);
   const cluster = listed.name;
   const remembered = (): ClusterMemory => globalState.get(key, {});
   const remember = (memory: ClusterMemory): void =>
-    void globalState.update(key, memory).then(undefined, report);
+    void globalState.update(key, memory).then(undefined, logError);
   let first: LogSource | undefined;
   const source = (): LogSource => {
     // Events of two accounts must not mix.
@@ -98,7 +98,7 @@ async function exploredCluster(
       vscode.l10n.t('The connection has changed. Close this tab and open the cluster again.'),
     );
   };
-  const logs = new ClusterLogs({
+  const logs = new ClusterLoader({
     cluster: listed,
     listings: sample && (await sourceOf(connection).listings?.()),
     source,
@@ -108,34 +108,34 @@ async function exploredCluster(
     isActive: () => vscode.window.state.active,
   });
   const lifetime = new AbortController();
-  const files = new FileLogs(() => clients.map((source) => inputOf(source, host)), true);
+  const files = new FileLoader(() => clients.map((source) => fileInputOf(source, host)), true);
   const listHsms = async (signal: AbortSignal) => {
     const health = await sourceOf(connection).health?.();
     return (await health?.facts(listed, signal))?.hsms;
   };
-  const { reading, watch } = watchedReading(
-    clients.length === 0 ? logs : new ClusterWithClients(logs, files, listHsms, lifetime.signal),
+  const { reading, watch } = startLoading(
+    clients.length === 0 ? logs : new LoaderWithClients(logs, files, listHsms, lifetime.signal),
     { files: clients, listed: [clusterUri(connection, logGroup)] },
     host,
   );
   const readSafety = async (hasKeyStore: boolean, signal: AbortSignal) =>
     readGroupSafety(sourceOf(connection), listed, hasKeyStore, signal);
-  const safety = new WatchedSafety(readSafety, now, report);
+  const safety = new WatchedSafety(readSafety, now, logError);
   return {
-    reading,
+    loading: reading,
     safety,
     now,
     sourceLog: (log, search) => {
       const isPatchy = logs.unread().length > 0;
-      const range = isPatchy ? searchedRange(search.time) : allTime;
+      const range = isPatchy ? toMsRange(search.time) : allTime;
       const unread = logs.unread(range, search);
       const missing = unread.length === 0 ? undefined : unreadSentence(unread);
-      const of = (part: TimeRange): SourceLog => {
+      const of = (part: MsRange): SourceLog => {
         const source = streamUri({ connection, logGroup, stream: log.origin, range: part });
         return { ...log, source, cluster, isExplored: true };
       };
-      const unbroken = (): SourceLog => {
-        const part = logs.unbroken(log.origin, range);
+      const contiguousPart = (): SourceLog => {
+        const part = logs.contiguousText(log.origin, range);
         if (part !== undefined)
           return { ...of(part.range), log: AuditLog.of(part.text), isPart: true };
         throw new HumanError(
@@ -145,7 +145,7 @@ async function exploredCluster(
           ),
         );
       };
-      return isPatchy ? { ...of(range), missing, isPatchy, unbroken } : of(range);
+      return isPatchy ? { ...of(range), missing, isPatchy, contiguousPart } : of(range);
     },
     dispose: () => {
       remember({ streams: remembered().streams ?? [] });
@@ -155,11 +155,11 @@ async function exploredCluster(
   };
 }
 
-function exploredLogs(sources: readonly vscode.Uri[], host: ExplorerSourceHost): ExplorerSource {
-  const logs = new FileLogs(() => sources.map((source) => inputOf(source, host)));
-  const { reading, watch } = watchedReading(logs, { files: sources, listed: sources }, host);
+function openFilesSource(sources: readonly vscode.Uri[], host: ExplorerSourceHost): ExplorerSource {
+  const logs = new FileLoader(() => sources.map((source) => fileInputOf(source, host)));
+  const { reading, watch } = startLoading(logs, { files: sources, listed: sources }, host);
   return {
-    reading,
+    loading: reading,
     now: () => systemClock.now(),
     sourceLog: (log) => ({ ...log, source: vscode.Uri.parse(log.origin), isExplored: true }),
     dispose: () => void vscode.Disposable.from(watch, reading).dispose(),
@@ -167,13 +167,13 @@ function exploredLogs(sources: readonly vscode.Uri[], host: ExplorerSourceHost):
 }
 
 /** Reads logs, and follows their files and the listings that were added to them. */
-function watchedReading(
-  logs: ReadableLogs,
+function startLoading(
+  logs: LogLoader,
   { files, listed }: Readonly<Record<'files' | 'listed', readonly vscode.Uri[]>>,
-  { listings, report, turns }: ExplorerSourceHost,
-): { readonly reading: LogReading; readonly watch: vscode.Disposable } {
-  const withListings = new ListedLogs(logs, listings.of(...listed));
-  const reading = new LogReading(withListings, report, logs.canFetch ? turns : undefined);
+  { listings, logError, turns }: ExplorerSourceHost,
+): { readonly reading: TabLoading; readonly watch: vscode.Disposable } {
+  const withListings = new LoaderWithListings(logs, listings.of(...listed));
+  const reading = new TabLoading(withListings, logError, logs.canFetch ? turns : undefined);
   const watch = vscode.Disposable.from(
     reloadOnChange(files, reading),
     listings.onDidChange(() => withListings.setListings(listings.of(...listed))),
@@ -182,12 +182,12 @@ function watchedReading(
 }
 
 /** A file is read from disk unless it has unsaved changes. */
-export function inputOf(
+export function fileInputOf(
   source: vscode.Uri,
   { documents, streams }: Pick<ExplorerSourceHost, 'documents' | 'streams'>,
 ): FileInput {
   const origin = source.toString();
-  if (source.scheme === 'file' && openDocument(source)?.isDirty !== true) return source.fsPath;
+  if (source.scheme === 'file' && findOpenDocument(source)?.isDirty !== true) return source.fsPath;
   return async () => {
     const log = await documents.open(source);
     const fileName = baseName(source);
@@ -197,27 +197,27 @@ export function inputOf(
       'Only a part of {0} is here. Explore its cluster for all events.',
       printable(fileName),
     );
-    const isPart = streams.get(source)?.hasOlder === true || searchAddress(source) !== undefined;
+    const isPart = streams.get(source)?.hasOlder === true || parseSearchUri(source) !== undefined;
     return { ...log, origin, fileName, missing: log.missing ?? (isPart ? part : undefined) };
   };
 }
 
 /** Reloads logs when they change. The longer a reload takes, the longer the delay before the next. */
-function reloadOnChange(sources: readonly vscode.Uri[], reading: LogReading): vscode.Disposable {
+function reloadOnChange(sources: readonly vscode.Uri[], reading: TabLoading): vscode.Disposable {
   let timer: NodeJS.Timeout | undefined;
-  let made: readonly BuildTime[] = [];
+  let builds: readonly BuildTime[] = [];
   const reload = async (): Promise<void> => {
     timer = undefined;
     const since = systemClock.now();
     const search = parseSearch('', clockOfNow(since * 1000));
-    reading.source.want(ReadAction.reloadFiles, search);
-    await reading.cover(search);
-    made = [{ since, until: systemClock.now() }];
+    reading.loader.request(ReadAction.reloadFiles, search);
+    await reading.loadFor(search);
+    builds = [{ since, until: systemClock.now() }];
   };
   const changed = (): void => {
     timer ??= setTimeout(
       () => void reload(),
-      reloadDelay(made, systemClock.now(), systemClock.now()),
+      reloadDelayMs(builds, systemClock.now(), systemClock.now()),
     );
   };
   const addresses = new Set(sources.map(String));

@@ -2,34 +2,34 @@ import * as vscode from 'vscode';
 import { addedColumns } from '../../log/export/decodedColumns';
 import { inSlices, hostSlicing } from '../../log/slices';
 import { explorerScheme } from '../documents/schemes';
-import type { ShownClients } from '../../answers/explorerModel/client/clientSelection';
+import type { VisibleClientRows } from '../../answers/explorerModel/client/clientSelection';
 import { clientLineId, type ClientRow } from '../../answers/explorerModel/client/clientTimeline';
 import type { ExplorerState } from '../../answers/explorerModel/explored';
 import { ExplorerModel } from '../../answers/explorerModel/explorerModel';
-import { withIncidents } from '../../answers/explorerModel/incidentSearch';
+import { resolveIncidentTerms } from '../../answers/explorerModel/incidentSearch';
 import { withFixedTimes } from '../../log/search/searchText';
 import { needsLabels, type Search } from '../../log/search/search';
-import { timeOfId } from '../../answers/explorerModel/columns/eventIds';
+import { timeOfEventId } from '../../answers/explorerModel/columns/eventIds';
 import { searchAround } from '../../answers/explorerModel/surroundings';
 import { sameUri } from '../openTexts';
 import type { SourceLog } from '../documents/asText/sourceLogs';
 import { ChangedFile } from '../../sources/files/fileBytes';
 import type { FromPage, PageCommand, PageState, RowItem } from '../../webview/explorer/messages';
-import { pageWords } from '../../webview/explorer/pageWords';
+import { explorerStrings } from '../../webview/explorer/pageWords';
 import type { ExplorerDocument } from './explorerSource';
 import { LiveSwitch } from './liveSwitch';
-import type { LogReading } from './logReading';
-import { ModelWork } from './modelWork';
+import type { TabLoading } from './logReading';
+import { ModelScheduler } from './modelWork';
 import { PageOutbox } from './pageOutbox';
-import { readingOverview } from './readingOverview';
+import { addLoadingStatus } from './readingOverview';
 import { expectEchoes } from '../pageEcho';
 import { zoneKey } from '../panelPage';
-import { tableText } from './tableText';
+import { renderTableText } from './tableText';
 import { TabActions } from './tabActions';
 import { TabNotes } from './tabNotes';
 import { TabSearches } from './tabSearches';
 import { TabTable } from './tabTable';
-import type { TabLink } from './tabView';
+import type { TabContext } from './tabView';
 import { TabViews } from './tabViews';
 import type { TabHost } from './tabHost';
 import type { TabRequest } from './tabRequest';
@@ -45,24 +45,24 @@ export class ExplorerTab implements vscode.Disposable {
   private readonly table: TabTable;
   private readonly views: TabViews;
   private readonly model: ExplorerModel;
-  private readonly work: ModelWork;
-  private readonly reading: LogReading;
+  private readonly work: ModelScheduler;
+  private readonly loading: TabLoading;
   private readonly live: LiveSwitch;
   private readonly subscriptions: vscode.Disposable;
   private readonly searches: TabSearches;
   private readonly notes: TabNotes;
   private readonly actions: TabActions;
   private readonly outbox = new PageOutbox((all) => void this.panel.webview.postMessage(all));
-  private text: string;
+  private searchText: string;
   /** Whether to restore the page's saved state. False once a command has set the search. */
   private mayRestore = true;
   /** Whether the page is loaded. VS Code unloads the page of a hidden tab. */
   private isReady = false;
   /** True until the page first loads. VS Code queues messages until then. */
-  private isLoading = true;
+  private isFirstLoad = true;
   private focus: PageCommand | undefined;
   private currentHsms: readonly string[] | undefined;
-  private covering = new AbortController();
+  private loadAbort = new AbortController();
   private debounce: NodeJS.Timeout | undefined;
   isClosed = false;
   /** Checks `isClosed` first, because a disposed panel throws. */
@@ -73,45 +73,45 @@ export class ExplorerTab implements vscode.Disposable {
     readonly document: ExplorerDocument,
     private readonly host: TabHost,
   ) {
-    const { uri, explored } = document;
-    const { reading, now } = explored;
-    const live = (this.live = new LiveSwitch(reading, panel, uri));
+    const { uri, source } = document;
+    const { loading, now } = source;
+    const live = (this.live = new LiveSwitch(loading, panel, uri));
     const state = (): ExplorerState => ({
-      isReading: reading.isReading,
-      canFetch: reading.source.canFetch,
+      isReading: loading.isReading,
+      canFetch: loading.loader.canFetch,
       readTo: live.logs.readTo,
       unread: live.logs.unread ?? [],
       live: live.state,
       currentHsms: this.currentHsms,
       columns: addedColumns(host.columns.value),
     });
-    this.reading = reading;
-    this.text = uri.scheme === explorerScheme ? uri.query : '';
+    this.loading = loading;
+    this.searchText = uri.scheme === explorerScheme ? uri.query : '';
     this.model = new ExplorerModel({
       now,
       locale: vscode.env.language,
       zone: host.globalState.get(zoneKey),
     });
-    this.work = new ModelWork(this.model, {
+    this.work = new ModelScheduler(this.model, {
       logs: () => live.logs,
       state,
       rules: () => host.rules.current(),
-      safety: (hasKeyStore) => explored.safety?.current(hasKeyStore),
+      safety: (hasKeyStore) => source.safety?.current(hasKeyStore),
       anchors: () => this.table.anchors,
       changed: () => this.show(),
-      report: (error) => this.fail(error),
+      logError: (error) => this.fail(error),
     });
-    const link: TabLink = {
+    const link: TabContext = {
       model: this.model,
       send: (message) => this.outbox.send(message),
-      say: (sentence) => this.outbox.send({ type: 'say', sentence }),
+      showToast: (sentence) => this.outbox.send({ type: 'say', sentence }),
       request: (request) => this.request(request),
-      report: (error) => this.handleError(error),
+      logError: (error) => this.handleError(error),
     };
     this.searches = new TabSearches(
       link,
       host,
-      { get: () => this.text, set: (text) => this.setSearch(text) },
+      { get: () => this.searchText, set: (text) => this.setSearch(text) },
       this.outbox,
     );
     this.table = new TabTable(link, () => this.show());
@@ -139,27 +139,27 @@ export class ExplorerTab implements vscode.Disposable {
       }),
       panel.onDidChangeViewState(() => {
         this.isReady &&= panel.visible;
-        reading.turns.update();
+        loading.turns.update();
         this.live.showState();
         if (!panel.visible) this.views.update();
       }),
-      reading.onDidChange(() => this.work.update()),
+      loading.onDidChange(() => this.work.update()),
       host.columns.onDidChange(() => this.work.update()),
-      host.rules.onDidChange(() => this.work.judge()),
-      ...(explored.safety ? [explored.safety.onDidChange(() => this.work.judge())] : []),
+      host.rules.onDidChange(() => this.work.recheckRules()),
+      ...(source.safety ? [source.safety.onDidChange(() => this.work.recheckRules())] : []),
     );
   }
 
   dispose(): void {
     this.isClosed = true;
     clearTimeout(this.debounce);
-    this.covering.abort();
+    this.loadAbort.abort();
     this.subscriptions.dispose();
   }
 
   /** The latest search, which may still be running. */
   get search(): Search {
-    return this.model.parse(this.text);
+    return this.model.parse(this.searchText);
   }
 
   /**
@@ -174,13 +174,13 @@ export class ExplorerTab implements vscode.Disposable {
 
   /** Looks up the `incident:` terms of a search, for a text or an export of the same logs. */
   withIncidents(search: Search): Search {
-    return withIncidents(search, this.model.facts);
+    return resolveIncidentTerms(search, this.model.facts);
   }
 
   /** The logs that the indexes in `events` refer to. */
   get logs(): readonly SourceLog[] {
     const { search, document, work } = this;
-    return (work.taken?.logs ?? []).map((log) => document.explored.sourceLog(log, search));
+    return (work.appliedLogs?.logs ?? []).map((log) => document.source.sourceLog(log, search));
   }
 
   /** Whether the streams that are still being read cannot change what the search finds. */
@@ -190,7 +190,7 @@ export class ExplorerTab implements vscode.Disposable {
     const inferred = ['word', 'user', 'by', 'incident'];
     const needsCluster =
       needsLabels(search) || search.terms.some(({ wanted }) => inferred.includes(wanted.kind));
-    return !needsCluster && work.taken?.doneSearch === search.text;
+    return !needsCluster && work.appliedLogs?.doneSearch === search.text;
   }
 
   /** The events of the table, and which of them is selected. */
@@ -215,21 +215,21 @@ export class ExplorerTab implements vscode.Disposable {
   }
 
   get hasClientLogs(): boolean {
-    return (this.work.taken?.clients ?? []).length > 0;
+    return (this.work.appliedLogs?.clients ?? []).length > 0;
   }
 
-  shownClients(): Promise<ShownClients> {
+  findClientRows(): Promise<VisibleClientRows> {
     return inSlices(this.model.findClients(this.fixedSearch), hostSlicing);
   }
 
   /** The table as text, below the warnings about it. */
   tableText(): Promise<string> {
-    return tableText(this.model, this.reading, this.search);
+    return renderTableText(this.model, this.loading, this.search);
   }
 
   /** The id of a line of one of the tab's client logs, counted from 1. */
   clientLineId(log: vscode.Uri, line: number): string {
-    const clients = this.work.taken?.clients ?? [];
+    const clients = this.work.appliedLogs?.clients ?? [];
     const isIt = (origin: string | undefined): boolean =>
       origin !== undefined && sameUri(vscode.Uri.parse(origin), log);
     return clientLineId(
@@ -241,7 +241,7 @@ export class ExplorerTab implements vscode.Disposable {
   /** Sets which HSMs still exist. The timeline ends the lanes of the others at their last events. */
   setCurrentHsms(ids: readonly string[]): void {
     this.currentHsms = ids;
-    this.work.search(this.text);
+    this.work.search(this.searchText);
   }
 
   /** Runs the item that the user chose in a row's context menu. */
@@ -254,29 +254,29 @@ export class ExplorerTab implements vscode.Disposable {
     if (view !== undefined || event !== undefined) this.views.choose(view ?? 'events');
     if (search !== undefined) this.mayRestore = false;
     const isKept = mayKeepSearch === true && this.table.lineOf(event) !== undefined;
-    this.setSearch(isKept ? this.text : (search ?? this.text));
+    this.setSearch(isKept ? this.searchText : (search ?? this.searchText));
     if (event !== undefined) this.table.select(event);
     if (live !== undefined) this.live.set(live);
-    if (readAction !== undefined) this.reading.source.want(readAction, this.search);
+    if (readAction !== undefined) this.loading.loader.request(readAction, this.search);
     this.focus = focus ?? this.focus;
     if (readAction !== undefined) this.notes.clear();
     if (isLinked === true && event !== undefined) {
       this.notes.linked = event;
-      void this.reading.cover(
-        this.model.parse(searchAround(timeOfId(event))),
+      void this.loading.loadFor(
+        this.model.parse(searchAround(timeOfEventId(event))),
         undefined,
         this.isShown,
       );
     }
     // The latest request is served first. Rows that loaded after a linked event would push it out of view.
-    this.cover();
+    this.loadForSearch();
     this.work.update();
   }
 
   /** Logs an error, and reloads a file that has changed. Its watcher may miss a rotation, and rows read from disk. */
   private handleError(error: unknown): void {
-    if (error instanceof ChangedFile) this.reading.reloadStale(this.work.taken, this.search);
-    this.host.report(error);
+    if (error instanceof ChangedFile) this.loading.reloadStale(this.work.appliedLogs, this.search);
+    this.host.logError(error);
   }
 
   private fail(error: unknown): void {
@@ -291,8 +291,8 @@ export class ExplorerTab implements vscode.Disposable {
     if ('version' in message && message.version !== model.overview.version) return;
     switch (message.type) {
       case 'ready':
-        [this.isReady, this.isLoading] = [true, false];
-        this.outbox.send({ type: 'words', words: pageWords() });
+        [this.isReady, this.isFirstLoad] = [true, false];
+        this.outbox.send({ type: 'words', words: explorerStrings() });
         this.notes.load();
         this.views.load(message.state);
         if (this.mayRestore && message.state !== undefined) this.restore(message.state);
@@ -310,8 +310,8 @@ export class ExplorerTab implements vscode.Disposable {
         break;
       case 'zone':
         model.setZone(message.zone);
-        this.work.search(this.text);
-        this.host.globalState.update(zoneKey, message.zone).then(undefined, this.host.report);
+        this.work.search(this.searchText);
+        this.host.globalState.update(zoneKey, message.zone).then(undefined, this.host.logError);
         break;
       case 'copyLink':
         this.actions.copyLink(this.fixedSearch, message.event);
@@ -353,39 +353,39 @@ export class ExplorerTab implements vscode.Disposable {
   }
 
   private setSearch(text: string): void {
-    if (text !== this.text) {
-      this.table.leave(this.text.startsWith(text));
+    if (text !== this.searchText) {
+      this.table.resetScroll(this.searchText.startsWith(text));
       this.notes.clear();
     }
-    this.text = text;
+    this.searchText = text;
     this.work.search(text);
     clearTimeout(this.debounce);
-    this.debounce = setTimeout(() => this.cover(), debounceMs);
+    this.debounce = setTimeout(() => this.loadForSearch(), debounceMs);
   }
 
-  private cover(): void {
+  private loadForSearch(): void {
     clearTimeout(this.debounce);
-    this.covering.abort();
-    this.covering = new AbortController();
-    void this.reading.cover(this.search, this.covering.signal, this.isShown);
+    this.loadAbort.abort();
+    this.loadAbort = new AbortController();
+    void this.loading.loadFor(this.search, this.loadAbort.signal, this.isShown);
   }
 
   private show(): void {
     this.live.showState();
-    if (this.isLoading && this.panel.visible && this.model.overview.lines > 0)
-      this.outbox.send({ type: 'words', words: pageWords(), isEarly: true });
+    if (this.isFirstLoad && this.panel.visible && this.model.overview.lines > 0)
+      this.outbox.send({ type: 'words', words: explorerStrings(), isEarly: true });
     else if (!this.isReady) return;
-    const { document, live, model, reading } = this;
-    if (model.overview.search !== this.text) return; // a newer search is running
+    const { document, live, model, loading } = this;
+    if (model.overview.search !== this.searchText) return; // a newer search is running
     const isSettled =
-      !reading.isReading && reading.error === undefined && this.work.taken === live.logs;
+      !loading.isReading && loading.error === undefined && this.work.appliedLogs === live.logs;
     const notes = [
-      ...reading.source.notes(this.search),
+      ...loading.loader.notes(this.search),
       ...live.notes,
-      ...(document.explored.safety?.notes ?? []),
+      ...(document.source.safety?.notes ?? []),
       ...this.notes.notes(this.host.rules.fault, isSettled),
     ];
-    const overview = readingOverview(
+    const overview = addLoadingStatus(
       model.overview,
       document,
       notes,

@@ -1,24 +1,27 @@
-import { FindingsModel, findingsBadge } from '../../answers/explorerModel/findings/findingsModel';
+import {
+  FindingsModel,
+  buildFindingsBadge,
+} from '../../answers/explorerModel/findings/findingsModel';
 import type {
   ListLengths,
-  ShownFindings,
+  FindingsViewModel,
 } from '../../answers/explorerModel/findings/shownFindings';
 import { incidentTerm } from '../../log/search/searchTerms';
 import type { Verdict } from '../../cluster/findings/verdict';
 import {
   type ExceptionOffer,
-  familyProposalFor,
+  proposeFamilyException,
   formatEffect,
 } from '../../cluster/findings/widerExceptions';
 import type { Incident } from '../../cluster/findings/words/incident';
-import { exceptableFindings, proposalFor } from '../../cluster/findings/words/proposedExceptions';
+import { listExceptable, proposeException } from '../../cluster/findings/words/proposedExceptions';
 import { atOnce } from '../../log/slices';
 import type {
   FindingsState,
   FromFindings,
   ToFindings,
 } from '../../webview/explorer/findings/findingsMessages';
-import { findingsWords } from '../../webview/explorer/findings/findingsWords';
+import { findingsStrings } from '../../webview/explorer/findings/findingsWords';
 import type { TabView, ViewContext } from './tabView';
 import { executeCommand } from '../commandIds';
 
@@ -27,41 +30,41 @@ export class FindingsTab implements TabView<FromFindings, FindingsState> {
   private readonly findings = new FindingsModel();
   private lengths: ListLengths | undefined;
   /** Whether an update is queued. It will use the latest search and verdict, so one is enough. */
-  private isAsked = false;
+  private isUpdateQueued = false;
 
   constructor(private readonly context: ViewContext<ToFindings>) {}
 
-  load(kept: FindingsState | undefined): void {
-    this.lengths = kept?.lengths;
+  load(state: FindingsState | undefined): void {
+    this.lengths = state?.lengths;
   }
 
   update(): void {
-    const { model, host, isVisible, setBadge, ask, report } = this.context;
-    setBadge(findingsBadge(model.facts, model.selection));
+    const { model, host, isVisible, setBadge, ask, logError } = this.context;
+    setBadge(buildFindingsBadge(model.facts, model.selection));
     if (!isVisible()) return;
     const show = () =>
-      this.findings.show(model.facts, model.selection, {
+      this.findings.buildView(model.facts, model.selection, {
         lengths: this.lengths,
         rulesFault: host.rules.fault,
         refusal: model.facts.verdict === undefined ? model.logSet?.refusal : undefined,
       });
     // Without a verdict, show the placeholder now: a queued update would wait for the audit to finish.
     if (model.facts.verdict === undefined) this.post(atOnce(show()));
-    else if (!this.isAsked) {
-      this.isAsked = true;
+    else if (!this.isUpdateQueued) {
+      this.isUpdateQueued = true;
       ask(() => {
-        this.isAsked = false;
+        this.isUpdateQueued = false;
         return show();
-      }).then((findings) => this.post(findings), report);
+      }).then((findings) => this.post(findings), logError);
     }
   }
 
-  private post(findings: ShownFindings): void {
-    this.context.post({ words: findingsWords(), findings });
+  private post(findings: FindingsViewModel): void {
+    this.context.post({ words: findingsStrings(), findings });
   }
 
   receive(message: FromFindings): void {
-    const { model, report } = this.context;
+    const { model, logError } = this.context;
     if (message.type === 'lengths') {
       this.lengths = message.lengths;
       this.update();
@@ -76,25 +79,26 @@ export class FindingsTab implements TabView<FromFindings, FindingsState> {
     const { verdict } = model.facts;
     const [first] = incidents;
     if (verdict === undefined || first === undefined) return;
-    const subject = message.type === 'review' ? incidents : this.offer(first, verdict);
-    executeCommand('cloudhsm.addException', subject).then(undefined, report);
+    const subject =
+      message.type === 'review' ? incidents : this.buildExceptionOffer(first, verdict);
+    executeCommand('cloudhsm.addException', subject).then(undefined, logError);
   }
 
   /** Reads the findings at once, because a live tab's next replay consumes their record. */
-  private offer(incident: Incident, verdict: Verdict): ExceptionOffer {
+  private buildExceptionOffer(incident: Incident, verdict: Verdict): ExceptionOffer {
     const { model, ask } = this.context;
     return {
-      findings: exceptableFindings(incident).map((finding) => ({
+      findings: listExceptable(incident).map((finding) => ({
         headline: finding.headline,
-        narrow: proposalFor(finding),
-        wide: familyProposalFor(finding, verdict),
+        narrow: proposeException(finding),
+        wide: proposeFamilyException(finding, verdict),
       })),
       effectsOf: (rules, changed) =>
         ask(function* () {
-          const before = yield* model.verdictUnder(rules);
+          const before = yield* model.computeVerdict(rules);
           const effects: string[] = [];
           for (const one of changed) {
-            const after = yield* model.verdictUnder(one);
+            const after = yield* model.computeVerdict(one);
             if (before && after) effects.push(formatEffect(before, after));
           }
           return effects;

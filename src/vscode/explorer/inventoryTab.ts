@@ -7,9 +7,9 @@ import type {
   InventoryState,
   ToInventory,
 } from '../../webview/explorer/inventory/inventoryMessages';
-import { inventoryWords } from '../../webview/explorer/inventory/inventoryWords';
+import { inventoryStrings } from '../../webview/explorer/inventory/inventoryWords';
 import { runListingAction } from './listingActions';
-import { firstLines } from './modelWork';
+import { firstScreenLines } from './modelWork';
 import type { TabView, ViewContext } from './tabView';
 import { executeCommand } from '../commandIds';
 
@@ -19,9 +19,9 @@ export class InventoryTab implements TabView<FromInventory, InventoryState> {
   private sorting: Sorting | undefined;
   private selected: string | undefined;
   /** What the page shows. */
-  private shown: { version: number; order: string; command: string | undefined } | undefined;
+  private displayed: { version: number; order: string; command: string | undefined } | undefined;
   /** Whether an update is queued. It will use the latest search and record, so one is enough. */
-  private isAsked = false;
+  private isUpdateQueued = false;
   /** Whether the page has been sent the count since it loaded. */
   private hasBadge = false;
 
@@ -32,31 +32,31 @@ export class InventoryTab implements TabView<FromInventory, InventoryState> {
     this.inventory = new InventoryModel(kind, context.model);
   }
 
-  load(kept: InventoryState | undefined): void {
-    this.sorting = kept?.sorting;
-    this.selected = kept?.selected;
-    this.shown = undefined;
+  load(state: InventoryState | undefined): void {
+    this.sorting = state?.sorting;
+    this.selected = state?.selected;
+    this.displayed = undefined;
     this.hasBadge = false;
   }
 
   update(): void {
-    const { model, isVisible, ask, report } = this.context;
+    const { model, isVisible, ask, logError } = this.context;
     // Apply the search to the previous table while the new one is built.
     if (isVisible()) this.show();
     // The count on a hidden view's tab waits for the findings.
     const isDue =
       isVisible() || model.facts.verdict !== undefined || model.logSet?.refusal !== undefined;
-    if (!isDue || this.isAsked || model.logSet === undefined) return;
+    if (!isDue || this.isUpdateQueued || model.logSet === undefined) return;
     const { isCounted, isBuilt } = this.inventory;
     if (this.hasBadge && isCounted && (isBuilt || !isVisible())) return;
-    this.isAsked = true;
-    ask(() => this.catchUp()).then(undefined, report);
+    this.isUpdateQueued = true;
+    ask(() => this.catchUp()).then(undefined, logError);
   }
 
   private *catchUp(): Steps<void> {
     const { inventory, kind } = this;
     const { isVisible, setBadge, host, document } = this.context;
-    this.isAsked = false;
+    this.isUpdateQueued = false;
     const count = yield* inventory.count();
     const label =
       kind === 'keys'
@@ -71,25 +71,25 @@ export class InventoryTab implements TabView<FromInventory, InventoryState> {
 
   private show(): void {
     const { inventory, sorting, context } = this;
-    const shown = inventory.show(sorting);
+    const view = inventory.buildView(sorting);
     const order = JSON.stringify([context.model.selection.search.text, sorting]);
     context.post({
       type: 'inventory',
-      words: inventoryWords(),
-      inventory: shown,
-      isSame: order === this.shown?.order,
+      words: inventoryStrings(),
+      inventory: view,
+      isSame: order === this.displayed?.order,
       selected: inventory.lineOf(this.selected),
-      top: inventory.lines(0, firstLines),
+      top: inventory.lines(0, firstScreenLines),
     });
-    this.shown = { version: shown.version, order, command: shown.command };
+    this.displayed = { version: view.version, order, command: view.command };
   }
 
   receive(message: FromInventory): void {
-    const { post, model, request, say, report } = this.context;
+    const { post, model, request, showToast, logError } = this.context;
     switch (message.type) {
       case 'lines': {
         const { version, first, count } = message;
-        if (version === this.shown?.version)
+        if (version === this.displayed?.version)
           post({ type: 'lines', version, first, lines: this.inventory.lines(first, count) });
         break;
       }
@@ -104,15 +104,15 @@ export class InventoryTab implements TabView<FromInventory, InventoryState> {
         request({ search: model.withTime('') });
         break;
       case 'chooseTime':
-        executeCommand('cloudhsm.showClusterAt', this.kind).then(undefined, report);
+        executeCommand('cloudhsm.showClusterAt', this.kind).then(undefined, logError);
         break;
       case 'copyCommand':
         vscode.env.clipboard
-          .writeText(this.shown?.command ?? '')
-          .then(() => say(vscode.l10n.t('Copied the command.')), report);
+          .writeText(this.displayed?.command ?? '')
+          .then(() => showToast(vscode.l10n.t('Copied the command.')), logError);
         break;
       case 'listing':
-        runListingAction(message.action, this.context).catch(report);
+        runListingAction(message.action, this.context).catch(logError);
     }
   }
 }

@@ -2,7 +2,7 @@
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
 import { ListingAction } from '../../answers/explorerModel/inventory/inventoryNotes';
-import { givenTime } from '../../log/listings/listing';
+import { parseListingTime } from '../../log/listings/listing';
 import { printable } from '../../log/text/printable';
 import { withoutLinks } from '../../log/text/withoutLinks';
 import type { ViewContext } from './tabView';
@@ -38,7 +38,7 @@ async function offerActions(path: string, context: ListingContext): Promise<void
 }
 
 async function setTime(path: string, { document, host }: ListingContext): Promise<void> {
-  const now = document.explored.now();
+  const now = document.source.now();
   const hint = vscode.l10n.t('Type a day such as 2026-04-17, or a time (UTC).');
   const typed = await askText({
     title: titleOf(path),
@@ -46,13 +46,14 @@ async function setTime(path: string, { document, host }: ListingContext): Promis
       'When was this list made? {0} Leave empty for the date in its name, or else the end of the log.',
       hint,
     ),
-    validateInput: (text) => (text.trim() === '' || givenTime(text.trim(), now) ? undefined : hint),
+    validateInput: (text) =>
+      text.trim() === '' || parseListingTime(text.trim(), now) ? undefined : hint,
   });
   if (typed === undefined) return;
   await host.listings.add(
     document.uri,
     path,
-    typed.trim() === '' ? undefined : givenTime(typed.trim(), now),
+    typed.trim() === '' ? undefined : parseListingTime(typed.trim(), now),
   );
 }
 

@@ -1,13 +1,13 @@
 import * as vscode from 'vscode';
 import * as l10n from '@vscode/l10n';
-import type { Overview, Note } from '../../answers/explorerModel/shown';
+import type { Overview, PageNote } from '../../answers/explorerModel/shown';
 import { tabName, baseName } from '../documents/files/tabName';
 import { liveCost } from '../../sources/tail/livePolicy';
-import type { LogReading } from './logReading';
+import type { TabLoading } from './logReading';
 import {
-  type ReadLogs,
-  type Audience,
-  warning,
+  type LoadedLogs,
+  type TailViewer,
+  warningNote,
   ReadAction,
 } from '../../answers/reading/readableLogs';
 
@@ -24,19 +24,19 @@ export type LiveMode = 'on' | 'restored' | 'paused' | 'off';
 export class LiveSwitch {
   private mode: LiveMode = 'off';
   private isAsked = false;
-  private frozen: ReadLogs | undefined;
+  private frozen: LoadedLogs | undefined;
   /** The state that the context key was set to since the tab became active. */
-  private inContext: Overview['live'] | undefined;
-  private readonly audience: Audience;
+  private contextKeyState: Overview['live'] | undefined;
+  private readonly audience: TailViewer;
   /** Reminds the user of a billed tail while its tab is hidden. */
   private readonly status = vscode.window.createStatusBarItem(vscode.StatusBarAlignment.Left, 50);
 
   constructor(
-    private readonly reading: LogReading,
+    private readonly reading: TabLoading,
     private readonly panel: vscode.WebviewPanel,
     uri: vscode.Uri,
   ) {
-    this.audience = { isAsked: () => this.isAsked, isShown: () => panel.visible };
+    this.audience = { wantsLive: () => this.isAsked, isVisible: () => panel.visible };
     this.status.name = l10n.t('CloudHSM: Live Events');
     this.status.text = `$(broadcast) ${l10n.t('Live: {0}', tabName(baseName(uri)))}`;
     this.status.tooltip = liveCost();
@@ -45,14 +45,14 @@ export class LiveSwitch {
 
   get state(): Overview['live'] {
     const { mode, reading } = this;
-    if (reading.source.follow === undefined) return 'unavailable';
+    if (reading.loader.follow === undefined) return 'unavailable';
     if (!reading.isFollowing) return 'off';
     return mode === 'restored' ? 'on' : mode;
   }
 
   /** The logs that the tab shows. */
-  get logs(): ReadLogs {
-    return (this.state === 'paused' ? this.frozen : undefined) ?? this.reading.soFar;
+  get logs(): LoadedLogs {
+    return (this.state === 'paused' ? this.frozen : undefined) ?? this.reading.loaded;
   }
 
   /** While paused, the time of the last event shown, Unix µs; otherwise Infinity. */
@@ -64,15 +64,15 @@ export class LiveSwitch {
     );
   }
 
-  get notes(): readonly Note[] {
+  get notes(): readonly PageNote[] {
     if (this.state !== 'paused') return [];
-    const count = ({ logs, clients = [] }: ReadLogs): number =>
+    const count = ({ logs, clients = [] }: LoadedLogs): number =>
       [...logs, ...clients].reduce((sum, { log }) => sum + log.length, 0);
     const text = l10n.t(
       'Paused. Events waiting: {0}.',
-      count(this.reading.soFar) - count(this.logs),
+      count(this.reading.loaded) - count(this.logs),
     );
-    return [warning(text, { id: ReadAction.live, label: l10n.t('Resume') })];
+    return [warningNote(text, { id: ReadAction.live, label: l10n.t('Resume') })];
   }
 
   /** Updates the status bar and the context key for the tail's keybindings. */
@@ -81,13 +81,13 @@ export class LiveSwitch {
     if (this.isAsked && state !== 'off' && state !== 'unavailable' && !panel.visible) status.show();
     else status.hide();
     const modes = { on: 'running', paused: 'paused', off: 'stopped', unavailable: undefined };
-    if (panel.active && state !== this.inContext)
+    if (panel.active && state !== this.contextKeyState)
       void vscode.commands.executeCommand('setContext', 'cloudhsm.tailMode', modes[state]);
-    this.inContext = panel.active ? state : undefined;
+    this.contextKeyState = panel.active ? state : undefined;
   }
 
   dispose(): void {
-    this.reading.leave(this.audience);
+    this.reading.unfollow(this.audience);
     this.status.dispose();
   }
 
@@ -97,7 +97,7 @@ export class LiveSwitch {
     this.frozen = mode === 'paused' ? this.logs : undefined;
     this.mode = mode;
     if (mode !== 'paused') this.isAsked = mode === 'on';
-    if (mode === 'off') this.reading.leave(this.audience);
+    if (mode === 'off') this.reading.unfollow(this.audience);
     else this.reading.follow(this.audience);
   }
 }

@@ -2,34 +2,34 @@ import * as vscode from 'vscode';
 import type { Search } from '../../log/search/search';
 import { type HumanError, asHumanError } from '../../sources/humanError';
 import {
-  type ReadLogs,
-  type Audience,
-  type ReadableLogs,
-  type ReadListener,
+  type LoadedLogs,
+  type TailViewer,
+  type LogLoader,
+  type LoadListener,
   ReadAction,
 } from '../../answers/reading/readableLogs';
-import { ReadingTurns } from '../../answers/reading/readingTurns';
+import { LoadQueue } from '../../answers/reading/readingTurns';
 
 /** The logs of one address, read once for all tabs and text views that show them. */
-export class LogReading implements vscode.Disposable {
+export class TabLoading implements vscode.Disposable {
   private readonly changes = new vscode.EventEmitter<void>();
   /** Fires on new data, and when reading or following starts or stops. */
   readonly onDidChange = this.changes.event;
-  soFar: ReadLogs = { logs: [], edition: 0, readTo: '' };
+  loaded: LoadedLogs = { logs: [], edition: 0, readTo: '' };
   /** Why the last read was incomplete. */
   error: HumanError | undefined;
   private readonly lifetime = new AbortController();
   private queue = Promise.resolve();
-  private stale: ReadLogs | undefined;
+  private stale: LoadedLogs | undefined;
   private waiting = 0;
   private following: AbortController | undefined;
-  private readonly audiences = new Set<Audience>();
+  private readonly audiences = new Set<TailViewer>();
 
   /** @param turns the queue that all tabs share for requests to AWS */
   constructor(
-    readonly source: ReadableLogs,
-    private readonly report: (error: unknown) => void,
-    readonly turns = new ReadingTurns(),
+    readonly loader: LogLoader,
+    private readonly logError: (error: unknown) => void,
+    readonly turns = new LoadQueue(),
   ) {}
 
   get isReading(): boolean {
@@ -43,22 +43,22 @@ export class LogReading implements vscode.Disposable {
   /**
    * Queues a read of what a search needs. Never rejects: see `error`.
    * @param outdated aborts fetches that only this search needs
-   * @param isShown whether the user can see the search's tab
+   * @param isVisible whether the user can see the search's tab
    */
-  cover(search: Search, outdated?: AbortSignal, isShown = () => true): Promise<void> {
-    const { source, lifetime, turns } = this;
+  loadFor(search: Search, outdated?: AbortSignal, isVisible = () => true): Promise<void> {
+    const { loader, lifetime, turns } = this;
     // For a cluster, skip the queue: its last entry may belong to a hidden tab, which can wait a long time.
-    if (!source.needs(search)) return source.canFetch ? Promise.resolve() : this.queue;
+    if (!loader.needsRead(search)) return loader.canFetch ? Promise.resolve() : this.queue;
     const read = async (interrupted: AbortSignal): Promise<void> => {
-      const signal = source.canFetch
+      const signal = loader.canFetch
         ? AbortSignal.any([interrupted, lifetime.signal].concat(outdated ?? []))
         : lifetime.signal;
-      if (signal.aborted || !source.needs(search)) return;
+      if (signal.aborted || !loader.needsRead(search)) return;
       this.error = undefined;
-      await this.settle(source.read(search, this.onRead, signal), signal);
+      await this.catchErrors(loader.read(search, this.onRead, signal), signal);
     };
     this.waiting++;
-    this.queue = turns.take({ logs: this, isShown, read }).then(() => {
+    this.queue = turns.enqueue({ loader: this, isVisible, read }).then(() => {
       this.waiting--;
       this.changes.fire();
     });
@@ -67,33 +67,34 @@ export class LogReading implements vscode.Disposable {
   }
 
   /** Reloads files that changed after they were indexed. Does so once per version, and not during a load. */
-  reloadStale(logs: ReadLogs | undefined, search: Search): void {
-    if (this.isReading || logs !== this.soFar || logs === this.stale) return;
+  reloadStale(logs: LoadedLogs | undefined, search: Search): void {
+    if (this.isReading || logs !== this.loaded || logs === this.stale) return;
     this.stale = logs;
-    this.source.want(ReadAction.reloadFiles, search);
-    void this.cover(search);
+    this.loader.request(ReadAction.reloadFiles, search);
+    void this.loadFor(search);
   }
 
   /** Adds events as they arrive, until the last subscriber leaves. */
-  follow(audience: Audience): void {
-    const { audiences, source } = this;
+  follow(audience: TailViewer): void {
+    const { audiences, loader } = this;
     audiences.add(audience);
-    if (source.follow === undefined || this.following !== undefined) return;
+    if (loader.follow === undefined || this.following !== undefined) return;
     const controller = (this.following = new AbortController());
-    const all: Audience = {
-      isAsked: () => [...audiences].some(({ isAsked }) => isAsked()),
-      isShown: () => [...audiences].some(({ isShown }) => isShown()),
+    const all: TailViewer = {
+      wantsLive: () => [...audiences].some(({ wantsLive }) => wantsLive()),
+      isVisible: () => [...audiences].some(({ isVisible }) => isVisible()),
     };
     this.error = undefined;
-    void this.settle(source.follow(all, this.onRead, controller.signal), controller.signal).then(
-      () => {
-        if (this.following === controller) this.following = undefined;
-        this.changes.fire();
-      },
-    );
+    void this.catchErrors(
+      loader.follow(all, this.onRead, controller.signal),
+      controller.signal,
+    ).then(() => {
+      if (this.following === controller) this.following = undefined;
+      this.changes.fire();
+    });
   }
 
-  leave(audience: Audience): void {
+  unfollow(audience: TailViewer): void {
     this.audiences.delete(audience);
     if (this.audiences.size > 0) return;
     this.following?.abort();
@@ -106,17 +107,17 @@ export class LogReading implements vscode.Disposable {
     this.changes.dispose();
   }
 
-  private readonly onRead: ReadListener = (read) => {
-    this.soFar = read;
+  private readonly onRead: LoadListener = (read) => {
+    this.loaded = read;
     this.changes.fire();
   };
 
-  private async settle(work: Promise<void>, signal: AbortSignal): Promise<void> {
+  private async catchErrors(work: Promise<void>, signal: AbortSignal): Promise<void> {
     try {
       await work;
     } catch (error) {
       if (signal.aborted) return;
-      this.report(error);
+      this.logError(error);
       this.error = asHumanError(error);
     }
   }

@@ -1,14 +1,14 @@
 import { setTimeout } from 'node:timers/promises';
 import type { ExplorerState } from '../../answers/explorerModel/explored';
-import { exploredLog } from '../../answers/explorerModel/exploredLog';
+import { toExploredLog } from '../../answers/explorerModel/exploredLog';
 import type { ExplorerModel } from '../../answers/explorerModel/explorerModel';
 import type { RuleSet } from '../../cluster/findings/rules/rule';
 import { hostSlicing, inSlices, backgroundSlicing, type Steps } from '../../log/slices';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
-import type { ReadLogs } from '../../answers/reading/readableLogs';
+import type { LoadedLogs } from '../../answers/reading/readableLogs';
 
 export interface ModelInput {
-  readonly logs: () => ReadLogs;
+  readonly logs: () => LoadedLogs;
   readonly state: () => ExplorerState;
   readonly rules: () => Promise<RuleSet>;
   readonly safety?: (hasKeyStore: boolean) => GroupSafety | undefined;
@@ -17,20 +17,20 @@ export interface ModelInput {
   /** Called when the model has a new overview. */
   readonly changed: () => void;
   /** Receives every error. */
-  readonly report: (error: unknown) => void;
+  readonly logError: (error: unknown) => void;
 }
 
 /**
  * The minimum interval between model updates while files are read, in ms. Each update recounts
  * everything.
  */
-const readingMs = 2000;
+const minUpdateIntervalMs = 2000;
 
 /**
  * Pauses background work after a result is sent, on logs with at least `events` events. Sending a message to the
  * page takes many turns of the event loop, and a slice of work in each would delay it.
  */
-const hostRest = {
+const hostPause = {
   events: 100_000,
   /** @param signal ends the pause early */
   pause: (signal: AbortSignal): Promise<void> =>
@@ -38,16 +38,16 @@ const hostRest = {
 };
 
 /** The lines sent with an overview, and searched for the default selection. */
-export const firstLines = 60;
+export const firstScreenLines = 60;
 
 /**
  * Keeps a model in sync with its logs and search, one job at a time. A search has priority: it
  * suspends the replay and the audit, which then resume.
  */
-export class ModelWork {
+export class ModelScheduler {
   /** The logs that the model currently shows. */
-  taken: ReadLogs | undefined;
-  private releaseTaken: (() => void) | undefined;
+  appliedLogs: LoadedLogs | undefined;
+  private releaseApplied: (() => void) | undefined;
   private wantedSearch: string | undefined;
   /** A search that threw, such as on a rotated file. It is retried after the next update. */
   private failedSearch: string | undefined;
@@ -58,13 +58,13 @@ export class ModelWork {
   private searching = new AbortController();
   private readonly lifetime = new AbortController();
   /** When the model last took events. */
-  private takenAt = -Infinity;
+  private appliedAt = -Infinity;
 
   constructor(
     private readonly model: ExplorerModel,
     private readonly input: ModelInput,
     private readonly slicing = { foreground: hostSlicing, background: backgroundSlicing },
-    private readonly rest = hostRest,
+    private readonly rest = hostPause,
   ) {}
 
   search(text: string): void {
@@ -80,7 +80,7 @@ export class ModelWork {
   }
 
   /** The rules have changed. */
-  judge(): void {
+  recheckRules(): void {
     this.due.judge = true;
     this.proceed();
   }
@@ -104,13 +104,13 @@ export class ModelWork {
 
   dispose(): void {
     this.wantedSearch = undefined;
-    this.releaseTaken?.();
+    this.releaseApplied?.();
     this.lifetime.abort();
     this.searching.abort();
   }
 
   private proceed(): void {
-    this.working ??= this.catchUp().catch(this.input.report);
+    this.working ??= this.catchUp().catch(this.input.logError);
   }
 
   private async catchUp(): Promise<void> {
@@ -140,7 +140,7 @@ export class ModelWork {
       await job();
       if (!signal.aborted) this.input.changed();
     } catch (error) {
-      if (!signal.aborted) this.input.report(error);
+      if (!signal.aborted) this.input.logError(error);
     }
   }
 
@@ -150,7 +150,7 @@ export class ModelWork {
     this.wantedSearch = this.failedSearch = undefined;
     try {
       model.setState(input.state());
-      const top = { lines: firstLines, events: this.rest.events };
+      const top = { lines: firstScreenLines, events: this.rest.events };
       const answer = await inSlices(model.search(text, top), this.slicing.foreground, signal);
       if (answer.hasMoreLines === true) {
         if (input.anchors?.().some((id) => model.isBelowTop(id)) !== true) {
@@ -163,14 +163,14 @@ export class ModelWork {
     } catch (error) {
       if (signal.aborted) return;
       this.failedSearch = text;
-      input.report(error);
+      input.logError(error);
     }
   }
 
   /** Runs steps, with any pending searches between them. */
   private async inBackground<Result>(steps: Steps<Result>): Promise<Result> {
     const { background } = this.slicing;
-    const events = this.taken?.logs.reduce((sum, { log }) => sum + log.length, 0) ?? 0;
+    const events = this.appliedLogs?.logs.reduce((sum, { log }) => sum + log.length, 0) ?? 0;
     const isLong = events >= this.rest.events;
     const pause = async (): Promise<void> => {
       await background.pause();
@@ -190,7 +190,7 @@ export class ModelWork {
     if (due.explain && (canFetch || !(isReading || due.update))) {
       return async () => {
         due.explain = false;
-        await this.inBackground(model.explain());
+        await this.inBackground(model.replay());
         due.judge = true;
       };
     }
@@ -205,33 +205,35 @@ export class ModelWork {
       };
     }
     const isEarly =
-      isReading && !canFetch && this.slicing.foreground.now() < this.takenAt + readingMs;
-    return due.update && !isEarly ? () => this.take() : undefined;
+      isReading &&
+      !canFetch &&
+      this.slicing.foreground.now() < this.appliedAt + minUpdateIntervalMs;
+    return due.update && !isEarly ? () => this.applyLogs() : undefined;
   }
 
-  private hasOtherUnread({ unread }: ReadLogs): boolean {
-    return JSON.stringify(unread) !== JSON.stringify(this.taken?.unread);
+  private hasOtherUnread({ unread }: LoadedLogs): boolean {
+    return JSON.stringify(unread) !== JSON.stringify(this.appliedLogs?.unread);
   }
 
-  private async take(): Promise<void> {
-    const { due, input, model, taken } = this;
+  private async applyLogs(): Promise<void> {
+    const { due, input, model, appliedLogs } = this;
     due.update = false;
     const [read, state] = [input.logs(), input.state()];
-    if (read.logs !== taken?.logs || !model.hasClients(read)) {
+    if (read.logs !== appliedLogs?.logs || !model.hasClients(read)) {
       // Not abortable: a partial update would leave the model inconsistent.
       await inSlices(
-        model.setLogs(read.logs.map(exploredLog), read.edition !== taken?.edition, read),
+        model.setLogs(read.logs.map(toExploredLog), read.edition !== appliedLogs?.edition, read),
         this.slicing.foreground,
       );
       if (read.logs.length > 0 || read.clients?.length)
-        this.takenAt = this.slicing.foreground.now();
+        this.appliedAt = this.slicing.foreground.now();
       due.explain = true;
     }
     // What counts as missing depends on what was read.
     if (this.hasOtherUnread(read)) due.explain = true;
     const release = this.lifetime.signal.aborted ? undefined : read.hold?.();
-    this.releaseTaken?.();
-    [this.taken, this.releaseTaken] = [read, release];
+    this.releaseApplied?.();
+    [this.appliedLogs, this.releaseApplied] = [read, release];
     this.wantedSearch ??= this.failedSearch;
     model.setState(state);
   }

@@ -1,43 +1,43 @@
 import * as l10n from '@vscode/l10n';
 import { explorerScheme } from '../documents/schemes';
-import type { Note, Overview } from '../../answers/explorerModel/shown';
+import type { PageNote, Overview } from '../../answers/explorerModel/shown';
 import type { Listing } from '../../log/listings/listing';
 import { printable } from '../../log/text/printable';
 import type { ExplorerDocument } from './explorerSource';
-import { warning, remark } from '../../answers/reading/readableLogs';
+import { warningNote, plainNote } from '../../answers/reading/readableLogs';
 
 /**
  * Adds the reader's notes and error to an overview. The error appears above the rows, or instead of
  * them if there are none.
  * @param remedyLabel the label of the button beside an error
  */
-export function readingOverview(
+export function addLoadingStatus(
   overview: Overview,
-  { uri, explored }: ExplorerDocument,
-  notes: readonly Note[],
+  { uri, source }: ExplorerDocument,
+  notes: readonly PageNote[],
   remedyLabel: string,
 ): Overview {
-  const { error, isReading, source, soFar } = explored.reading;
+  const { error, isReading, loader, loaded } = source.loading;
   const remedy = { id: 'remedy', label: remedyLabel };
-  const failure = error && warning(printable(error.message, 2048), remedy);
-  const hasEvents = soFar.logs.some(({ log }) => log.length > 0);
-  const hasClients = (soFar.clients ?? []).length > 0;
+  const failure = error && warningNote(printable(error.message, 2048), remedy);
+  const hasEvents = loaded.logs.some(({ log }) => log.length > 0);
+  const hasClients = (loaded.clients ?? []).length > 0;
   const coverage = { ...overview.coverage, notes: [...overview.coverage.notes, ...notes] };
   const add = { id: 'addLogs', label: l10n.t('Add the audit log…') };
-  if (hasClients && !hasEvents && !isReading && !source.canFetch)
-    coverage.notes.push(remark(l10n.t('Not linked to a cluster'), add));
+  if (hasClients && !hasEvents && !isReading && !loader.canFetch)
+    coverage.notes.push(plainNote(l10n.t('Not linked to a cluster'), add));
   if (isReading || hasEvents || hasClients) {
     return { ...overview, coverage: { ...coverage, notes: coverage.notes.concat(failure ?? []) } };
   }
   if (failure !== undefined)
     return { ...overview, coverage, empty: { words: failure.words, actions: [remedy] } };
   const actions = [
-    ...(source.canFetch ? [{ id: 'noLogs', label: l10n.t('Why Are There No Logs?') }] : []),
+    ...(loader.canFetch ? [{ id: 'noLogs', label: l10n.t('Why Are There No Logs?') }] : []),
     ...(uri.scheme === explorerScheme
       ? []
       : [{ id: 'plainText', label: l10n.t('Open as Raw Text') }]),
   ];
-  const text = source.canFetch ? undefined : loneListText(soFar.listings ?? []);
+  const text = loader.canFetch ? undefined : loneListText(loaded.listings ?? []);
   if (text !== undefined)
     return { ...overview, coverage, empty: { words: [{ text }], actions: [add, ...actions] } };
   return { ...overview, coverage, empty: overview.empty && { ...overview.empty, actions } };

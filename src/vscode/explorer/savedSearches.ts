@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { Suggestion } from '../../log/search/suggestions';
 import { printable } from '../../log/text/printable';
 import type { ConfigValue } from '../configValue';
-import { membersOf } from '../../log/containers/json/parsedJson';
+import { asJsonMembers } from '../../log/containers/json/parsedJson';
 
 const maxOffered = 50;
 
@@ -15,7 +15,7 @@ export class SavedSearches {
 
   /** The searches by name. */
   get all(): ReadonlyMap<string, string> {
-    const entries = Object.entries(membersOf(this.setting.value) ?? {});
+    const entries = Object.entries(asJsonMembers(this.setting.value) ?? {});
     return new Map(
       entries.filter((entry): entry is [string, string] => typeof entry[1] === 'string'),
     );
@@ -23,7 +23,7 @@ export class SavedSearches {
 
   /** Keeps the other entries, also those that are not valid. */
   save(name: string, search: string): Promise<void> {
-    return this.setting.share((own) => ({ ...membersOf(own), [name]: search }));
+    return this.setting.share((own) => ({ ...asJsonMembers(own), [name]: search }));
   }
 
   /** The saved searches whose name contains the typed text. */

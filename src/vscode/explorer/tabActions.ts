@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { openRulesAction } from '../../answers/explorerModel/findings/findingNotes';
-import { showGap } from '../../answers/explorerModel/missingEvents';
-import { searchOfAction } from '../../answers/explorerModel/overview/emptyState';
+import { showGapAction } from '../../answers/explorerModel/missingEvents';
+import { parseSearchAction } from '../../answers/explorerModel/overview/emptyState';
 import { ReadAction } from '../../answers/reading/readableLogs';
 import { withoutLinks } from '../../log/text/withoutLinks';
 import { asHumanError } from '../../sources/humanError';
@@ -11,7 +11,7 @@ import type { TabHost } from './tabHost';
 import type { LiveSwitch } from './liveSwitch';
 import type { TabSearches } from './tabSearches';
 import type { TabTable } from './tabTable';
-import type { TabLink } from './tabView';
+import type { TabContext } from './tabView';
 import { remedyButton } from '../remedies';
 import { executeCommand } from '../commandIds';
 
@@ -26,14 +26,14 @@ interface ActionParts {
 /** Runs the buttons and links of a tab's page, and says why if one fails. */
 export class TabActions {
   constructor(
-    private readonly tab: TabLink,
+    private readonly tab: TabContext,
     private readonly parts: ActionParts,
   ) {}
 
   /** The button beside the reader's error. */
   get remedy(): ReturnType<typeof remedyButton> {
     const { document, live } = this.parts;
-    const { error } = document.explored.reading;
+    const { error } = document.source.loading;
     const run = (): void => {
       live.set();
       this.tab.request({ readAction: ReadAction.reload });
@@ -56,7 +56,7 @@ export class TabActions {
   }
 
   private showError(error: unknown): void {
-    this.parts.host.report(error);
+    this.parts.host.logError(error);
     void vscode.window.showErrorMessage(withoutLinks(asHumanError(error).message));
   }
 
@@ -65,7 +65,7 @@ export class TabActions {
     const { address, uri } = document;
     const { commands } = vscode;
     if (id === 'copyText') table.copyRawText();
-    else if (id === showGap) table.showGap();
+    else if (id === showGapAction) table.showGap();
     else if (id === 'saveSearch') await searches.save();
     else if (id === 'openInLog') await executeCommand('cloudhsm.goToRawEvent');
     else if (id === 'addLogs') await executeCommand('cloudhsm.mergeLogs');
@@ -76,6 +76,6 @@ export class TabActions {
     else if (id === 'noLogs' && address.kind === 'cluster')
       await commands.executeCommand('markdown.showPreview', noLogsUri(address));
     else if (id === ReadAction.live) this.tab.request({ live: 'on' });
-    else this.tab.request({ search: searchOfAction(id), readAction: id });
+    else this.tab.request({ search: parseSearchAction(id), readAction: id });
   }
 }

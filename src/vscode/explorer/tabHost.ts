@@ -22,5 +22,5 @@ export interface TabHost {
   readonly linkTo: (address: ExplorerAddress, search: string, event: string) => string;
   /** Called before a button of the page acts, so that it may prompt for an MFA code. */
   readonly onUserAction?: () => void;
-  readonly report: (error: unknown) => void;
+  readonly logError: (error: unknown) => void;
 }

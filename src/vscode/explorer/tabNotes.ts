@@ -1,10 +1,10 @@
 import * as l10n from '@vscode/l10n';
 import { rulesFaultNote } from '../../answers/explorerModel/findings/findingNotes';
-import type { Note } from '../../answers/explorerModel/shown';
-import { warning } from '../../answers/reading/readableLogs';
+import type { PageNote } from '../../answers/explorerModel/shown';
+import { warningNote } from '../../answers/reading/readableLogs';
 import { printable } from '../../log/text/printable';
 import { asHumanError } from '../../sources/humanError';
-import type { TabLink } from './tabView';
+import type { TabContext } from './tabView';
 import type { TabTable } from './tabTable';
 
 /** A tab's own warnings: an internal failure, an unusable rules file, or a linked event that was not found. */
@@ -14,7 +14,7 @@ export class TabNotes {
   private failure: string | undefined;
 
   constructor(
-    private readonly tab: TabLink,
+    private readonly tab: TabContext,
     private readonly table: TabTable,
   ) {}
 
@@ -37,7 +37,7 @@ export class TabNotes {
   }
 
   /** @param isSettled whether the table has everything that will be read */
-  notes(rulesFault: string | undefined, isSettled: boolean): readonly Note[] {
+  notes(rulesFault: string | undefined, isSettled: boolean): readonly PageNote[] {
     const { linked, table } = this;
     const isGone =
       linked !== undefined &&
@@ -49,7 +49,7 @@ export class TabNotes {
     );
     return [
       ...(rulesFault === undefined ? [] : [rulesFaultNote(rulesFault)]),
-      ...(isGone ? [warning(gone)] : []),
+      ...(isGone ? [warningNote(gone)] : []),
     ];
   }
 }

@@ -8,7 +8,7 @@ import type { TabHost } from './tabHost';
 import type { PageOutbox } from './pageOutbox';
 import { SavedSearches } from './savedSearches';
 import { SearchHistory } from './searchHistory';
-import type { TabLink } from './tabView';
+import type { TabContext } from './tabView';
 import { askText } from '../prompts';
 
 type SearchMessage = Extract<
@@ -28,7 +28,7 @@ export class TabSearches {
   private readonly saved: SavedSearches;
 
   constructor(
-    private readonly tab: TabLink,
+    private readonly tab: TabContext,
     { globalState, savedSearches }: TabHost,
     private readonly text: SearchText,
     private readonly outbox: PageOutbox,
@@ -38,7 +38,7 @@ export class TabSearches {
   }
 
   receive(message: SearchMessage): void {
-    const { model, report } = this.tab;
+    const { model, logError } = this.tab;
     const { text, outbox } = this;
     switch (message.type) {
       case 'search':
@@ -62,7 +62,7 @@ export class TabSearches {
         outbox.send(this.suggestions(message.text, message.caret));
         break;
       case 'remember':
-        this.history.add(message.text).catch(report);
+        this.history.add(message.text).catch(logError);
     }
   }
 
@@ -103,6 +103,8 @@ export class TabSearches {
     const name = typed?.trim() ?? '';
     if (name === '') return;
     await this.saved.save(name, search);
-    this.tab.say(vscode.l10n.t('Saved. The search box now suggests {0}.', printable(name, 80)));
+    this.tab.showToast(
+      vscode.l10n.t('Saved. The search box now suggests {0}.', printable(name, 80)),
+    );
   }
 }

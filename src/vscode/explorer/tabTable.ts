@@ -1,15 +1,20 @@
 import * as vscode from 'vscode';
 import type { ClientRow } from '../../answers/explorerModel/client/clientTimeline';
-import { idOfRow } from '../../answers/explorerModel/columns/eventIds';
+import { eventIdOfRow } from '../../answers/explorerModel/columns/eventIds';
 import type { ExplorerModel } from '../../answers/explorerModel/explorerModel';
 import { nextGap } from '../../answers/explorerModel/missingEvents';
-import { type Details, type Line, type Overview, textOf } from '../../answers/explorerModel/shown';
+import {
+  type EventDetails,
+  type TableLine,
+  type Overview,
+  toPlainText,
+} from '../../answers/explorerModel/shown';
 import { describeRawField } from '../../answers/explorerModel/table/rawHover';
 import { describeClientRow } from '../../log/client/describeClientRow';
-import { termOf } from '../../log/search/searchTerms';
+import { formatTerm } from '../../log/search/searchTerms';
 import type { FromPage, PageState } from '../../webview/explorer/messages';
-import { firstLines } from './modelWork';
-import type { TabLink } from './tabView';
+import { firstScreenLines } from './modelWork';
+import type { TabContext } from './tabView';
 
 /** More lines than this belong in a file. */
 const maxCopied = 10_000;
@@ -42,11 +47,11 @@ export class TabTable {
   /** The line revealed before the table was complete. Revealing it again could undo the user's scrolling. */
   private revealedEarly: string | undefined;
   private top: string | undefined;
-  private details: Details | undefined;
+  private details: EventDetails | undefined;
 
   /** @param changed called when the model has a new overview */
   constructor(
-    private readonly tab: TabLink,
+    private readonly tab: TabContext,
     private readonly changed: () => void,
   ) {}
 
@@ -87,7 +92,7 @@ export class TabTable {
    * Resets the scroll position for a new search.
    * @param isWider whether a filter was removed, which keeps the selected event in view
    */
-  leave(isWider: boolean): void {
+  resetScroll(isWider: boolean): void {
     this.top = undefined;
     this.isRevealDue = isWider;
     this.hasDetails &&= isWider;
@@ -98,7 +103,7 @@ export class TabTable {
     const { model, send } = this.tab;
     const { version } = overview;
     const top = this.lineOf(this.top) ?? 0;
-    const lines = model.lines(top, firstLines);
+    const lines = model.lines(top, firstScreenLines);
     const selected = this.selectedLine(top === 0 ? lines : undefined);
     send({ type: 'overview', overview, top, selected });
     // Sending the first screen saves a round trip.
@@ -121,7 +126,7 @@ export class TabTable {
   }
 
   copyRawText(): void {
-    this.copy((this.details?.raw ?? []).map(textOf).join('\n'));
+    this.copy((this.details?.raw ?? []).map(toPlainText).join('\n'));
   }
 
   receive(message: TableMessage): void {
@@ -163,33 +168,35 @@ export class TabTable {
         this.copyLines(message.first, message.end);
         break;
       case 'life':
-        this.showLife(message.toOrigin);
+        this.showHistory(message.toOrigin);
     }
   }
 
   /** Shows all events for the selected event's key, or else its user. */
-  private showLife(toOrigin: boolean): void {
+  private showHistory(toOrigin: boolean): void {
     const client = this.selectedClientRow;
     const key = client?.log.line(client.row).key;
     if (key !== undefined) {
-      this.tab.request({ search: termOf('key', key) });
+      this.tab.request({ search: formatTerm('key', key) });
       return;
     }
     const { events, at } = this.events();
     const event = events.at(at);
     const subject = event && (events.subject(event, 'key') ?? events.subject(event, 'user'));
     if (event === undefined || subject === undefined) {
-      this.tab.say(vscode.l10n.t('This event has no key or user.'));
+      this.tab.showToast(vscode.l10n.t('This event has no key or user.'));
       return;
     }
-    const target = toOrigin ? events.origin(subject, event) : event;
+    const target = toOrigin ? events.findOrigin(subject, event) : event;
     const table = target && this.tab.model.facts.logs[target.log]?.table;
     if (table === undefined)
-      this.tab.say(vscode.l10n.t('The event that created it is not in these logs.'));
+      this.tab.showToast(vscode.l10n.t('The event that created it is not in these logs.'));
     this.tab.request({
       search:
-        subject.kind === 'user' ? termOf('user', subject.name) : termOf('key', subject.handle),
-      event: table && idOfRow(table, target.row),
+        subject.kind === 'user'
+          ? formatTerm('user', subject.name)
+          : formatTerm('key', subject.handle),
+      event: table && eventIdOfRow(table, target.row),
     });
   }
 
@@ -201,10 +208,10 @@ export class TabTable {
    * The line that the user selected. Defaults to the first event.
    * @param known the first lines, if they are already built
    */
-  private selectedLine(known?: readonly Line[]): number | undefined {
+  private selectedLine(known?: readonly TableLine[]): number | undefined {
     const chosen = this.lineOf(this.selected);
     if (chosen !== undefined) return chosen;
-    const lines = known ?? this.tab.model.lines(0, firstLines);
+    const lines = known ?? this.tab.model.lines(0, firstScreenLines);
     const first = lines.findIndex(({ kind }) => kind === 'event');
     return first < 0 ? undefined : first;
   }
@@ -230,7 +237,7 @@ export class TabTable {
 
   private copyLines(first: number, end: number): void {
     if (end - first > maxCopied)
-      this.tab.say(vscode.l10n.t('Too many rows to copy. Use Export Events.'));
+      this.tab.showToast(vscode.l10n.t('Too many rows to copy. Use Export Events.'));
     else
       this.copy(
         this.tab.model.copy(Array.from({ length: end - first }, (_, index) => first + index)),
@@ -240,6 +247,6 @@ export class TabTable {
   copy(text: string): void {
     vscode.env.clipboard
       .writeText(text)
-      .then(() => this.tab.say(vscode.l10n.t('Copied')), this.tab.report);
+      .then(() => this.tab.showToast(vscode.l10n.t('Copied')), this.tab.logError);
   }
 }

@@ -6,18 +6,18 @@ import type { TabRequest } from './tabRequest';
 import type { TabHost } from './tabHost';
 
 /** What a tab offers its parts. */
-export interface TabLink {
+export interface TabContext {
   /** Its `facts` have the record, the verdict and the clock; its `logSet` answers questions. */
   readonly model: ExplorerModel;
   readonly send: (message: ToPage) => void;
   /** Shows a toast, which screen readers announce. */
-  readonly say: (sentence: string) => void;
+  readonly showToast: (sentence: string) => void;
   readonly request: (request: TabRequest) => void;
-  readonly report: (error: unknown) => void;
+  readonly logError: (error: unknown) => void;
 }
 
 /** What a tab offers a view. */
-export interface ViewContext<Posted = unknown> extends Omit<TabLink, 'send'> {
+export interface ViewContext<Posted = unknown> extends Omit<TabContext, 'send'> {
   readonly document: ExplorerDocument;
   readonly host: TabHost;
   /** Whether the view is on screen. A hidden view need only keep its badge up to date. */
@@ -32,9 +32,9 @@ export interface ViewContext<Posted = unknown> extends Omit<TabLink, 'send'> {
 }
 
 /** The extension's half of a view. Errors that its methods throw are logged. */
-export interface TabView<Received = unknown, Kept = unknown> {
+export interface TabView<Received = unknown, State = unknown> {
   /** The page has loaded, and shows nothing yet: VS Code unloads it with a hidden tab. `update` follows. */
-  load(kept: Kept | undefined): void;
+  load(state: State | undefined): void;
   /** The logs, the record, the verdict, the reading's state, the clock, the search or `isVisible` changed. */
   update(): void;
   /** Receives what the view's `PageView` sends. */

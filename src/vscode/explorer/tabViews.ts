@@ -8,7 +8,7 @@ import {
 } from '../../webview/explorer/messages';
 import { FindingsTab } from './findingsTab';
 import { InventoryTab } from './inventoryTab';
-import type { TabLink, TabView, ViewContext } from './tabView';
+import type { TabContext, TabView, ViewContext } from './tabView';
 
 /** The views beside Events. The page lists their other halves in `pageViews`. */
 const modules: Readonly<Record<ModuleViewId, (context: ViewContext) => TabView>> = {
@@ -26,13 +26,13 @@ export interface ViewsInput extends Pick<ViewContext, 'document' | 'host' | 'ask
 export class TabViews {
   private readonly views = new Map<ModuleViewId, TabView>();
   /** What each view depended on at its last update. */
-  private readonly known = new Map<ModuleViewId, readonly unknown[]>();
-  private shown: ViewId = 'events';
+  private readonly lastInputs = new Map<ModuleViewId, readonly unknown[]>();
+  private visibleView: ViewId = 'events';
   /** The view that a command chose, until it is sent to the page. */
   private wanted: ViewId | undefined;
 
   constructor(
-    private readonly tab: TabLink,
+    private readonly tab: TabContext,
     private readonly input: ViewsInput,
   ) {
     const send = (message: ToPage): void => {
@@ -40,20 +40,20 @@ export class TabViews {
     };
     for (const view of viewIds) {
       if (view === 'events') continue;
-      const made = modules[view]({
+      const created = modules[view]({
         ...tab,
         ...input,
         isVisible: () => this.isVisible(view),
         post: (message) => send({ type: 'view', view, message }),
         setBadge: (badge) => send({ type: 'badge', view, badge }),
       });
-      this.views.set(view, made);
+      this.views.set(view, created);
     }
   }
 
   /** The view that the page shows, or is about to. */
   get current(): ViewId {
-    return this.wanted ?? this.shown;
+    return this.wanted ?? this.visibleView;
   }
 
   /** Switches the page to a view with the next `update`. */
@@ -62,8 +62,8 @@ export class TabViews {
   }
 
   load(state: PageState | undefined): void {
-    this.shown = state?.view ?? 'events';
-    this.known.clear();
+    this.visibleView = state?.view ?? 'events';
+    this.lastInputs.clear();
     for (const [id, view] of this.views) view.load(state?.views?.[id]);
   }
 
@@ -72,31 +72,31 @@ export class TabViews {
       this.views.get(message.view)?.receive(message.message);
       return;
     }
-    this.shown = message.view;
+    this.visibleView = message.view;
     this.update();
   }
 
   update(): void {
-    const { model, send, report } = this.tab;
+    const { model, send, logError } = this.tab;
     if (this.wanted !== undefined && this.input.isReady()) {
       send({ type: 'showView', view: this.wanted });
-      [this.shown, this.wanted] = [this.wanted, undefined];
+      [this.visibleView, this.wanted] = [this.wanted, undefined];
     }
-    const { logs, clients, record, verdict, incidents, clock, state } = model.facts;
-    const facts = [logs, clients.rows, record, verdict, incidents, clock, JSON.stringify(state)];
+    const { logs, clients, record, verdict, incidents, format, state } = model.facts;
+    const facts = [logs, clients.rows, record, verdict, incidents, format, JSON.stringify(state)];
     for (const [id, view] of this.views) {
       const now = [...facts, model.overview.search, this.isVisible(id)];
-      if (this.known.get(id)?.every((value, at) => value === now[at]) === true) continue;
-      this.known.set(id, now);
+      if (this.lastInputs.get(id)?.every((value, at) => value === now[at]) === true) continue;
+      this.lastInputs.set(id, now);
       try {
         view.update();
       } catch (error) {
-        report(error); // the other views still follow
+        logError(error); // the other views still follow
       }
     }
   }
 
   private isVisible(view: ViewId): boolean {
-    return this.input.isReady() && this.shown === view;
+    return this.input.isReady() && this.visibleView === view;
   }
 }

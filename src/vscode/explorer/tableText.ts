@@ -1,29 +1,29 @@
 import * as l10n from '@vscode/l10n';
 import type { ExplorerModel } from '../../answers/explorerModel/explorerModel';
-import { textOf } from '../../answers/explorerModel/shown';
+import { toPlainText } from '../../answers/explorerModel/shown';
 import type { Search } from '../../log/search/search';
 import { hostSlicing, inSlices } from '../../log/slices';
 import { printable } from '../../log/text/printable';
-import type { LogReading } from './logReading';
+import type { TabLoading } from './logReading';
 
-const maxAsText = 100_000;
+const maxRows = 100_000;
 
 /** The table as text, below the warnings about it. */
-export async function tableText(
+export async function renderTableText(
   model: ExplorerModel,
-  reading: LogReading,
+  reading: TabLoading,
   search: Search,
 ): Promise<string> {
   await inSlices(model.finishTable(), hostSlicing);
   const { coverage, lines } = model.overview;
-  const warnings = [...coverage.notes, ...reading.source.notes(search, true)].flatMap(
-    ({ isWarning, words }) => (isWarning ? textOf(words) : []),
+  const warnings = [...coverage.notes, ...reading.loader.notes(search, true)].flatMap(
+    ({ isWarning, words }) => (isWarning ? toPlainText(words) : []),
   );
   if (reading.error !== undefined) warnings.push(printable(reading.error.message, 2048));
-  if (lines > maxAsText)
+  if (lines > maxRows)
     warnings.push(
-      l10n.t('The last {0} rows do not fit. Narrow the search in the explorer.', lines - maxAsText),
+      l10n.t('The last {0} rows do not fit. Narrow the search in the explorer.', lines - maxRows),
     );
-  const text = await inSlices(model.text(maxAsText), hostSlicing);
+  const text = await inSlices(model.text(maxRows), hostSlicing);
   return [...warnings.map((warning) => `! ${warning}`), text].join('\n');
 }

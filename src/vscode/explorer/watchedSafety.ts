@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
-import type { Note } from '../../answers/explorerModel/shown';
-import { remark } from '../../answers/reading/readableLogs';
+import type { PageNote } from '../../answers/explorerModel/shown';
+import { plainNote } from '../../answers/reading/readableLogs';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 
 /** How long a result is cached. */
@@ -21,7 +21,7 @@ export class WatchedSafety implements vscode.Disposable {
       signal: AbortSignal,
     ) => Promise<GroupSafety | undefined>,
     private readonly now: () => number,
-    private readonly report: (error: unknown) => void,
+    private readonly logError: (error: unknown) => void,
   ) {}
 
   /** Returns the cached result. Refreshes it in the background if it is stale, or once the log shows a key store. */
@@ -35,12 +35,12 @@ export class WatchedSafety implements vscode.Disposable {
   }
 
   /** A note if the cluster's account was not checked. Findings lists the untested rules, with AWS's error. */
-  get notes(): readonly Note[] {
+  get notes(): readonly PageNote[] {
     if (this.known?.clusterCalls.isOwnerUnchecked !== true) return [];
     const text = vscode.l10n.t(
       'Could not check that the cluster is in this account and region. That needs the permission cloudhsm:DescribeClusters.',
     );
-    return [remark(text)];
+    return [plainNote(text)];
   }
 
   dispose(): void {
@@ -58,7 +58,7 @@ export class WatchedSafety implements vscode.Disposable {
       this.known = answer;
       if (this.known !== undefined) this.changes.fire();
     } catch (error) {
-      if (!signal.aborted) this.report(error);
+      if (!signal.aborted) this.logError(error);
     }
   }
 }

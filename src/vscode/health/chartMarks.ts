@@ -1,34 +1,34 @@
 import * as l10n from '@vscode/l10n';
-import { groupedBy } from '../../log/maps';
+import { groupBy } from '../../log/maps';
 import { formatDecimal, formatAxisValue } from '../../log/text/quantities';
-import { limitOf, type Metric } from '../../log/reference/metrics';
+import { metricLimitOf, type Metric } from '../../log/reference/metrics';
 import { printable } from '../../log/text/printable';
-import { shownThreshold, comparisonSign } from '../../sources/clusterHealth/alarms';
+import { displayedThreshold, comparisonSign } from '../../sources/clusterHealth/alarms';
 import type { ClusterAlarm } from '../../sources/clusterHealth/healthSource';
-import type { Chart, Mark } from '../../webview/health/messages';
+import type { MetricChart, ThresholdMark } from '../../webview/health/messages';
 
 /**
  * The thresholds in a metric's chart: its warning level, its limit and its alarms.
  * @param alarms the alarms on this metric
  */
-export function chartMarks(
+export function buildChartMarks(
   metric: Metric,
   hsmType: string | undefined,
   alarms: readonly ClusterAlarm[],
-): Pick<Chart, 'marks' | 'alarms' | 'unmarked'> {
-  const isDrawn = (alarm: ClusterAlarm): boolean => shownThreshold(alarm, metric) !== undefined;
+): Pick<MetricChart, 'marks' | 'alarms' | 'unmarked'> {
+  const isDrawn = (alarm: ClusterAlarm): boolean => displayedThreshold(alarm, metric) !== undefined;
   // One line per condition: a cluster may have the same alarm on every HSM.
-  const drawn = groupedBy(alarms.filter(isDrawn), (alarm) => formatCondition(metric, alarm));
+  const drawn = groupBy(alarms.filter(isDrawn), (alarm) => formatCondition(metric, alarm));
   const others = alarms.filter((alarm) => !isDrawn(alarm));
   return {
     marks: [
       ...ownMarks(metric, hsmType),
-      ...Array.from(drawn, ([condition, same]): Mark => ({
+      ...Array.from(drawn, ([condition, same]): ThresholdMark => ({
         kind: 'alarm',
         value: same[0].threshold ?? NaN,
         label:
           same.length === 1
-            ? l10n.t('alarm {0} {1}', placedName(same[0]), condition)
+            ? l10n.t('alarm {0} {1}', formatAlarmName(same[0]), condition)
             : l10n.t('{0} alarms {1}', same.length, condition),
       })),
     ],
@@ -38,18 +38,18 @@ export function chartMarks(
       condition: formatCondition(metric, alarm),
       ...(!isDrawn(alarm) && { unmarked: whyUnmarked(alarm) }),
     })),
-    unmarked: Array.from(groupedBy(others, whyUnmarked), ([why, same]) =>
+    unmarked: Array.from(groupBy(others, whyUnmarked), ([why, same]) =>
       same.length === 1
-        ? l10n.t('alarm {0} has no line: {1}', placedName(same[0]), why)
+        ? l10n.t('alarm {0} has no line: {1}', formatAlarmName(same[0]), why)
         : l10n.t('{0} alarms have no line: {1}', same.length, why),
     ),
   };
 }
 
-function ownMarks(metric: Metric, hsmType: string | undefined): readonly Mark[] {
+function ownMarks(metric: Metric, hsmType: string | undefined): readonly ThresholdMark[] {
   const { concern } = metric;
-  const limit = limitOf(metric, hsmType);
-  const marks: Mark[] = [];
+  const limit = metricLimitOf(metric, hsmType);
+  const marks: ThresholdMark[] = [];
   if (concern !== undefined && metric.unit !== 'yes or no') {
     const value = formatDecimal(concern.at);
     marks.push({
@@ -72,7 +72,7 @@ function formatCondition(metric: Metric, alarm: ClusterAlarm): string {
   const { threshold } = alarm;
   const sign = printable(comparisonSign(alarm));
   if (threshold === undefined) return sign;
-  const isRate = metric.isCounter && shownThreshold(alarm, metric) !== undefined;
+  const isRate = metric.isCounter && displayedThreshold(alarm, metric) !== undefined;
   return `${sign} ${isRate ? formatAxisValue(metric, threshold) : formatDecimal(threshold, 2)}`;
 }
 
@@ -85,6 +85,6 @@ function whyUnmarked({ threshold, expression, compares, statistic }: ClusterAlar
     : l10n.t('it compares the {0} of a period', printable(statistic ?? ''));
 }
 
-function placedName({ name, hsm }: ClusterAlarm): string {
+function formatAlarmName({ name, hsm }: ClusterAlarm): string {
   return hsm === undefined ? printable(name) : `${printable(name)} (${printable(hsm)})`;
 }

@@ -2,7 +2,7 @@ import { csvCell } from '../../log/export/csv';
 import type { HealthPage } from '../../webview/health/messages';
 
 /** The charts' data points as CSV, one per line. */
-export function healthCsv({ charts }: HealthPage): string {
+export function formatHealthCsv({ charts }: HealthPage): string {
   const lines = ['metric,hsm,time,value,unit'];
   for (const { metric, format, times, series } of charts) {
     for (const { name, values } of series) {
@@ -20,7 +20,7 @@ export function healthCsv({ charts }: HealthPage): string {
 }
 
 /** Decodes a PNG data URL from the page and rejects anything else. */
-export function pngBytes(url: string): Uint8Array {
+export function decodePngUrl(url: string): Uint8Array {
   const [, base64] = /^data:image\/png;base64,([\w+/=]+)$/.exec(url) ?? [];
   if (base64 === undefined) throw new Error('The page sent no picture.');
   return Buffer.from(base64, 'base64');

@@ -5,33 +5,39 @@ import {
   metrics,
   newerHsmType,
   type Metric,
-  rates,
+  computeRates,
 } from '../../log/reference/metrics';
-import { computedAlarmTimes } from '../../sources/clusterHealth/alarms';
+import { estimateAlarmTimes } from '../../sources/clusterHealth/alarms';
 import type {
   ClusterMetrics,
   ClusterAlarm,
   MetricSeries,
   AlarmTime,
 } from '../../sources/clusterHealth/healthSource';
-import type { TimeRange } from '../../sources/timeRange';
-import type { Chart, ChartSeries, HealthPage, Shade, Span } from '../../webview/health/messages';
-import { chartMarks } from './chartMarks';
+import type { MsRange } from '../../sources/timeRange';
+import type {
+  MetricChart,
+  ChartSeries,
+  HealthPage,
+  AlarmShade,
+  HealthSpan,
+} from '../../webview/health/messages';
+import { buildChartMarks } from './chartMarks';
 
 const hour = 60 * 60 * 1000;
 
-export const spanLength: Readonly<Record<Span, number>> = {
+export const spanLengthMs: Readonly<Record<HealthSpan, number>> = {
   hour,
   day: 24 * hour,
   week: 7 * 24 * hour,
   month: 30 * 24 * hour,
 };
 
-export interface PageParts {
+export interface HealthPageParts {
   readonly title: string;
   readonly summary: HealthPage['summary'];
-  readonly span: Span;
-  readonly range: TimeRange;
+  readonly span: HealthSpan;
+  readonly range: MsRange;
   /** Undefined if the metrics could not be read. */
   readonly metrics: ClusterMetrics | undefined;
   readonly alarms: readonly ClusterAlarm[];
@@ -42,7 +48,7 @@ export interface PageParts {
 }
 
 /** Turns metrics and alarms into plain data for the page: one chart per metric, one series per HSM. */
-export function healthPage(parts: PageParts): HealthPage {
+export function buildHealthPage(parts: HealthPageParts): HealthPage {
   const series = parts.metrics?.series ?? [];
   const hsms = [...new Set(series.map(seriesName))].sort();
   return {
@@ -53,23 +59,23 @@ export function healthPage(parts: PageParts): HealthPage {
     to: parts.range.to,
     hsms: hsms.map((hsm) => printable(hsm)),
     notes: parts.notes.map((note) => printable(note, Infinity)),
-    charts: metricNames.map((name) => chartOf(metrics[name], series, hsms, parts)),
+    charts: metricNames.map((name) => buildChart(metrics[name], series, hsms, parts)),
   };
 }
 
-function chartOf(
+function buildChart(
   metric: Metric,
   all: readonly MetricSeries[],
   hsms: readonly string[],
-  parts: PageParts,
-): Chart {
+  parts: HealthPageParts,
+): MetricChart {
   const { metrics: read, hsmType } = parts;
   const alarms = parts.alarms.filter((alarm) => alarm.metric === metric.name);
   const own = all
     .filter((one) => one.metric === metric.name)
-    .map((one) => ({ name: seriesName(one), ...(metric.isCounter ? rates(one) : one) }));
+    .map((one) => ({ name: seriesName(one), ...(metric.isCounter ? computeRates(one) : one) }));
   const times = [...new Set(own.flatMap((one) => one.times))].sort((one, other) => one - other);
-  const withGaps = gapped(times, read?.periodMs ?? hour);
+  const withGaps = insertGaps(times, read?.periodMs ?? hour);
   const isUnread = read?.unread.some((one) => one.metric === metric.name) !== false;
   const message = messageOf(metric, own.length === 0, isUnread, hsmType);
   return {
@@ -80,8 +86,8 @@ function chartOf(
     ...(message !== undefined && { message }),
     times: withGaps.map((time) => time / 1000),
     // Include every HSM so that its colour is the same in all charts.
-    series: own.length === 0 ? [] : hsms.map((hsm) => aligned(hsm, own, withGaps)),
-    ...chartMarks(metric, hsmType, alarms),
+    series: own.length === 0 ? [] : hsms.map((hsm) => alignSeries(hsm, own, withGaps)),
+    ...buildChartMarks(metric, hsmType, alarms),
     shades: alarms.flatMap((alarm) => shadesOf(alarm, all, parts)),
   };
 }
@@ -90,7 +96,7 @@ function seriesName({ hsm }: MetricSeries): string {
   return hsm ?? l10n.t('whole cluster');
 }
 
-function formatOf({ unit }: Metric): Chart['format'] {
+function formatOf({ unit }: Metric): MetricChart['format'] {
   return unit === 'yes or no' || unit === '°C' || unit === 'bytes/s' ? unit : 'count';
 }
 
@@ -111,7 +117,7 @@ function messageOf(
 }
 
 /** Inserts a time into each gap, so that no line is drawn across missing data. */
-function gapped(times: readonly number[], periodMs: number): readonly number[] {
+function insertGaps(times: readonly number[], periodMs: number): readonly number[] {
   return times.flatMap((time, index) => {
     const before = times[index - 1];
     return before !== undefined && time - before > 1.5 * periodMs
@@ -120,7 +126,7 @@ function gapped(times: readonly number[], periodMs: number): readonly number[] {
   });
 }
 
-function aligned(
+function alignSeries(
   hsm: string,
   own: readonly (Pick<MetricSeries, 'times' | 'values'> & { readonly name: string })[],
   times: readonly number[],
@@ -134,12 +140,12 @@ function aligned(
 function shadesOf(
   alarm: ClusterAlarm,
   all: readonly MetricSeries[],
-  { alarmTimes, metrics: read, range }: PageParts,
-): readonly Shade[] {
+  { alarmTimes, metrics: read, range }: HealthPageParts,
+): readonly AlarmShade[] {
   const own = all.filter(({ metric }) => metric === alarm.metric);
   const times =
     alarmTimes?.filter((time) => time.alarm === alarm.name) ??
-    computedAlarmTimes(alarm, own, read?.periodMs ?? hour, range);
+    estimateAlarmTimes(alarm, own, read?.periodMs ?? hour, range);
   return times.map(({ from, to }) => ({
     from: from / 1000,
     to: to / 1000,

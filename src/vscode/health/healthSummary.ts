@@ -6,7 +6,7 @@ import {
   hasRecentPoint,
   type HsmReading,
   type MetricReading,
-  metricReadings,
+  buildMetricReadings,
 } from '../../sources/clusterHealth/healthReading';
 import type {
   ClusterAlarm,
@@ -25,7 +25,7 @@ export function summariseHealth(
   alarms: readonly ClusterAlarm[] | undefined,
   facts: Settled<ClusterFacts | undefined>,
 ): HealthSummary {
-  const readings = metrics ? metricReadings(metrics, [], facts.value, metrics.range.to) : [];
+  const readings = metrics ? buildMetricReadings(metrics, [], facts.value, metrics.range.to) : [];
   const current = (reading: MetricReading | undefined): readonly HsmReading[] =>
     reading?.hsms.filter(
       (one) => one.state !== 'gone' && hasRecentPoint(one, metrics?.range.to ?? NaN),

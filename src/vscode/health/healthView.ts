@@ -3,29 +3,29 @@ import { csvByteOrderMark } from '../../log/export/csv';
 import { printable } from '../../log/text/printable';
 import { clusterId } from '../../sources/clusterHealth/healthSource';
 import { asHumanError } from '../../sources/humanError';
-import { type LogSource, healthOf } from '../../sources/logSource';
+import { type LogSource, openHealthSource } from '../../sources/logSource';
 import { offerRemedy, showError } from '../remedies';
 import {
-  spans,
+  healthSpans,
   type FromPage,
   type HealthPage,
-  type Span,
+  type HealthSpan,
   type ToPage,
 } from '../../webview/health/messages';
-import { pageWords } from '../../webview/health/pageWords';
-import { healthCsv, pngBytes } from './healthExport';
-import { healthPage, spanLength } from './healthPage';
-import { loadParts } from './pageLoading';
-import { loadEvents } from './timelineLoading';
+import { healthStrings } from '../../webview/health/pageWords';
+import { formatHealthCsv, decodePngUrl } from './healthExport';
+import { buildHealthPage, spanLengthMs } from './healthPage';
+import { loadHealthParts } from './pageLoading';
+import { loadTimelineEvents } from './timelineLoading';
 import {
-  timelineEvents,
+  buildTimelineEvents,
   type TimelineEvents,
-  type EventPlace,
+  type TimelineEventLocation,
   type EventSources,
 } from './timelineEvents';
 import { showPage, zoneKey } from '../panelPage';
 import { type Cluster, clusterLabel } from '../../sources/logGroup';
-import type { TimeRange } from '../../sources/timeRange';
+import type { MsRange } from '../../sources/timeRange';
 
 /** The cluster that a view shows. */
 export interface ViewedCluster {
@@ -34,13 +34,13 @@ export interface ViewedCluster {
 }
 
 /** The actions that a view offers. */
-export interface ViewActions {
+export interface HealthActions {
   /** Opens an event in its document. */
-  event(of: ViewedCluster, place: EventPlace): Promise<void>;
+  openEvent(viewed: ViewedCluster, location: TimelineEventLocation): Promise<void>;
   /** Opens the decoded log and CloudTrail events of a time range. */
-  range(of: ViewedCluster, range: TimeRange, sources: EventSources): Promise<void>;
+  openRange(viewed: ViewedCluster, range: MsRange, sources: EventSources): Promise<void>;
   /** Prompts for a file and saves the export. */
-  save(of: ViewedCluster, exported: HealthExport): Promise<void>;
+  save(viewed: ViewedCluster, exported: HealthExport): Promise<void>;
   /** Holds the time zone, which the explorer shares. */
   readonly globalState: vscode.Memento;
 }
@@ -51,8 +51,8 @@ export interface HealthExport {
 }
 
 export interface HealthViewHost {
-  readonly actions: ViewActions;
-  readonly report: (error: unknown) => void;
+  readonly actions: HealthActions;
+  readonly logError: (error: unknown) => void;
   readonly closed: () => void;
 }
 
@@ -62,22 +62,22 @@ export class HealthView implements vscode.Disposable {
   private abort = new AbortController();
   private page: HealthPage | undefined;
   private events: TimelineEvents | undefined;
-  private span: Span = 'day';
+  private span: HealthSpan = 'day';
 
   constructor(
-    readonly of: ViewedCluster,
+    readonly viewed: ViewedCluster,
     extensionUri: vscode.Uri,
     private readonly source: () => LogSource,
     private readonly host: HealthViewHost,
   ) {
     this.panel = vscode.window.createWebviewPanel(
       'cloudhsm.health',
-      vscode.l10n.t('Health of {0}', printable(clusterLabel(of.cluster))),
+      vscode.l10n.t('Health of {0}', printable(clusterLabel(viewed.cluster))),
       vscode.ViewColumn.Active,
       { retainContextWhenHidden: true },
     );
     this.panel.webview.onDidReceiveMessage((message: FromPage) => {
-      this.receive(message).catch((error: unknown) => this.failed(error));
+      this.receive(message).catch((error: unknown) => this.onError(error));
     });
     this.panel.onDidDispose(() => {
       this.abort.abort();
@@ -89,7 +89,7 @@ export class HealthView implements vscode.Disposable {
   /** Reveals and reloads the view. */
   showAgain(): void {
     this.panel.reveal();
-    this.load(this.span).catch((error: unknown) => this.failed(error));
+    this.load(this.span).catch((error: unknown) => this.onError(error));
   }
 
   dispose(): void {
@@ -100,42 +100,45 @@ export class HealthView implements vscode.Disposable {
     const { globalState } = this.host.actions;
     switch (message.type) {
       case 'ready':
-        this.send({ type: 'words', words: pageWords(), zone: globalState.get(zoneKey) });
+        this.send({ type: 'words', words: healthStrings(), zone: globalState.get(zoneKey) });
         await this.load(this.span);
         return;
       case 'span':
-        if (spans.includes(message.span)) await this.load(message.span);
+        if (healthSpans.includes(message.span)) await this.load(message.span);
         return;
       case 'zone':
         await globalState.update(zoneKey, message.zone);
         return;
       case 'open': {
-        const place = this.events?.place(message.row);
-        if (place !== undefined) await this.host.actions.event(this.of, place);
+        const location = this.events?.locate(message.row);
+        if (location !== undefined) await this.host.actions.openEvent(this.viewed, location);
         return;
       }
       case 'openRange': {
         const range = { from: Math.floor(message.from), to: Math.ceil(message.to) };
         if (this.events !== undefined) {
-          await this.host.actions.range(this.of, range, this.events.within(range));
+          await this.host.actions.openRange(this.viewed, range, this.events.sourcesWithin(range));
         }
         return;
       }
       case 'csv':
         if (this.page !== undefined) {
-          await this.host.actions.save(this.of, {
+          await this.host.actions.save(this.viewed, {
             extension: 'csv',
-            bytes: new TextEncoder().encode(csvByteOrderMark + healthCsv(this.page)),
+            bytes: new TextEncoder().encode(csvByteOrderMark + formatHealthCsv(this.page)),
           });
         }
         return;
       case 'png':
-        await this.host.actions.save(this.of, { extension: 'png', bytes: pngBytes(message.url) });
+        await this.host.actions.save(this.viewed, {
+          extension: 'png',
+          bytes: decodePngUrl(message.url),
+        });
     }
   }
 
   /** Loads metrics and events for a span and renders each as it arrives. */
-  private async load(span: Span): Promise<void> {
+  private async load(span: HealthSpan): Promise<void> {
     this.abort.abort();
     this.abort = new AbortController();
     const { signal } = this.abort;
@@ -143,9 +146,9 @@ export class HealthView implements vscode.Disposable {
     this.send({ type: 'loading', span });
     try {
       const source = this.source();
-      const health = await healthOf(source);
-      const range = { from: health.now() - spanLength[span], to: health.now() };
-      const { cluster } = this.of;
+      const health = await openHealthSource(source);
+      const range = { from: health.now() - spanLengthMs[span], to: health.now() };
+      const { cluster } = this.viewed;
       let page: HealthPage | undefined;
       let loaded:
         | { readonly events: TimelineEvents; readonly notes: readonly string[] }
@@ -157,15 +160,18 @@ export class HealthView implements vscode.Disposable {
         this.send({ type: 'timeline', timeline: loaded.events.timeline, notes: loaded.notes });
       };
       await Promise.all([
-        this.each(loadEvents(source, health, cluster, range, signal, timeout), (read) => {
-          const { streams, trail, trailCutAt, notes } = read;
-          loaded = { events: timelineEvents(streams, trail, trailCutAt), notes };
-          showEvents();
-        }),
-        this.each(loadParts(health, cluster, range, signal, timeout), (parts) => {
+        this.showEach(
+          loadTimelineEvents(source, health, cluster, range, signal, timeout),
+          (read) => {
+            const { streams, trail, trailCutAt, notes } = read;
+            loaded = { events: buildTimelineEvents(streams, trail, trailCutAt), notes };
+            showEvents();
+          },
+        ),
+        this.showEach(loadHealthParts(health, cluster, range, signal, timeout), (parts) => {
           const names = [printable(clusterId(cluster)), parts.hsmType, parts.state];
           const title = names.filter((name) => name !== undefined).join(' · ');
-          this.page = page = healthPage({ ...parts, title, span, range });
+          this.page = page = buildHealthPage({ ...parts, title, span, range });
           this.send({ type: 'page', page });
           showEvents();
         }),
@@ -178,12 +184,12 @@ export class HealthView implements vscode.Disposable {
   }
 
   /** Logs the errors of each result, and shows it. */
-  private async each<Result extends { readonly causes: readonly unknown[] }>(
+  private async showEach<Result extends { readonly causes: readonly unknown[] }>(
     results: AsyncIterable<Result>,
     show: (result: Result) => void,
   ): Promise<void> {
     for await (const result of results) {
-      for (const cause of result.causes) this.host.report(cause);
+      for (const cause of result.causes) this.host.logError(cause);
       // VS Code shows equal notifications once.
       offerRemedy(result.causes[0], () => this.retry());
       show(result);
@@ -199,8 +205,8 @@ export class HealthView implements vscode.Disposable {
     if (!this.abort.signal.aborted) this.showAgain();
   }
 
-  private failed(error: unknown): void {
-    this.host.report(error);
+  private onError(error: unknown): void {
+    this.host.logError(error);
     void showError(asHumanError(error), () => this.retry());
   }
 }

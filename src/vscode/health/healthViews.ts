@@ -1,6 +1,6 @@
 import type * as vscode from 'vscode';
 import type { LogSource } from '../../sources/logSource';
-import { HealthView, type ViewedCluster, type ViewActions } from './healthView';
+import { HealthView, type ViewedCluster, type HealthActions } from './healthView';
 
 /** The open health views, one per cluster. */
 export class HealthViews {
@@ -10,28 +10,33 @@ export class HealthViews {
   constructor(
     private readonly extensionUri: vscode.Uri,
     private readonly findSource: (connection: string) => LogSource,
-    private readonly report: (error: unknown) => void,
+    private readonly logError: (error: unknown) => void,
   ) {}
 
   /** Opens a cluster's health view, or reveals and reloads the existing one. */
-  show(of: ViewedCluster, actions: ViewActions): void {
-    const key = JSON.stringify([of.connection, of.cluster.logGroup]);
+  show(viewed: ViewedCluster, actions: HealthActions): void {
+    const key = JSON.stringify([viewed.connection, viewed.cluster.logGroup]);
     const known = this.views.get(key);
     if (known !== undefined) {
       known.showAgain();
       return;
     }
-    const view = new HealthView(of, this.extensionUri, () => this.findSource(of.connection), {
-      actions,
-      report: this.report,
-      closed: () => this.views.delete(key),
-    });
+    const view = new HealthView(
+      viewed,
+      this.extensionUri,
+      () => this.findSource(viewed.connection),
+      {
+        actions,
+        logError: this.logError,
+        closed: () => this.views.delete(key),
+      },
+    );
     this.views.set(key, view);
   }
 
   activeCluster() {
-    const of = [...this.views.values()].find(({ panel }) => panel.active)?.of;
-    return of && { connection: of.connection, logGroup: of.cluster.logGroup };
+    const viewed = [...this.views.values()].find(({ panel }) => panel.active)?.viewed;
+    return viewed && { connection: viewed.connection, logGroup: viewed.cluster.logGroup };
   }
 
   dispose(): void {

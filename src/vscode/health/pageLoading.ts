@@ -8,14 +8,14 @@ import type {
 } from '../../sources/clusterHealth/healthSource';
 import { asHumanError } from '../../sources/humanError';
 import type { Cluster } from '../../sources/logGroup';
-import type { TimeRange } from '../../sources/timeRange';
-import { type PageParts, spanLength } from './healthPage';
+import type { MsRange } from '../../sources/timeRange';
+import { type HealthPageParts, spanLengthMs } from './healthPage';
 import { summariseHealth } from './healthSummary';
-import { type Settled, settled } from '../../sources/clusterHealth/settled';
+import { type Settled, settleRequest } from '../../sources/clusterHealth/settled';
 
 /** The parts of a page that could be read. */
 export interface LoadedParts extends Pick<
-  PageParts,
+  HealthPageParts,
   'summary' | 'metrics' | 'alarms' | 'alarmTimes' | 'hsmType' | 'notes'
 > {
   /** Such as `ACTIVE` or `DEGRADED`; undefined if unknown. */
@@ -27,28 +27,28 @@ export interface LoadedParts extends Pick<
  * Loads each part of a page independently. If the alarms miss the timeout, yields first without
  * them and then with them. Throws only on cancellation.
  */
-export async function* loadParts(
+export async function* loadHealthParts(
   health: HealthSource,
   cluster: Cluster,
-  range: TimeRange,
+  range: MsRange,
   signal: AbortSignal,
   timeout: StartTimeout,
 ): AsyncGenerator<LoadedParts> {
-  const alarms = settled(alarmsOf(health, cluster, range, signal));
-  const charted = settled(health.metrics(cluster, range, signal));
+  const alarms = settleRequest(loadAlarms(health, cluster, range, signal));
+  const charted = settleRequest(health.metrics(cluster, range, signal));
   // A point of a longer range is the worst value of an hour or more, which says little about now.
-  const lastDay = { from: range.to - spanLength.day, to: range.to };
+  const lastDay = { from: range.to - spanLengthMs.day, to: range.to };
   const [metrics, recent, facts] = await Promise.all([
     charted,
-    range.from < lastDay.from ? settled(health.metrics(cluster, lastDay, signal)) : charted,
-    settled(health.facts(cluster, signal)),
+    range.from < lastDay.from ? settleRequest(health.metrics(cluster, lastDay, signal)) : charted,
+    settleRequest(health.facts(cluster, signal)),
   ]);
-  for await (const read of soonOrLate(alarms, timeout, signal))
-    yield partsOf(metrics, recent, facts, read);
+  for await (const read of yieldWhenReady(alarms, timeout, signal))
+    yield combineParts(metrics, recent, facts, read);
 }
 
 /** @param alarms undefined while they are being read */
-function partsOf(
+function combineParts(
   metrics: Settled<ClusterMetrics>,
   recent: Settled<ClusterMetrics>,
   facts: Settled<ClusterFacts | undefined>,
@@ -84,23 +84,23 @@ interface LoadedAlarms {
   readonly times: Settled<readonly AlarmTime[]>;
 }
 
-async function alarmsOf(
+async function loadAlarms(
   health: HealthSource,
   cluster: Cluster,
-  range: TimeRange,
+  range: MsRange,
   signal: AbortSignal,
 ): Promise<LoadedAlarms> {
   const listed = await health.alarms(cluster, signal);
   // Alarms on audit log counts have no chart to shade.
   const charted = listed.filter(({ metric }) => metric !== undefined);
-  return { listed, times: await settled(health.alarmTimes(charted, range, signal)) };
+  return { listed, times: await settleRequest(health.alarmTimes(charted, range, signal)) };
 }
 
 /** Starts a timer and resolves when it expires. */
 export type StartTimeout = () => Promise<void>;
 
 /** Yields the value of a slow part, but first undefined if it misses the timeout. */
-export async function* soonOrLate<Value>(
+export async function* yieldWhenReady<Value>(
   slow: Promise<Value>,
   timeout: StartTimeout,
   signal: AbortSignal,

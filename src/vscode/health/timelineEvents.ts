@@ -6,8 +6,8 @@ import { categoryOf } from '../../log/event/category';
 import { printable } from '../../log/text/printable';
 import type { OpcodeCategory } from '../../log/reference/opcode';
 import type { TrailEvent } from '../../log/trail/trailEvent';
-import type { TimeRange } from '../../sources/timeRange';
-import type { Timeline } from '../../webview/health/messages';
+import type { MsRange } from '../../sources/timeRange';
+import type { HealthTimeline } from '../../webview/health/messages';
 
 /** The lanes of the timeline, from top to bottom. */
 const lanes = ['failures', 'users', 'keys', 'backups', 'initialisation', 'trail'] as const;
@@ -36,7 +36,7 @@ export interface StreamLog {
 }
 
 /** Locates a timeline event in a stream or in CloudTrail. */
-export type EventPlace =
+export type TimelineEventLocation =
   | {
       readonly kind: 'audit';
       readonly stream: string;
@@ -52,10 +52,10 @@ export type EventPlace =
     };
 
 export interface TimelineEvents {
-  readonly timeline: Timeline;
-  place(row: number): EventPlace | undefined;
+  readonly timeline: HealthTimeline;
+  locate(row: number): TimelineEventLocation | undefined;
   /** The sources that have events in a range, on a lane or not, or may have unread ones. */
-  within(range: TimeRange): EventSources;
+  sourcesWithin(range: MsRange): EventSources;
 }
 
 export interface EventSources {
@@ -79,7 +79,7 @@ interface Entry {
  * Assigns stream and CloudTrail events to lanes, sorted by time.
  * @param trailCutAt CloudTrail is incomplete before this time (Unix ms); undefined if complete
  */
-export function timelineEvents(
+export function buildTimelineEvents(
   streams: readonly StreamLog[],
   trail: readonly TrailEvent[],
   trailCutAt?: number,
@@ -100,8 +100,8 @@ export function timelineEvents(
   }
   entries.sort((one, other) => one.time - other.time);
   return {
-    timeline: columns(entries, [...streams.map(({ stream }) => stream), 'CloudTrail']),
-    place: (row) => {
+    timeline: toColumns(entries, [...streams.map(({ stream }) => stream), 'CloudTrail']),
+    locate: (row) => {
       const entry = entries[row];
       if (entry === undefined) return undefined;
       const own = streams[entry.place];
@@ -114,7 +114,7 @@ export function timelineEvents(
         sequence: table.sequence(entry.row),
       };
     },
-    within: ({ from, to }) => ({
+    sourcesWithin: ({ from, to }) => ({
       streams: streams
         .filter(({ log, cutAt = from }) => cutAt > from || hasEvent(log, from, to))
         .map(({ stream }) => stream),
@@ -143,7 +143,7 @@ function addLog(entries: Entry[], { table }: AuditLog, place: number): void {
     if (opcode === undefined || Number.isNaN(time)) continue;
     const category = categoryOf(opcode);
     const lane = category === undefined ? undefined : laneOfCategory[category];
-    const failed = table.ended(row) === OutcomeCode.failure;
+    const failed = table.outcome(row) === OutcomeCode.failure;
     const entry = { time, failed, kind: opcode, place, row };
     if (failed) {
       entries.push({ ...entry, lane: lanes.indexOf('failures'), again: lane !== undefined });
@@ -152,7 +152,7 @@ function addLog(entries: Entry[], { table }: AuditLog, place: number): void {
   }
 }
 
-function columns(entries: readonly Entry[], places: readonly string[]): Timeline {
+function toColumns(entries: readonly Entry[], places: readonly string[]): HealthTimeline {
   const kinds = new Map<string, number>();
   return {
     lanes: lanes.map((lane) => l10n.t(laneLabels[lane])),

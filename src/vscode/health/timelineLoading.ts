@@ -4,20 +4,20 @@ import { isoTime } from '../../log/time/moments';
 import { mayConcern, type TrailEvent } from '../../log/trail/trailEvent';
 import { clusterId, type HealthSource } from '../../sources/clusterHealth/healthSource';
 import {
-  nothingReadBefore,
-  readTrail,
+  unreadTrailWarning,
+  lookUpTrailEvents,
   type TrailReading,
 } from '../../sources/clusterHealth/trailReading';
 import { asHumanError, HumanError } from '../../sources/humanError';
 import { systemClock } from '../../sources/clock';
-import { activeStreams } from '../../sources/fetch/activeStreams';
+import { findActiveStreams } from '../../sources/fetch/activeStreams';
 import type { LogSource } from '../../sources/logSource';
-import { allItems } from '../../sources/listPage';
+import { collectPages } from '../../sources/listPage';
 import type { Cluster } from '../../sources/logGroup';
-import type { TimeRange } from '../../sources/timeRange';
-import { type StartTimeout, soonOrLate } from './pageLoading';
+import type { MsRange } from '../../sources/timeRange';
+import { type StartTimeout, yieldWhenReady } from './pageLoading';
 import type { StreamLog } from './timelineEvents';
-import { settled } from '../../sources/clusterHealth/settled';
+import { settleRequest } from '../../sources/clusterHealth/settled';
 
 /** The limit for the timeline, across all streams. */
 const maxEvents = 200_000;
@@ -40,17 +40,17 @@ export interface LoadedEvents {
  * Loads a range from the HSM streams and from CloudTrail independently. CloudTrail allows two
  * requests per second; if it misses the timeout, yields first without it and then with it.
  */
-export async function* loadEvents(
+export async function* loadTimelineEvents(
   source: LogSource,
   health: HealthSource,
   cluster: Cluster,
-  range: TimeRange,
+  range: MsRange,
   signal: AbortSignal,
   timeout: StartTimeout,
 ): AsyncGenerator<LoadedEvents> {
-  const reading = settled(readTrail(health, { range, signal }, maxTrailPages));
-  const streams = await settled(streamLogs(source, cluster, range, signal));
-  for await (const read of soonOrLate(reading, timeout, signal)) {
+  const reading = settleRequest(lookUpTrailEvents(health, { range, signal }, maxTrailPages));
+  const streams = await settleRequest(fetchStreamLogs(source, cluster, range, signal));
+  for await (const read of yieldWhenReady(reading, timeout, signal)) {
     const trail = read?.value;
     const causes = [
       ...(streams.value?.causes ?? streams.causes),
@@ -88,7 +88,7 @@ function cutNote(): string {
 function trailNotes(reading: TrailReading): readonly string[] {
   const { cutAt, partNames } = reading;
   if (cutAt === undefined) return [];
-  const nothing = nothingReadBefore(reading);
+  const nothing = unreadTrailWarning(reading);
   if (nothing !== undefined) return [nothing];
   return [
     l10n.t(
@@ -101,16 +101,16 @@ function trailNotes(reading: TrailReading): readonly string[] {
   ];
 }
 
-async function streamLogs(
+async function fetchStreamLogs(
   source: LogSource,
   cluster: Cluster,
-  range: TimeRange,
+  range: MsRange,
   signal: AbortSignal,
 ): Promise<StreamLogs> {
-  const listed = await allItems(source.streams(cluster, signal));
+  const listed = await collectPages(source.streams(cluster, signal));
   const hsms = listed.filter(({ kind }) => kind === 'hsm');
   const options = { source, clock: systemClock, signal };
-  const { active, unknown, unasked } = await activeStreams(hsms, range, options);
+  const { active, unknown, unasked } = await findActiveStreams(hsms, range, options);
   const wanted = [...active, ...unknown];
   const streams = wanted.slice(0, maxStreams);
   const logs: StreamLog[] = [];

@@ -3,8 +3,8 @@ import { insightsLanguage } from '../editor/languages';
 import type { StoredLogs } from '../../sources/insights/insightsSource';
 import { estimateBytes } from '../../sources/insights/queryCost';
 import {
-  readQueryDocument,
-  runnableQuery,
+  parseQueryDocument,
+  buildRunnableQuery,
   type HeaderError,
   type RunnableQuery,
 } from '../../sources/insights/queryDocument';
@@ -14,7 +14,7 @@ import { problemAt } from '../editor/problems/problemSource';
 
 /** Diagnostics and scan estimates for open query documents. */
 export class QueryDocuments implements vscode.Disposable {
-  private readonly mistakes = vscode.languages.createDiagnosticCollection('cloudhsm-insights');
+  private readonly diagnostics = vscode.languages.createDiagnosticCollection('cloudhsm-insights');
   private readonly stored = new Map<string, StoredLogs>();
   private readonly changes = new vscode.EventEmitter<void>();
   /** Fires when an estimate may have changed. */
@@ -27,14 +27,14 @@ export class QueryDocuments implements vscode.Disposable {
     private readonly clock: () => number,
   ) {
     this.subscription = vscode.Disposable.from(
-      this.mistakes,
+      this.diagnostics,
       this.changes,
       onEachDocument((document) => this.check(document)),
       // Saving fires a change too, but must not clear the service's diagnostics.
       vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
         if (contentChanges.length > 0) this.check(document);
       }),
-      vscode.workspace.onDidCloseTextDocument(({ uri }) => this.mistakes.delete(uri)),
+      vscode.workspace.onDidCloseTextDocument(({ uri }) => this.diagnostics.delete(uri)),
     );
   }
 
@@ -42,8 +42,8 @@ export class QueryDocuments implements vscode.Disposable {
    * Parses a document into a query, or returns the mistakes in its header.
    * @param clockAhead how far the service's clock is ahead, in ms; shifts ranges that end now
    */
-  query(document: vscode.TextDocument, clockAhead = 0): RunnableQuery | readonly HeaderError[] {
-    return runnableQuery(readQueryDocument(document.getText()), {
+  parse(document: vscode.TextDocument, clockAhead = 0): RunnableQuery | readonly HeaderError[] {
+    return buildRunnableQuery(parseQueryDocument(document.getText()), {
       now: this.clock() + clockAhead,
       newest: undefined,
     });
@@ -51,7 +51,7 @@ export class QueryDocuments implements vscode.Disposable {
 
   /** Shows diagnostics until the document changes. */
   mark(document: vscode.TextDocument, mistakes: readonly HeaderError[]): void {
-    this.mistakes.set(
+    this.diagnostics.set(
       document.uri,
       mistakes.map(({ message, place: { from, to } }) =>
         problemAt(rangeBetween(document, from, to), message, vscode.DiagnosticSeverity.Error),
@@ -90,7 +90,7 @@ export class QueryDocuments implements vscode.Disposable {
 
   private check(document: vscode.TextDocument): void {
     if (document.languageId !== insightsLanguage) return;
-    const query = this.query(document);
+    const query = this.parse(document);
     this.mark(document, hasMistakes(query) ? query : []);
   }
 }

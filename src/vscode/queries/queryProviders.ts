@@ -1,16 +1,16 @@
 import * as vscode from 'vscode';
-import { auditParse } from '../../log/cloudwatchSearch/auditParse';
+import { auditParseCommands } from '../../log/cloudwatchSearch/auditParse';
 import { opcodes } from '../../log/reference/opcodes';
 import { formatEstimate } from '../../sources/insights/queryCost';
-import { headerKeys, readQueryDocument } from '../../sources/insights/queryDocument';
+import { headerKeys, parseQueryDocument } from '../../sources/insights/queryDocument';
 import { hasMistakes, type QueryDocuments } from './queryDocuments';
 import {
   auditFields,
   builtInFields,
-  namesIn,
-  queryCommandWords,
-  queryFunctionWords,
-  type QueryWord,
+  findDefinedFields,
+  queryCommandKeywords,
+  queryFunctionKeywords,
+  type QueryKeyword,
 } from './queryWords';
 import { commandLink, type CommandId } from '../commandIds';
 
@@ -28,7 +28,7 @@ export class QueryCompletion implements vscode.CompletionItemProvider {
     position: vscode.Position,
   ): vscode.CompletionItem[] {
     const line = document.lineAt(position.line).text.slice(0, position.character);
-    const { textAt, text } = readQueryDocument(document.getText());
+    const { textAt, text } = parseQueryDocument(document.getText());
     const [, key] = /^\s*#\s*([\w ]+?)\s*:/.exec(line) ?? [];
     if (key !== undefined) return this.valuesOf(key.toLowerCase(), document, position, line);
     if (/^\s*#/.test(line)) return document.offsetAt(position) <= textAt + 1 ? keyItems() : [];
@@ -60,7 +60,7 @@ export class QueryCompletion implements vscode.CompletionItemProvider {
     });
   }
 
-  private values(key: string): readonly QueryWord[] {
+  private values(key: string): readonly QueryKeyword[] {
     if (key === 'connection') return this.connections().map((name) => ({ name, meaning: '' }));
     if (key !== 'range') return [];
     return [
@@ -93,9 +93,9 @@ function opcodeItems(): vscode.CompletionItem[] {
 }
 
 function commandItems(): vscode.CompletionItem[] {
-  const items = queryCommandWords().map((word) => itemOf(word, Kind.Keyword));
+  const items = queryCommandKeywords().map((word) => itemOf(word, Kind.Keyword));
   const parse = new vscode.CompletionItem('parse CloudHSM events', Kind.Snippet);
-  parse.insertText = auditParse;
+  parse.insertText = auditParseCommands;
   parse.detail = vscode.l10n.t('Extracts the fields of audit events, in both format generations');
   parse.documentation = auditFields.join(', ');
   return [...items, parse];
@@ -108,7 +108,7 @@ function wordItems(
 ): vscode.CompletionItem[] {
   // Include `@`, which is not always a word character.
   const range = document.getWordRangeAtPosition(position, /@?\w+|@/);
-  const own = namesIn(text);
+  const own = findDefinedFields(text);
   const parsed = auditFields.filter((name) => !own.includes(name));
   const items = [
     ...own.map((name) => ({ name, meaning: vscode.l10n.t('A field of this query') })),
@@ -119,10 +119,10 @@ function wordItems(
     ...builtInFields(),
   ].map((word) => itemOf(word, Kind.Field));
   for (const item of items) if (range !== undefined) item.range = range;
-  return [...items, ...queryFunctionWords().map((word) => itemOf(word, Kind.Function))];
+  return [...items, ...queryFunctionKeywords().map((word) => itemOf(word, Kind.Function))];
 }
 
-function itemOf({ name, meaning }: QueryWord, kind: vscode.CompletionItemKind) {
+function itemOf({ name, meaning }: QueryKeyword, kind: vscode.CompletionItemKind) {
   const item = new vscode.CompletionItem(name, kind);
   item.detail = meaning;
   return item;
@@ -139,7 +139,7 @@ export class QueryLenses implements vscode.CodeLensProvider {
   provideCodeLenses(document: vscode.TextDocument): vscode.CodeLens[] {
     const top = new vscode.Range(0, 0, 0, 0);
     const lens = (title: string, id: CommandId) => new vscode.CodeLens(top, commandLink(title, id));
-    const query = this.queries.query(document);
+    const query = this.queries.parse(document);
     const bytes = hasMistakes(query) ? undefined : this.queries.estimate(query);
     return [
       lens(`$(play)\u00a0${vscode.l10n.t('Run Query')}`, 'cloudhsm.runQuery'),

@@ -1,19 +1,19 @@
 import * as l10n from '@vscode/l10n';
-import { auditParse } from '../../log/cloudwatchSearch/auditParse';
+import { auditParseCommands } from '../../log/cloudwatchSearch/auditParse';
 
 /** A command, function or field of the query language. */
-export interface QueryWord {
+export interface QueryKeyword {
   readonly name: string;
   readonly meaning: string;
 }
 
-function words(meanings: Readonly<Record<string, string>>): readonly QueryWord[] {
+function toKeywords(meanings: Readonly<Record<string, string>>): readonly QueryKeyword[] {
   return Object.entries(meanings).map(([name, meaning]) => ({ name, meaning: l10n.t(meaning) }));
 }
 
 /** The commands of the language. Source: CloudWatch Logs User Guide, query syntax. */
-export function queryCommandWords(): readonly QueryWord[] {
-  return words({
+export function queryCommandKeywords(): readonly QueryKeyword[] {
+  return toKeywords({
     fields: 'Selects or computes columns: fields @timestamp, a + b as c',
     filter: 'Keeps the events that match a condition: filter opcode = "CN_LOGIN"',
     parse: 'Extracts fields from text: parse @message /Opcode\\s*:\\s*(?<opcode>\\S+)/',
@@ -29,8 +29,8 @@ export function queryCommandWords(): readonly QueryWord[] {
 }
 
 /** The functions that queries over audit logs are likely to need. Source: as above. */
-export function queryFunctionWords(): readonly QueryWord[] {
-  return words({
+export function queryFunctionKeywords(): readonly QueryKeyword[] {
+  return toKeywords({
     count: 'The number of events, or of events with the field: count(failure)',
     count_distinct: 'The approximate number of distinct values: count_distinct(userName)',
     sum: 'The sum of a field.',
@@ -50,8 +50,8 @@ export function queryFunctionWords(): readonly QueryWord[] {
 }
 
 /** The fields that every event has. Source: CloudWatch Logs User Guide, supported logs and fields. */
-export function builtInFields(): readonly QueryWord[] {
-  return words({
+export function builtInFields(): readonly QueryKeyword[] {
+  return toKeywords({
     '@timestamp': 'When the event happened.',
     '@message': 'The event as it is stored.',
     '@logStream': 'The log stream, which has the name of the HSM.',
@@ -62,10 +62,10 @@ export function builtInFields(): readonly QueryWord[] {
 }
 
 /** The fields that the library's `parse` extracts from an audit event. */
-export const auditFields: readonly string[] = namesIn(auditParse);
+export const auditFields: readonly string[] = findDefinedFields(auditParseCommands);
 
 /** The fields that a query defines with `parse` or `as`. */
-export function namesIn(query: string): readonly string[] {
+export function findDefinedFields(query: string): readonly string[] {
   const names = [...query.matchAll(/\(\?<(\w{1,80})>|\bas\s+(\w{1,80})/g)].map(
     ([, parsed, named]) => parsed ?? named ?? '',
   );

@@ -1,20 +1,20 @@
 import * as l10n from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { formatTimeForFileName } from '../../log/time/moments';
-import type { FileContent, FileContents } from '../documents/files/readonlyFiles';
+import type { VirtualFile, VirtualFileSource } from '../documents/files/readonlyFiles';
 import { tabName } from '../documents/files/tabName';
 import { LruCache } from '../documents/lruCache';
 import { resultScheme } from '../documents/schemes';
 import { HumanError } from '../../sources/humanError';
 import type { QueryResultStore, QueryResult } from '../../sources/insights/queryResultStore';
-import { resultText, type ResultText } from '../../sources/insights/resultText';
+import { renderQueryResult, type ResultText } from '../../sources/insights/resultText';
 
 /** Older results are read from disk. */
 const maxInMemory = 6;
 
-interface Shown {
+interface RenderedResult {
   readonly result: QueryResult;
-  readonly shown: ResultText;
+  readonly rendered: ResultText;
 }
 
 export interface ResultRow {
@@ -24,30 +24,30 @@ export interface ResultRow {
 }
 
 /** Serves query results as `cloudhsm-result` files. Never reruns a query, which would cost money. */
-export class ResultDocuments implements FileContents {
+export class ResultDocuments implements VirtualFileSource {
   /** By id. */
-  private readonly inMemory = new LruCache<Shown>(maxInMemory);
+  private readonly inMemory = new LruCache<RenderedResult>(maxInMemory);
 
   /**
    * @param openStore opens the storage that outlives the window
    * @param newId returns a unique id
    */
   constructor(
-    private readonly kept: () => Promise<Pick<QueryResultStore, 'keep' | 'result'>>,
+    private readonly openStore: () => Promise<Pick<QueryResultStore, 'keep' | 'result'>>,
     private readonly locale: string,
     private readonly newId: () => string,
-    private readonly report: (error: unknown) => void,
+    private readonly logError: (error: unknown) => void,
   ) {}
 
   /** Adds a result and returns its document's URI. */
   async add(result: QueryResult): Promise<vscode.Uri> {
     const id = this.newId();
-    this.inMemory.set(id, { result, shown: resultText(result, this.locale) });
+    this.inMemory.set(id, { result, rendered: renderQueryResult(result, this.locale) });
     try {
-      await (await this.kept()).keep(id, result);
+      await (await this.openStore()).keep(id, result);
     } catch (error) {
       // The result stays usable in this window.
-      this.report(error);
+      this.logError(error);
     }
     return resultUri(id, result);
   }
@@ -61,27 +61,27 @@ export class ResultDocuments implements FileContents {
   async rowAt(uri: vscode.Uri, line: number): Promise<ResultRow | undefined> {
     const found = await this.find(uri);
     if (found === undefined) return undefined;
-    const index = line - found.shown.firstRow;
-    return index >= 0 && index < found.shown.rows ? { result: found.result, index } : undefined;
+    const index = line - found.rendered.firstRow;
+    return index >= 0 && index < found.rendered.rows ? { result: found.result, index } : undefined;
   }
 
-  async read(uri: vscode.Uri): Promise<FileContent | undefined> {
+  async read(uri: vscode.Uri): Promise<VirtualFile | undefined> {
     if (resultId(uri) === undefined) return undefined;
     const found = await this.find(uri);
-    if (found !== undefined) return { text: found.shown.text, changed: found.result.asked };
+    if (found !== undefined) return { text: found.rendered.text, changed: found.result.asked };
     throw new HumanError(
       l10n.t('This result is no longer kept. Run its query again. AWS charges for each run.'),
     );
   }
 
-  private async find(uri: vscode.Uri): Promise<Shown | undefined> {
+  private async find(uri: vscode.Uri): Promise<RenderedResult | undefined> {
     const id = resultId(uri);
     if (id === undefined) return undefined;
     const known = this.inMemory.get(id);
     if (known !== undefined) return known;
-    const result = await (await this.kept()).result(id);
+    const result = await (await this.openStore()).result(id);
     if (result === undefined) return undefined;
-    const found = { result, shown: resultText(result, this.locale) };
+    const found = { result, rendered: renderQueryResult(result, this.locale) };
     this.inMemory.set(id, found);
     return found;
   }

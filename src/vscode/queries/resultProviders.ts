@@ -1,9 +1,9 @@
 import * as vscode from 'vscode';
-import { none } from '../../log/export/decodedCell';
+import { emptyCell } from '../../log/export/decodedCell';
 import { colourLegend } from '../editor/viewportColours';
 import type { ResultDocuments } from './resultDocuments';
-import { eventOfRow, type RowSources } from './rowEvents';
-import { cellsOf } from '../../log/text/tableCells';
+import { locateRowEvent, type RowSources } from './rowEvents';
+import { splitTableLine } from '../../log/text/tableCells';
 
 /** Far more lines than any viewport shows. */
 const maxLines = 2000;
@@ -28,8 +28,8 @@ export class ResultColours implements vscode.DocumentRangeSemanticTokensProvider
     for (let line = Math.max(1, start.line); line <= last; line++) {
       const { text: row } = document.lineAt(line);
       if (row.startsWith('! ')) continue; // a note
-      for (const { column, start: at, text } of cellsOf(titles, row)) {
-        if (!/response/i.test(column) || text === none || successes.has(text)) continue;
+      for (const { column, start: at, text } of splitTableLine(titles, row)) {
+        if (!/response/i.test(column) || text === emptyCell || successes.has(text)) continue;
         builder.push(line, at, text.length, failure);
       }
     }
@@ -54,10 +54,10 @@ export class ResultDefinitions implements vscode.DefinitionProvider {
     const abort = new AbortController();
     const subscription = token.onCancellationRequested(() => abort.abort());
     try {
-      const place = await eventOfRow(this.sources, row, abort.signal);
-      if (place === undefined) return [];
+      const location = await locateRowEvent(this.sources, row, abort.signal);
+      if (location === undefined) return [];
       const originSelectionRange = document.lineAt(line).range;
-      return [{ targetUri: place.uri, targetRange: place.range, originSelectionRange }];
+      return [{ targetUri: location.uri, targetRange: location.range, originSelectionRange }];
     } catch (error) {
       if (token.isCancellationRequested) return [];
       throw error;

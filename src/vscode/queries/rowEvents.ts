@@ -1,10 +1,10 @@
 import * as vscode from 'vscode';
-import { eventGone } from '../documents/streams/fetchedLog';
+import { eventGoneError } from '../documents/streams/fetchedLog';
 import { streamUri } from '../documents/streams/streamAddress';
 import type { FindSource, StreamDocuments } from '../documents/streams/streamDocuments';
 import { rangeAround } from '../../sources/timeRange';
 import type { ResultRow } from './resultDocuments';
-import { accountOf, groupName } from '../../sources/cloudwatch/arn';
+import { accountOf, logGroupNameOf } from '../../sources/cloudwatch/arn';
 
 export interface RowSources {
   readonly sourceOf: FindSource;
@@ -15,7 +15,7 @@ export interface RowSources {
  * Locates the event behind a result row in its stream, and fetches the events around it.
  * @returns undefined for an aggregated row
  */
-export async function eventOfRow(
+export async function locateRowEvent(
   { sourceOf, streams }: RowSources,
   { result, index }: ResultRow,
   signal: AbortSignal,
@@ -26,7 +26,7 @@ export async function eventOfRow(
   if (pointer === undefined || insights === undefined) return undefined;
   const { logGroup, account, stream, event } = await insights.record(pointer, signal);
   const arn = query.logGroups.find(
-    (one) => accountOf(one) === account && groupName(one) === logGroup,
+    (one) => accountOf(one) === account && logGroupNameOf(one) === logGroup,
   );
   const uri = streamUri({
     connection: query.connection,
@@ -36,7 +36,7 @@ export async function eventOfRow(
   });
   const { text, missing } = await streams.openWith(uri, event.message, signal);
   const at = text.indexOf(event.message);
-  if (at < 0) throw eventGone(missing);
+  if (at < 0) throw eventGoneError(missing);
   const line = text.slice(0, at).split('\n').length - 1;
   return new vscode.Location(uri, new vscode.Position(line, 0));
 }

@@ -1,5 +1,5 @@
 import { nextTurn } from '../lazy';
-import { groupedBy } from '../../log/maps';
+import { groupBy } from '../../log/maps';
 import { asHumanError } from '../../sources/humanError';
 import { unloggedClusters, noLogsReasons, hsmsWithoutStreams } from './resourceState';
 import type { Favourites } from './favourites';
@@ -13,19 +13,19 @@ import {
   type HealthNode,
   type HsmNode,
   type MetricNode,
-  type Node,
+  type TreeNode,
   type NoLogsNode,
   type StreamNode,
 } from './nodes';
 import { withRemedies } from './messageItems';
-import type { TreeNodes } from './treeNodes';
+import type { NodeFactory } from './treeNodes';
 
 interface BranchRowsOptions {
-  readonly nodes: TreeNodes;
+  readonly nodes: NodeFactory;
   readonly favourites: Favourites;
   /** Called when a node or its children have changed. */
-  readonly changed: (node: Node) => void;
-  readonly report: (error: unknown) => void;
+  readonly changed: (node: TreeNode) => void;
+  readonly logError: (error: unknown) => void;
   /** Unix ms. */
   readonly now: () => number;
 }
@@ -34,7 +34,7 @@ interface BranchRowsOptions {
 export class BranchRows {
   constructor(private readonly options: BranchRowsOptions) {}
 
-  async under(node: Node): Promise<Node[]> {
+  async childrenOf(node: TreeNode): Promise<TreeNode[]> {
     switch (node.kind) {
       case 'connection':
         return this.clusterNodes(node);
@@ -49,7 +49,7 @@ export class BranchRows {
     }
   }
 
-  private async clusterNodes(node: ConnectionNode): Promise<Node[]> {
+  private async clusterNodes(node: ConnectionNode): Promise<TreeNode[]> {
     const [endpoints, listed] = await Promise.all([
       this.endpointNodes(node),
       this.list(node, node.clusters),
@@ -64,7 +64,7 @@ export class BranchRows {
     const others = listed.filter(({ kind }) => kind !== 'message' && kind !== 'action');
     return unlogged.length === 0
       ? [...endpoints, ...failure, ...listed]
-      : [...endpoints, ...failure, ...others, ...this.options.favourites.first(unlogged)];
+      : [...endpoints, ...failure, ...others, ...this.options.favourites.sortFirst(unlogged)];
   }
 
   private async endpointNodes(parent: ConnectionNode): Promise<readonly EndpointNode[]> {
@@ -72,7 +72,7 @@ export class BranchRows {
       const endpoints = await parent.endpoints();
       return endpoints.map((endpoint) => ({ kind: 'endpoint', parent, endpoint }));
     } catch (error) {
-      this.options.report(error);
+      this.options.logError(error);
       return []; // listing the clusters fails too, and shows why
     }
   }
@@ -93,19 +93,19 @@ export class BranchRows {
         if (!changed) return;
         for (const row of await this.rowsOfFacts(node)) this.options.changed(row);
       })
-      .catch(this.options.report);
+      .catch(this.options.logError);
   }
 
   /**
    * The nodes to refresh once CloudHSM has answered. Refreshing the connection makes VS Code drop
    * its children and their pending requests, so do that only if rows are added.
    */
-  private async rowsOfFacts(node: ConnectionNode): Promise<readonly Node[]> {
+  private async rowsOfFacts(node: ConnectionNode): Promise<readonly TreeNode[]> {
     if (this.unloggedNodes(node).length > 0) return [node];
-    return (await node.clusters.shown()).items;
+    return (await node.clusters.loadVisible()).items;
   }
 
-  private async streamNodes(node: ClusterNode): Promise<Node[]> {
+  private async streamNodes(node: ClusterNode): Promise<TreeNode[]> {
     const { now } = this.options;
     const streams = node.hasLogGroup
       ? await this.list(node, node.streams)
@@ -124,31 +124,31 @@ export class BranchRows {
   private async list<Item extends ClusterNode | StreamNode>(
     parent: ConnectionNode | ClusterNode,
     list: NodeList<Item>,
-  ): Promise<Node[]> {
-    const { items, hasMore, error: cause } = await list.shown();
+  ): Promise<TreeNode[]> {
+    const { items, hasMore, error: cause } = await list.loadVisible();
     if (list.isStopped) return [];
     const error = cause === undefined ? undefined : asHumanError(cause);
     const { filter: text } = list;
     const head: readonly FilterNode[] =
       text === undefined ? [] : [{ kind: 'filter', parent, text, count: items.length }];
-    const shown = [...head, ...items];
+    const rows = [...head, ...items];
     if (error !== undefined) {
-      this.options.report(cause);
-      return [...shown, ...withRemedies({ kind: 'message', parent, error })];
+      this.options.logError(cause);
+      return [...rows, ...withRemedies({ kind: 'message', parent, error })];
     }
-    if (hasMore) return [...shown, { kind: 'more', parent }];
-    return shown.length > 0 ? shown : withRemedies({ kind: 'message', parent, error: undefined });
+    if (hasMore) return [...rows, { kind: 'more', parent }];
+    return rows.length > 0 ? rows : withRemedies({ kind: 'message', parent, error: undefined });
   }
 
-  private async healthNodes(node: HealthNode): Promise<Node[]> {
+  private async healthNodes(node: HealthNode): Promise<TreeNode[]> {
     const before = node.list.last;
     const health = await node.list.read();
     if (health === undefined) return [];
     // Update the "as of" time. Redraw once these rows are sent.
     if (health !== before) void nextTurn().then(() => this.options.changed(node));
-    for (const cause of health.causes) this.options.report(cause);
+    for (const cause of health.causes) this.options.logError(cause);
     // The source lists an alarm once for each of its metrics.
-    const byName = groupedBy(health.alarms, ({ name }) => name).values();
+    const byName = groupBy(health.alarms, ({ name }) => name).values();
     return [
       ...health.errors.flatMap((error, index) =>
         withRemedies({ kind: 'message', parent: node, error, index }),

@@ -5,7 +5,7 @@ import type { ClusterFacts, HsmFacts } from '../../sources/clusterHealth/healthS
 import { clusterState } from './resourceState';
 import type { ClusterNode, HsmNode, NoLogsNode } from './nodes';
 import { formatBytes } from '../../log/text/quantities';
-import { setAccessibleLabel, icon } from './itemText';
+import { setAccessibleLabel, themeIcon } from './itemText';
 import { commandLink } from '../commandIds';
 
 /** Audit logs must often be kept for a year or more, so shorter retention gets a warning. */
@@ -37,7 +37,7 @@ export function clusterItem(
   const isWarning = facts?.state === 'DEGRADED' || !node.hasLogGroup || expiresSoon;
   const usualColour = isGone ? 'disabledForeground' : undefined;
   const colour = isWarning ? 'problemsWarningIcon.foreground' : usualColour;
-  item.iconPath = icon('server-environment', colour);
+  item.iconPath = themeIcon('server-environment', colour);
   const short = descriptionParts(node, facts);
   if (short.length > 0) item.description = short.join(' · ');
   item.tooltip = tooltip(node, facts, now).join('\n');
@@ -48,7 +48,7 @@ export function clusterItem(
 /** An HSM without a log stream. Other HSMs appear as their streams. */
 export function hsmItem({ hsm }: HsmNode): vscode.TreeItem {
   const item = new vscode.TreeItem(printable(hsm.id));
-  item.iconPath = icon('circuit-board', 'disabledForeground');
+  item.iconPath = themeIcon('circuit-board', 'disabledForeground');
   item.description = vscode.l10n.t('no log stream yet');
   item.tooltip = [
     printable(hsm.id),
@@ -65,7 +65,7 @@ export function noLogsItem(node: NoLogsNode): vscode.TreeItem {
   const label = vscode.l10n.t(name);
   const sentence = vscode.l10n.t(message, node.parent.connection.aws?.region ?? '');
   const item = new vscode.TreeItem(label);
-  item.iconPath = icon(node.reason === 'check' ? 'checklist' : 'info');
+  item.iconPath = themeIcon(node.reason === 'check' ? 'checklist' : 'info');
   item.description = sentence;
   item.tooltip = `${label} ${sentence}`;
   item.accessibilityInformation = { label: item.tooltip };
@@ -93,17 +93,17 @@ export function hsmTooltipLines({
 /** The parts of the row's description, most important first. */
 function descriptionParts(node: ClusterNode, facts: ClusterFacts | undefined): readonly string[] {
   const { cluster, hasLogGroup } = node;
-  const words: string[] = [];
+  const parts: string[] = [];
   const account = accountOf(cluster.arn ?? '');
-  if (node.connection.aws?.linkedAccounts === true && account !== undefined) words.push(account);
-  if (!hasLogGroup) words.push(vscode.l10n.t('no logs'));
-  if (clusterState(node) === 'unlisted') words.push(vscode.l10n.t('copy or deleted'));
+  if (node.connection.aws?.linkedAccounts === true && account !== undefined) parts.push(account);
+  if (!hasLogGroup) parts.push(vscode.l10n.t('no logs'));
+  if (clusterState(node) === 'unlisted') parts.push(vscode.l10n.t('copy or deleted'));
   // An active cluster is the usual case, and the side bar is narrow.
-  if (facts?.state !== undefined && facts.state !== 'ACTIVE') words.push(printable(facts.state));
-  if (cluster.retentionDays !== undefined) words.push(expiry(cluster.retentionDays));
-  if (facts !== undefined) words.push(hsmCount(facts.hsms.length));
-  if (cluster.storedBytes !== undefined) words.push(formatBytes(cluster.storedBytes));
-  return words;
+  if (facts?.state !== undefined && facts.state !== 'ACTIVE') parts.push(printable(facts.state));
+  if (cluster.retentionDays !== undefined) parts.push(expiry(cluster.retentionDays));
+  if (facts !== undefined) parts.push(hsmCount(facts.hsms.length));
+  if (cluster.storedBytes !== undefined) parts.push(formatBytes(cluster.storedBytes));
+  return parts;
 }
 
 function tooltip(
@@ -138,8 +138,8 @@ function tooltip(
     }
     if (mode !== undefined) lines.push(vscode.l10n.t('Mode: {0}', printable(mode)));
     for (const { id, zone, address, addressV6, state: hsmState } of hsms) {
-      const parts = [id, zone, address, addressV6, hsmState].filter((part) => part !== undefined);
-      lines.push(parts.map((part) => printable(part)).join(' · '));
+      const details = [id, zone, address, addressV6, hsmState].filter((part) => part !== undefined);
+      lines.push(details.map((part) => printable(part)).join(' · '));
     }
   } else if (clusterState(node) === 'unlisted') {
     lines.push(

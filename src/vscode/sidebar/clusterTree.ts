@@ -4,37 +4,37 @@ import { sampleConnectionName } from '../../sources/connections/connection';
 import type { Connections } from '../../sources/connections/connections';
 import { HumanError } from '../../sources/humanError';
 import type { LogSource } from '../../sources/logSource';
-import { type Cluster, clusterAt } from '../../sources/logGroup';
+import { type Cluster, clusterFromLogGroup } from '../../sources/logGroup';
 import { BranchRows } from './branchRows';
 import type { Favourites } from './favourites';
 import {
   type ClusterNode,
   type ConnectionNode,
-  type Node,
+  type TreeNode,
   type StreamNode,
-  connectionOf,
+  connectionNodeOf,
   listOf,
   listOwner,
 } from './nodes';
 import type { TreeTimeFormat } from './itemText';
-import { connectionId, nodeId, treeItem } from './treeItems';
+import { connectionId, nodeId, renderTreeItem } from './treeItems';
 import { withRemedies } from './messageItems';
-import { TreeNodes } from './treeNodes';
+import { NodeFactory } from './treeNodes';
 
 /** The connections that the tree shows. */
 export type TreeConnections = Pick<Connections, 'all' | 'problems' | 'source'>;
 
 /** The tree of connections, clusters and streams. Each list is fetched when it is opened. */
-export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Disposable {
-  private readonly changes = new vscode.EventEmitter<Node | undefined>();
+export class ClusterTree implements vscode.TreeDataProvider<TreeNode>, vscode.Disposable {
+  private readonly changes = new vscode.EventEmitter<TreeNode | undefined>();
   readonly onDidChangeTreeData = this.changes.event;
   /** The row on which commands from the Command Palette act. */
-  selected: Node | undefined;
-  private readonly nodes: TreeNodes;
+  selected: TreeNode | undefined;
+  private readonly nodes: NodeFactory;
   private readonly rows: BranchRows;
   private roots: readonly ConnectionNode[] | undefined;
   /** The ids of the nodes that are expanded. */
-  private readonly opened = new Set<string>();
+  private readonly expandedIds = new Set<string>();
   /** How often `setExpanded` has changed each connection, by id. */
   private readonly toggles = new Map<string, number>();
 
@@ -43,25 +43,25 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
     private readonly connections: TreeConnections,
     private readonly showSample: { readonly value: boolean },
     private readonly openLog: vscode.Command,
-    report: (error: unknown) => void,
+    logError: (error: unknown) => void,
     private readonly time: TreeTimeFormat,
     private readonly favourites: Favourites,
   ) {
     const source = (name: string): LogSource => connections.source(name);
-    this.nodes = new TreeNodes({ source, favourites, report });
+    this.nodes = new NodeFactory({ source, favourites, logError });
     this.rows = new BranchRows({
       nodes: this.nodes,
       favourites,
       changed: (node) => this.changes.fire(node),
-      report,
+      logError,
       now: time.now,
     });
     this.setExpanded(sampleConnectionName, connections.all().length === 0);
   }
 
-  getTreeItem(node: Node): vscode.TreeItem {
-    const item = treeItem(node, this.openLog, this.time);
-    if (node.kind === 'connection' && this.opened.has(nodeId(node)))
+  getTreeItem(node: TreeNode): vscode.TreeItem {
+    const item = renderTreeItem(node, this.openLog, this.time);
+    if (node.kind === 'connection' && this.expandedIds.has(nodeId(node)))
       item.collapsibleState = vscode.TreeItemCollapsibleState.Expanded;
     // VS Code applies `collapsibleState` only to a row with a new id.
     const toggles = this.toggles.get(nodeId(node));
@@ -71,15 +71,15 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
       : item;
   }
 
-  async getChildren(node?: Node): Promise<Node[]> {
+  async getChildren(node?: TreeNode): Promise<TreeNode[]> {
     if (node === undefined) return this.topRows();
-    this.opened.add(nodeId(node));
-    return this.rows.under(node);
+    this.expandedIds.add(nodeId(node));
+    return this.rows.childrenOf(node);
   }
 
   /** The connections, followed by the sample if it is shown. */
   connectionNodes(): readonly ConnectionNode[] {
-    return (this.roots ??= this.freshConnections());
+    return (this.roots ??= this.createRoots());
   }
 
   /** The node for a cluster picked outside the tree. Reuses a loaded node if there is one. */
@@ -87,9 +87,9 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
     const aws = this.connections.all().find(({ name }) => name === connection);
     const root =
       this.connectionNodes().find(({ name }) => name === connection) ??
-      this.nodes.connection(connection, aws);
+      this.nodes.createConnection(connection, aws);
     const row = root.clusters.loaded.find((one) => one.cluster.logGroup === cluster.logGroup);
-    return row ?? this.nodes.cluster(root, cluster, true);
+    return row ?? this.nodes.createCluster(root, cluster, true);
   }
 
   /** All connections and their loaded clusters. */
@@ -99,12 +99,12 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
 
   /** The favourites of the connections that are shown. */
   favouriteNodes(): readonly (ClusterNode | StreamNode)[] {
-    const shown = new Set(this.connectionNodes().map(({ name }) => name));
+    const names = new Set(this.connectionNodes().map(({ name }) => name));
     return this.favourites
-      .places()
+      .addresses()
       .flatMap(({ connection, logGroup, stream: name }): (ClusterNode | StreamNode)[] => {
-        if (!shown.has(connection)) return [];
-        const cluster = clusterAt(logGroup);
+        if (!names.has(connection)) return [];
+        const cluster = clusterFromLogGroup(logGroup);
         const parent = this.clusterNode(connection, cluster);
         if (name === undefined) return [parent];
         const stream = {
@@ -120,7 +120,7 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
 
   /** Fetches the next page of a list. */
   async loadMore(parent: ConnectionNode | ClusterNode): Promise<void> {
-    await listOf(parent).more();
+    await listOf(parent).loadMore();
     this.changes.fire(parent);
   }
 
@@ -148,12 +148,12 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
 
   /** Reloads the failed lists whose errors may have been resolved. */
   async retryFailed(
-    mayBeOver: (error: HumanError, connection: ConnectionNode) => boolean,
+    mayBeResolved: (error: HumanError, connection: ConnectionNode) => boolean,
   ): Promise<void> {
     const retry = async (node: ConnectionNode | ClusterNode): Promise<void> => {
       const list = listOf(node);
       const { error } = list;
-      if (!(error instanceof HumanError && mayBeOver(error, connectionOf(node)))) return;
+      if (!(error instanceof HumanError && mayBeResolved(error, connectionNodeOf(node)))) return;
       if (list.loaded.length > 0) return this.refresh(node);
       list.reset();
       await this.fetchRows(node);
@@ -164,9 +164,9 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
   }
 
   /** Tracks which nodes are expanded, so that stale health and failed lists are read again. */
-  async expanded(node: Node, isExpanded = true): Promise<void> {
-    if (isExpanded) this.opened.add(nodeId(node));
-    else this.opened.delete(nodeId(node));
+  async trackExpansion(node: TreeNode, isExpanded = true): Promise<void> {
+    if (isExpanded) this.expandedIds.add(nodeId(node));
+    else this.expandedIds.delete(nodeId(node));
     if (isExpanded && node.kind === 'health' && (await node.list.expire())) this.changes.fire(node);
     const hasList = node.kind === 'connection' || node.kind === 'cluster';
     if (!isExpanded && hasList && listOf(node).error !== undefined) await this.refresh(node);
@@ -175,12 +175,12 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
   /** Rebuilds the top rows from the settings. A connection that has not changed keeps its rows. */
   connectionsChanged(): void {
     const before = this.roots ?? [];
-    this.roots = this.freshConnections().map(
+    this.roots = this.createRoots().map(
       (fresh) => before.find(({ aws }) => isDeepStrictEqual(aws, fresh.aws)) ?? fresh,
     );
     for (const root of before) if (!this.roots.includes(root)) this.stop(root);
     const kept = new Set(this.roots.map(nodeId));
-    for (const id of before.map(nodeId)) if (!kept.has(id)) this.opened.delete(id);
+    for (const id of before.map(nodeId)) if (!kept.has(id)) this.expandedIds.delete(id);
     const isConnected = this.roots.some(({ aws }) => aws !== undefined);
     const wasConnected = before.some(({ aws }) => aws !== undefined);
     if (!isConnected || !wasConnected) this.setExpanded(sampleConnectionName, !isConnected);
@@ -188,7 +188,7 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
   }
 
   /** Reloads a node's list, or the whole tree. */
-  async refresh(node?: Node): Promise<void> {
+  async refresh(node?: TreeNode): Promise<void> {
     const owner = listOwner(node);
     switch (owner?.kind) {
       case undefined:
@@ -209,15 +209,15 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
    * Fetches a node's rows before it tells VS Code, which forgets the old rows at once but shows them
    * until it has the new ones. In between, their menus run commands without a row.
    */
-  private async redraw(node: Node): Promise<void> {
+  private async redraw(node: TreeNode): Promise<void> {
     await this.fetchRows(node);
     this.changes.fire(node);
   }
 
-  private async fetchRows(node: Node): Promise<void> {
+  private async fetchRows(node: TreeNode): Promise<void> {
     const hasList = node.kind === 'connection' || (node.kind === 'cluster' && node.hasLogGroup);
-    if (!hasList || !this.opened.has(nodeId(node))) return;
-    const { items } = await listOf(node).shown();
+    if (!hasList || !this.expandedIds.has(nodeId(node))) return;
+    const { items } = await listOf(node).loadVisible();
     await Promise.all(items.map((item) => this.fetchRows(item)));
   }
 
@@ -228,9 +228,9 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
   /** @returns whether that is a change */
   private setExpanded(connection: string, isExpanded: boolean): boolean {
     const id = connectionId(connection);
-    if (this.opened.has(id) === isExpanded) return false;
-    if (isExpanded) this.opened.add(id);
-    else this.opened.delete(id);
+    if (this.expandedIds.has(id) === isExpanded) return false;
+    if (isExpanded) this.expandedIds.add(id);
+    else this.expandedIds.delete(id);
     this.toggles.set(id, (this.toggles.get(id) ?? 0) + 1);
     return true;
   }
@@ -248,17 +248,17 @@ export class ClusterTree implements vscode.TreeDataProvider<Node>, vscode.Dispos
     }
   }
 
-  private freshConnections(): readonly ConnectionNode[] {
+  private createRoots(): readonly ConnectionNode[] {
     const sample = this.showSample.value
-      ? [this.nodes.connection(sampleConnectionName, undefined)]
+      ? [this.nodes.createConnection(sampleConnectionName, undefined)]
       : [];
     return [
-      ...this.connections.all().map((aws) => this.nodes.connection(aws.name, aws)),
+      ...this.connections.all().map((aws) => this.nodes.createConnection(aws.name, aws)),
       ...sample,
     ];
   }
 
-  private topRows(): Node[] {
+  private topRows(): TreeNode[] {
     const roots = this.connectionNodes();
     const inAws = roots.filter(({ aws }) => aws !== undefined);
     const sample = roots.filter(({ aws }) => aws === undefined);

@@ -4,7 +4,7 @@ import {
   type HealthSource,
 } from '../../sources/clusterHealth/healthSource';
 import { asHumanError, type HumanError } from '../../sources/humanError';
-import { allItems } from '../../sources/listPage';
+import { collectPages } from '../../sources/listPage';
 import type { Cluster } from '../../sources/logGroup';
 
 /**
@@ -21,7 +21,7 @@ export class ClusterFactsList {
   /** @param open returns undefined if the source only has logs */
   constructor(
     private readonly open: () => Promise<HealthSource> | undefined,
-    private readonly report: (error: unknown) => void,
+    private readonly logError: (error: unknown) => void,
   ) {}
 
   /** A log group's cluster; undefined if it is unknown or deleted. */
@@ -54,10 +54,10 @@ export class ClusterFactsList {
     try {
       const health = await this.open();
       if (health === undefined) return false;
-      all = await allItems(health.allFacts(signal));
+      all = await collectPages(health.allFacts(signal));
     } catch (error) {
       if (signal.aborted) return false;
-      this.report(error);
+      this.logError(error);
       this.error = asHumanError(error);
       return true;
     }

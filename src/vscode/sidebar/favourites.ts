@@ -1,11 +1,11 @@
 import * as vscode from 'vscode';
 import type { ClusterNode, ConnectionNode, StreamNode } from './nodes';
 import { nodeId } from './treeItems';
-import { groupName } from '../../sources/cloudwatch/arn';
+import { logGroupNameOf } from '../../sources/cloudwatch/arn';
 
 const stateKey = 'cloudhsm.favourites';
 
-interface FavouritePlace {
+interface FavouriteAddress {
   /** The connection's name. */
   readonly connection: string;
   readonly logGroup: string;
@@ -27,7 +27,7 @@ export class Favourites {
     await this.state.update(stateKey, isFavourite ? [...others, nodeId(node)] : others);
   }
 
-  places(): readonly FavouritePlace[] {
+  addresses(): readonly FavouriteAddress[] {
     return this.ids().flatMap((id) => {
       const [connection, logGroup, stream] = JSON.parse(id) as readonly string[];
       return connection === undefined || logGroup === undefined
@@ -37,7 +37,7 @@ export class Favourites {
   }
 
   /** Moves favourites to the front, otherwise keeping the order. */
-  first<Item extends ClusterNode | StreamNode>(items: readonly Item[]): readonly Item[] {
+  sortFirst<Item extends ClusterNode | StreamNode>(items: readonly Item[]): readonly Item[] {
     return items.toSorted((one, other) => Number(this.has(other)) - Number(this.has(one)));
   }
 
@@ -46,15 +46,15 @@ export class Favourites {
     const { color } = item.iconPath instanceof vscode.ThemeIcon ? item.iconPath : {};
     item.iconPath = new vscode.ThemeIcon('star-full', color);
     item.contextValue = `${item.contextValue ?? ''}.favourite`;
-    const words = vscode.l10n.t('Favourite: it comes first.');
-    item.tooltip = typeof item.tooltip === 'string' ? `${item.tooltip}\n${words}` : words;
+    const note = vscode.l10n.t('Favourite: it comes first.');
+    item.tooltip = typeof item.tooltip === 'string' ? `${item.tooltip}\n${note}` : note;
     const { label = '' } = item.accessibilityInformation ?? {};
     item.accessibilityInformation = { label: [label, vscode.l10n.t('favourite')].join(', ') };
     return item;
   }
 
   /** The names of the favourites directly under a node, as its list has them. */
-  under(node: ConnectionNode | ClusterNode): readonly string[] {
+  namesUnder(node: ConnectionNode | ClusterNode): readonly string[] {
     const parents = node.kind === 'cluster' ? idsOf(node) : [nodeId(node)];
     const stored = this.ids().flatMap((one) => {
       const parts = JSON.parse(one) as readonly string[];
@@ -74,7 +74,7 @@ export class Favourites {
 function idsOf(node: ClusterNode | StreamNode): readonly string[] {
   const { connection, cluster } = node.kind === 'cluster' ? node : node.parent;
   const stream = node.kind === 'stream' ? [node.stream.name] : [];
-  return [groupName(cluster.logGroup), cluster.arn ?? cluster.logGroup].map((logGroup) =>
+  return [logGroupNameOf(cluster.logGroup), cluster.arn ?? cluster.logGroup].map((logGroup) =>
     JSON.stringify([connection.name, logGroup, ...stream]),
   );
 }

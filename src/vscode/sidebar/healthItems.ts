@@ -11,14 +11,14 @@ import type {
 } from '../../sources/clusterHealth/healthReading';
 import type { ClusterAlarm } from '../../sources/clusterHealth/healthSource';
 import type { AlarmNode, HealthNode, MetricNode, ReadingNode } from './nodes';
-import { type TreeTimeFormat, setAccessibleLabel, icon } from './itemText';
+import { type TreeTimeFormat, setAccessibleLabel, themeIcon } from './itemText';
 
 export function healthItem({ list }: HealthNode, time: TreeTimeFormat): vscode.TreeItem {
   const item = new vscode.TreeItem(
     vscode.l10n.t('Health'),
     vscode.TreeItemCollapsibleState.Collapsed,
   );
-  item.iconPath = icon('pulse');
+  item.iconPath = themeIcon('pulse');
   item.tooltip = vscode.l10n.t(
     "The metrics of the cluster and its HSMs, and CloudWatch's alarms on them.",
   );
@@ -72,7 +72,9 @@ export function alarmItem({ alarms }: AlarmNode, time: TreeTimeFormat): vscode.T
   const item = new vscode.TreeItem(printable(alarm.name));
   const state = alarmState(alarm.state);
   item.iconPath =
-    alarm.state === 'ALARM' ? icon('bell-dot', 'problemsErrorIcon.foreground') : icon('bell');
+    alarm.state === 'ALARM'
+      ? themeIcon('bell-dot', 'problemsErrorIcon.foreground')
+      : themeIcon('bell');
   const since = (form: 'short' | 'long'): string =>
     alarm.changed === undefined
       ? state
@@ -92,10 +94,8 @@ export function alarmItem({ alarms }: AlarmNode, time: TreeTimeFormat): vscode.T
 /** A value, plus its time if it is stale and the HSM's state unless that is ACTIVE. */
 function formatHsmReading(metric: Metric, reading: HsmReading, time: TreeTimeFormat): string {
   const { hsmState } = reading;
-  const words = formatPoint(metric, reading, time);
-  return hsmState === undefined || hsmState === 'ACTIVE'
-    ? words
-    : `${words}, ${printable(hsmState)}`;
+  const text = formatPoint(metric, reading, time);
+  return hsmState === undefined || hsmState === 'ACTIVE' ? text : `${text}, ${printable(hsmState)}`;
 }
 
 function formatPoint(
@@ -106,13 +106,11 @@ function formatPoint(
   if (value === undefined || at === undefined) {
     return isUnread ? vscode.l10n.t('could not be read') : vscode.l10n.t('no data points');
   }
-  const words = formatMetricValue(metric, value);
+  const text = formatMetricValue(metric, value);
   if (state === 'gone') {
-    return vscode.l10n.t('{0} at {1}, no longer in the cluster', words, time.short(at));
+    return vscode.l10n.t('{0} at {1}, no longer in the cluster', text, time.short(at));
   }
-  return state === 'unknown'
-    ? vscode.l10n.t('{0} at {1}, none since', words, time.short(at))
-    : words;
+  return state === 'unknown' ? vscode.l10n.t('{0} at {1}, none since', text, time.short(at)) : text;
 }
 
 function formatHsm(hsm: string | undefined): string {
@@ -169,7 +167,7 @@ const states: Readonly<Record<HealthState, { name: string; icon: string; colour?
 };
 
 function stateIcon(state: HealthState): vscode.ThemeIcon {
-  return icon(states[state].icon, states[state].colour);
+  return themeIcon(states[state].icon, states[state].colour);
 }
 
 function tooltip(reading: MetricReading, health: ClusterHealth, time: TreeTimeFormat): string {
@@ -179,14 +177,14 @@ function tooltip(reading: MetricReading, health: ClusterHealth, time: TreeTimeFo
   if (limit !== undefined) lines.push(vscode.l10n.t('Limit: {0}', formatAxisValue(metric, limit)));
   if (concern !== undefined) {
     const at = formatAxisValue(metric, concern.at);
-    const words =
+    const text =
       concern.side === 'above'
         ? vscode.l10n.t('Needs attention at {0} or more', at)
         : vscode.l10n.t('Needs attention at {0} or less', at);
     lines.push(
       concern.from === 'guidance'
-        ? vscode.l10n.t('{0}, according to AWS guidance.', words)
-        : vscode.l10n.t('{0}.', words),
+        ? vscode.l10n.t('{0}, according to AWS guidance.', text)
+        : vscode.l10n.t('{0}.', text),
     );
   }
   if (isUnread) {

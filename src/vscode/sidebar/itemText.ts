@@ -41,10 +41,10 @@ export class TreeTimeFormat {
 
 /** Makes screen readers read the label, description and `more` instead of the tooltip. */
 export function setAccessibleLabel(item: vscode.TreeItem, ...more: readonly string[]): void {
-  const words = [item.label, item.description, ...more].filter((one) => typeof one === 'string');
-  item.accessibilityInformation = { label: words.join(', ') };
+  const parts = [item.label, item.description, ...more].filter((one) => typeof one === 'string');
+  item.accessibilityInformation = { label: parts.join(', ') };
 }
 
-export function icon(id: string, colour?: string): vscode.ThemeIcon {
+export function themeIcon(id: string, colour?: string): vscode.ThemeIcon {
   return new vscode.ThemeIcon(id, colour === undefined ? undefined : new vscode.ThemeColor(colour));
 }

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { nextTurn } from '../lazy';
 import type { ClusterTree } from './clusterTree';
-import type { Node } from './nodes';
+import type { TreeNode } from './nodes';
 
 /** A request for a node's children whose answer the window may not have yet. */
 interface ChildrenRequest {
@@ -11,10 +11,10 @@ interface ChildrenRequest {
 }
 
 /** A proxy that loads the cluster tree when the sidebar first needs it. */
-export class LazyTree implements vscode.TreeDataProvider<Node>, vscode.Disposable {
-  private readonly changes = new vscode.EventEmitter<Node | undefined>();
+export class LazyTree implements vscode.TreeDataProvider<TreeNode>, vscode.Disposable {
+  private readonly changes = new vscode.EventEmitter<TreeNode | undefined>();
   readonly onDidChangeTreeData = this.changes.event;
-  private readonly requests = new Map<Node, ChildrenRequest>();
+  private readonly requests = new Map<TreeNode, ChildrenRequest>();
   private subscription: vscode.Disposable | undefined;
 
   /** @param load must return the same tree every time */
@@ -25,33 +25,33 @@ export class LazyTree implements vscode.TreeDataProvider<Node>, vscode.Disposabl
    * them again. An earlier answer must arrive first, or the window keeps those forgotten rows, and
    * their menus run commands without a row. Delaying the change would not do: VS Code debounces it.
    */
-  async getTreeItem(node: Node): Promise<vscode.TreeItem> {
+  async getTreeItem(node: TreeNode): Promise<vscode.TreeItem> {
     const request = this.requests.get(node);
     request?.cancel();
     await request?.delivered;
     return (await this.tree()).getTreeItem(node);
   }
 
-  getChildren(node?: Node): Promise<Node[]> {
+  getChildren(node?: TreeNode): Promise<TreeNode[]> {
     const rows = this.tree().then((tree) => tree.getChildren(node));
     if (node === undefined) return rows;
     let cancel!: () => void;
-    const answer = new Promise<Node[]>((resolve, reject) => {
+    const answer = new Promise<TreeNode[]>((resolve, reject) => {
       cancel = () => resolve([]);
       rows.then(resolve, reject);
     });
-    const delivered = answer.then(windowCaughtUp, windowCaughtUp).then(() => {
+    const delivered = answer.then(waitForWindow, waitForWindow).then(() => {
       if (this.requests.get(node)?.delivered === delivered) this.requests.delete(node);
     });
     this.requests.set(node, { cancel, delivered });
     return answer;
   }
 
-  async expanded(node: Node, isExpanded: boolean): Promise<void> {
-    await (await this.tree()).expanded(node, isExpanded);
+  async trackExpansion(node: TreeNode, isExpanded: boolean): Promise<void> {
+    await (await this.tree()).trackExpansion(node, isExpanded);
   }
 
-  async select(node: Node | undefined): Promise<void> {
+  async select(node: TreeNode | undefined): Promise<void> {
     const tree = await this.tree();
     tree.selected = node;
   }
@@ -69,7 +69,7 @@ export class LazyTree implements vscode.TreeDataProvider<Node>, vscode.Disposabl
 }
 
 /** Resolves once the window has handled what is sent in this turn. It takes messages in order. */
-async function windowCaughtUp(): Promise<void> {
+async function waitForWindow(): Promise<void> {
   await nextTurn();
   await vscode.commands.executeCommand('noop');
 }

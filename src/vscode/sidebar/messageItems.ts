@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { printable } from '../../log/text/printable';
 import { regionsToSearch } from '../../sources/cloudwatch/regions';
 import { defaultLogGroupPrefix } from '../../sources/connections/connection';
-import { icon } from './itemText';
+import { themeIcon } from './itemText';
 import type { ActionNode, MessageNode } from './nodes';
 import { commandLink } from '../commandIds';
 
@@ -50,7 +50,9 @@ export function messageItem(node: MessageNode): vscode.TreeItem {
   const item = new vscode.TreeItem(label);
   item.contextValue = node.error === undefined ? 'message' : 'error';
   item.iconPath =
-    node.error === undefined ? icon('info') : icon('error', 'problemsErrorIcon.foreground');
+    node.error === undefined
+      ? themeIcon('info')
+      : themeIcon('error', 'problemsErrorIcon.foreground');
   item.tooltip = sentence;
   item.accessibilityInformation = { label: sentence };
   return item;
@@ -62,7 +64,7 @@ export function actionItem({ command, message }: ActionNode): vscode.TreeItem {
   const usualTitle = vscode.l10n.t(label, printable(missingAction));
   const title = command === 'retry' ? (retryLabel ?? usualTitle) : usualTitle;
   const item = new vscode.TreeItem(title);
-  item.iconPath = icon(iconId, 'textLink.foreground');
+  item.iconPath = themeIcon(iconId, 'textLink.foreground');
   item.tooltip = message && messageTexts(message)[1];
   item.accessibilityInformation = { label: title };
   const argument = command === 'openManual' ? 'permissions' : message;

@@ -2,7 +2,7 @@ import { getOrAdd } from '../../log/maps';
 import type { ListPage } from '../../sources/listPage';
 import { PagedList } from './pagedList';
 
-interface ShownList<Item> {
+interface VisibleItems<Item> {
   readonly items: readonly Item[];
   readonly hasMore: boolean;
   /** The error of the last fetch. */
@@ -10,8 +10,8 @@ interface ShownList<Item> {
 }
 
 export interface NodeListOptions<Item> {
-  /** @param start a name prefix; omit to list everything */
-  readonly fetch: (signal: AbortSignal, start?: string) => AsyncIterable<ListPage<Item>>;
+  /** @param prefix a name prefix; omit to list everything */
+  readonly fetch: (signal: AbortSignal, prefix?: string) => AsyncIterable<ListPage<Item>>;
   /** The display name, which the filter matches. */
   readonly nameOf: (item: Item) => string;
   /** The item's name in the service. */
@@ -21,7 +21,7 @@ export interface NodeListOptions<Item> {
   /** The initial filter. */
   readonly filter: string | undefined;
   /** Logs errors that do not fail the list. */
-  readonly report: (error: unknown) => void;
+  readonly logError: (error: unknown) => void;
 }
 
 /**
@@ -83,21 +83,21 @@ export class NodeList<Item> {
   }
 
   /** Fetches the first page if needed. */
-  async shown(): Promise<ShownList<Item>> {
-    await this.whole.begin();
-    const { items, hasMore, error } = await this.filtered();
+  async loadVisible(): Promise<VisibleItems<Item>> {
+    await this.whole.loadFirst();
+    const { items, hasMore, error } = await this.loadFiltered();
     const wanted = new Set(this.options.favourites());
     if (wanted.size === 0) return { items, hasMore, error };
     const isFavourite = (item: Item): boolean => wanted.has(this.options.keyOf(item));
     const here = items.filter(isFavourite);
-    const elsewhere = await this.unloadedFavourites(wanted, items);
+    const elsewhere = await this.lookUpFavourites(wanted, items);
     const others = items.filter((item) => !isFavourite(item));
     return { items: [...here, ...elsewhere, ...others], hasMore, error };
   }
 
   /** Fetches the next page of what is shown. */
-  async more(): Promise<void> {
-    await (this.search ?? this.whole).more();
+  async loadMore(): Promise<void> {
+    await (this.search ?? this.whole).loadMore();
   }
 
   /** Clears everything but the filter. */
@@ -118,7 +118,7 @@ export class NodeList<Item> {
    * Loaded items match by substring, ignoring case. If the list has more pages, the service is also
    * searched by prefix.
    */
-  private async filtered(): Promise<ShownList<Item>> {
+  private async loadFiltered(): Promise<VisibleItems<Item>> {
     const { text, whole } = this;
     const { fetch, nameOf } = this.options;
     const here = whole.loaded.filter((item) => this.accepts(nameOf(item)));
@@ -126,19 +126,19 @@ export class NodeList<Item> {
       return { items: here, hasMore: whole.hasMore, error: whole.error };
     }
     const search = (this.search ??= new PagedList((signal) => fetch(signal, text), nameOf));
-    await search.begin();
+    await search.loadFirst();
     const names = new Set(here.map(nameOf));
     const others = search.loaded.filter((item) => !names.has(nameOf(item)));
     return { items: [...here, ...others], hasMore: search.hasMore, error: search.error };
   }
 
   /** Looks up the favourites that are not on a loaded page. */
-  private async unloadedFavourites(
+  private async lookUpFavourites(
     wanted: ReadonlySet<string>,
     items: readonly Item[],
   ): Promise<readonly Item[]> {
     if (!this.whole.hasMore || this.whole.isStopped) return [];
-    const { keyOf, nameOf, fetch, report } = this.options;
+    const { keyOf, nameOf, fetch, logError } = this.options;
     const known = new Set([...this.whole.loaded, ...items].map(keyOf));
     const looked = [...wanted]
       .filter((key) => !known.has(key))
@@ -148,8 +148,8 @@ export class NodeList<Item> {
           key,
           () => new PagedList((signal) => fetch(signal, key), keyOf),
         );
-        await lookup.begin();
-        if (lookup.error !== undefined) report(lookup.error);
+        await lookup.loadFirst();
+        if (lookup.error !== undefined) logError(lookup.error);
         // An exact match sorts first among names with this prefix.
         return lookup.loaded.filter((item) => keyOf(item) === key && this.accepts(nameOf(item)));
       });

@@ -136,7 +136,7 @@ export interface ActionNode {
   readonly message?: MessageNode;
 }
 
-export type Node =
+export type TreeNode =
   | ConnectionNode
   | ClusterNode
   | StreamNode
@@ -153,23 +153,23 @@ export type Node =
   | ActionNode;
 
 /** Undefined at the top of the tree. */
-export function parentOf(node: Node): Node | undefined {
+export function parentNodeOf(node: TreeNode): TreeNode | undefined {
   if (node.kind === 'connection') return undefined;
   return node.kind === 'cluster' ? node.connection : node.parent;
 }
 
 /** A node's connection; undefined for the other rows at the top. */
-export function connectionOf(node: StreamNode | ClusterNode | ConnectionNode): ConnectionNode;
-export function connectionOf(node: Node): ConnectionNode | undefined;
-export function connectionOf(node: Node): ConnectionNode | undefined {
+export function connectionNodeOf(node: StreamNode | ClusterNode | ConnectionNode): ConnectionNode;
+export function connectionNodeOf(node: TreeNode): ConnectionNode | undefined;
+export function connectionNodeOf(node: TreeNode): ConnectionNode | undefined {
   if (node.kind === 'connection') return node;
-  const parent = parentOf(node);
-  return parent && connectionOf(parent);
+  const parent = parentNodeOf(node);
+  return parent && connectionNodeOf(parent);
 }
 
 /** The nearest node that owns a list, which is reloaded when `node` is refreshed. */
 export function listOwner(
-  node: Node | undefined,
+  node: TreeNode | undefined,
 ): ConnectionNode | ClusterNode | HealthNode | undefined {
   if (node === undefined) return undefined;
   const isOwner = node.kind === 'connection' || node.kind === 'cluster' || node.kind === 'health';

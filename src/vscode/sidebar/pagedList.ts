@@ -42,15 +42,17 @@ export class PagedList<Item> {
   }
 
   /** Fetches the first non-empty page, once. If reset meanwhile, waits for the new first page. */
-  async begin(): Promise<void> {
-    while (this.pagination.state === 'new' && !this.isStopped) await this.more();
+  async loadFirst(): Promise<void> {
+    while (this.pagination.state === 'new' && !this.isStopped) await this.loadMore();
   }
 
   /** Fetches the next page; a call during a fetch waits for that one. Failures go to `error`. */
-  async more(): Promise<void> {
+  async loadMore(): Promise<void> {
     const { pagination } = this;
     if (pagination.state === 'complete' || pagination.state === 'failed' || this.isStopped) return;
-    pagination.pending ??= this.next(pagination).finally(() => (pagination.pending = undefined));
+    pagination.pending ??= this.fetchPage(pagination).finally(
+      () => (pagination.pending = undefined),
+    );
     await pagination.pending;
   }
 
@@ -65,7 +67,7 @@ export class PagedList<Item> {
     this.pagination.abort.abort();
   }
 
-  private async next(pagination: Pagination<Item>): Promise<void> {
+  private async fetchPage(pagination: Pagination<Item>): Promise<void> {
     const { signal } = pagination.abort;
     try {
       pagination.pages ??= this.fetch(signal)[Symbol.asyncIterator]();

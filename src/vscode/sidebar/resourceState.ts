@@ -7,7 +7,7 @@ import {
 import { defaultLogGroupPrefix } from '../../sources/connections/connection';
 import type { Cluster } from '../../sources/logGroup';
 import { type ClusterNode, type ConnectionNode, type NoLogsNode, type StreamNode } from './nodes';
-import { groupName } from '../../sources/cloudwatch/arn';
+import { logGroupNameOf } from '../../sources/cloudwatch/arn';
 
 /**
  * `unlisted`: the cluster was deleted, or the log group is a copy from another account or region.
@@ -69,7 +69,7 @@ export function unloggedAmong(
   listed: readonly string[],
   prefix = defaultLogGroupPrefix,
 ): readonly ClusterFacts[] {
-  const logGroups = new Set(listed.map(groupName));
+  const logGroups = new Set(listed.map(logGroupNameOf));
   return facts.filter(({ id, state }) => {
     const logGroup = cloudHsmLogGroup(id);
     return state !== 'DELETED' && logGroup.startsWith(prefix) && !logGroups.has(logGroup);

@@ -6,7 +6,7 @@ const polls = 30;
  * tells when it is back.
  * @returns undefined if it does not come back
  */
-export async function selectedRow<Row>(view: {
+export async function waitForSelectedRow<Row>(view: {
   readonly selection: readonly Row[];
 }): Promise<Row | undefined> {
   for (let left = polls; left > 0 && view.selection.length === 0; left--) {

@@ -5,13 +5,20 @@ import { alarmItem, healthItem, metricItem, readingItem } from './healthItems';
 import { clusterItem, hsmItem, hsmTooltipLines, noLogsItem } from './clusterItem';
 import { actionItem, messageItem } from './messageItems';
 import { streamState } from './resourceState';
-import type { ConnectionNode, EndpointNode, FilterNode, MoreNode, Node, StreamNode } from './nodes';
-import { type TreeTimeFormat, setAccessibleLabel, icon } from './itemText';
+import type {
+  ConnectionNode,
+  EndpointNode,
+  FilterNode,
+  MoreNode,
+  TreeNode,
+  StreamNode,
+} from './nodes';
+import { type TreeTimeFormat, setAccessibleLabel, themeIcon } from './itemText';
 import { commandLink } from '../commandIds';
 
 /** Renders a node. Names are untrusted and always shown as plain text. */
-export function treeItem(
-  node: Node,
+export function renderTreeItem(
+  node: TreeNode,
   openLog: vscode.Command,
   time: TreeTimeFormat,
 ): vscode.TreeItem {
@@ -21,7 +28,7 @@ export function treeItem(
   return item;
 }
 
-function itemOf(node: Node, openLog: vscode.Command, time: TreeTimeFormat): vscode.TreeItem {
+function itemOf(node: TreeNode, openLog: vscode.Command, time: TreeTimeFormat): vscode.TreeItem {
   switch (node.kind) {
     case 'connection':
       return connectionItem(node);
@@ -55,7 +62,7 @@ function itemOf(node: Node, openLog: vscode.Command, time: TreeTimeFormat): vsco
 }
 
 /** A stable id, so that expansion and selection survive a refresh. */
-export function nodeId(node: Node): string {
+export function nodeId(node: TreeNode): string {
   switch (node.kind) {
     case 'connection':
       return connectionId(node.name);
@@ -103,7 +110,7 @@ function connectionItem(node: ConnectionNode): vscode.TreeItem {
   item.contextValue = aws === undefined ? 'sample' : 'connection';
   if (aws === undefined)
     item.command = commandLink(vscode.l10n.t('Explore'), 'cloudhsm.showSample');
-  item.iconPath = icon(aws === undefined ? 'beaker' : 'cloud');
+  item.iconPath = themeIcon(aws === undefined ? 'beaker' : 'cloud');
   item.description =
     aws === undefined
       ? vscode.l10n.t('bundled, no network')
@@ -121,7 +128,7 @@ function connectionItem(node: ConnectionNode): vscode.TreeItem {
 /** Shown above the clusters because the settings do not reveal the override. */
 function endpointItem({ endpoint: { url, setBy, services } }: EndpointNode): vscode.TreeItem {
   const item = new vscode.TreeItem(printable(url));
-  item.iconPath = icon('plug');
+  item.iconPath = themeIcon('plug');
   item.description = printable(setBy);
   const sentence = vscode.l10n.t(
     'Requests to {0} go to {1}, because {2} says so.',
@@ -144,7 +151,10 @@ function streamItem(
   item.contextValue = stream.arn === undefined ? 'stream' : 'stream.arn';
   item.command = openLog;
   const isEnded = streamState(node, time.now()) === 'gone';
-  item.iconPath = icon(streamKinds[stream.kind].icon, isEnded ? 'disabledForeground' : undefined);
+  item.iconPath = themeIcon(
+    streamKinds[stream.kind].icon,
+    isEnded ? 'disabledForeground' : undefined,
+  );
   const { lastEventTime } = stream;
   const none = vscode.l10n.t('no events listed');
   const last =
@@ -186,7 +196,7 @@ const streamKinds = {
 
 function filterItem(node: FilterNode): vscode.TreeItem {
   const item = new vscode.TreeItem(vscode.l10n.t('Filter: {0}', printable(node.text)));
-  item.iconPath = icon('filter-filled');
+  item.iconPath = themeIcon('filter-filled');
   item.description = vscode.l10n.t('{0} found', node.count);
   item.tooltip = vscode.l10n.t('Only names with this text are shown. Click to change it.');
   setAccessibleLabel(item);
@@ -196,7 +206,7 @@ function filterItem(node: FilterNode): vscode.TreeItem {
 
 function moreItem(node: MoreNode): vscode.TreeItem {
   const item = new vscode.TreeItem(vscode.l10n.t('Load more…'));
-  item.iconPath = icon('ellipsis');
+  item.iconPath = themeIcon('ellipsis');
   item.command = commandLink(vscode.l10n.t('Load more'), 'cloudhsm.loadMore', node);
   return item;
 }

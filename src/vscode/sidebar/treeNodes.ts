@@ -18,19 +18,19 @@ import {
 } from './nodes';
 import { connectionId, nodeId } from './treeItems';
 
-interface TreeNodesOptions {
+interface NodeFactoryOptions {
   /** The source of a connection or of the sample; throws `HumanError`. */
   readonly source: (connection: string) => LogSource;
   readonly favourites: Favourites;
-  readonly report: (error: unknown) => void;
+  readonly logError: (error: unknown) => void;
 }
 
 /** Creates the nodes that own lists, and keeps their name filters across refreshes. */
-export class TreeNodes {
+export class NodeFactory {
   private readonly filters = new Map<string, string>();
   private readonly unlogged = new WeakMap<ClusterFacts, ClusterNode>();
 
-  constructor(private readonly options: TreeNodesOptions) {}
+  constructor(private readonly options: NodeFactoryOptions) {}
 
   setFilter(node: ConnectionNode | ClusterNode, text: string | undefined): void {
     const list = listOf(node);
@@ -40,8 +40,8 @@ export class TreeNodes {
   }
 
   /** @param aws undefined for the sample */
-  connection(name: string, aws: AwsConnection | undefined): ConnectionNode {
-    const { source, favourites, report } = this.options;
+  createConnection(name: string, aws: AwsConnection | undefined): ConnectionNode {
+    const { source, favourites, logError } = this.options;
     const node: ConnectionNode = {
       kind: 'connection',
       name,
@@ -50,22 +50,22 @@ export class TreeNodes {
         fetch: (signal, start) =>
           mapPages(
             () => source(name).clusters(signal, start),
-            (cluster) => this.cluster(node, cluster, true),
+            (cluster) => this.createCluster(node, cluster, true),
           ),
         nameOf: ({ cluster }) => cluster.name,
         keyOf: ({ cluster }) => cluster.logGroup,
-        favourites: () => favourites.under(node),
+        favourites: () => favourites.namesUnder(node),
         filter: this.filters.get(connectionId(name)),
-        report,
+        logError,
       }),
-      facts: new ClusterFactsList(() => source(name).health?.(), report),
+      facts: new ClusterFactsList(() => source(name).health?.(), logError),
       endpoints: async () => (await source(name).endpoints?.()) ?? [],
     };
     return node;
   }
 
-  cluster(connection: ConnectionNode, cluster: Cluster, hasLogGroup: boolean): ClusterNode {
-    const { source, favourites, report } = this.options;
+  createCluster(connection: ConnectionNode, cluster: Cluster, hasLogGroup: boolean): ClusterNode {
+    const { source, favourites, logError } = this.options;
     const id = JSON.stringify([connection.name, cluster.logGroup]);
     const node: ClusterNode & { health: HealthNode | undefined } = {
       kind: 'cluster',
@@ -80,9 +80,9 @@ export class TreeNodes {
           ),
         nameOf: ({ stream }) => stream.name,
         keyOf: ({ stream }) => stream.name,
-        favourites: () => favourites.under(node),
+        favourites: () => favourites.namesUnder(node),
         filter: this.filters.get(id),
-        report,
+        logError,
       }),
       health: undefined,
     };
@@ -95,7 +95,7 @@ export class TreeNodes {
   /** The node for a cluster without a log group, cached until the facts are reloaded. */
   unloggedCluster(connection: ConnectionNode, facts: ClusterFacts): ClusterNode {
     return getOrAdd(this.unlogged, facts, () =>
-      this.cluster(connection, unloggedCluster(facts), false),
+      this.createCluster(connection, unloggedCluster(facts), false),
     );
   }
 }

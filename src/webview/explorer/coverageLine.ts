@@ -1,4 +1,4 @@
-import type { Coverage, Note } from '../../answers/explorerModel/shown';
+import type { Coverage, PageNote } from '../../answers/explorerModel/shown';
 import { element } from '../rendering';
 import { renderNote, type LinkHost } from './wording';
 
@@ -9,8 +9,8 @@ export class CoverageLine {
   constructor(private readonly host: LinkHost) {}
 
   show({ count, notes, readTo, isReading }: Coverage): void {
-    const brief = notes.filter(({ isBrief }) => isBrief).map((note) => this.note(note));
-    const remarks = notes.filter(({ isBrief }) => !isBrief).map((note) => this.note(note));
+    const brief = notes.filter(({ isBrief }) => isBrief).map((note) => this.renderItem(note));
+    const remarks = notes.filter(({ isBrief }) => !isBrief).map((note) => this.renderItem(note));
     const progress =
       readTo === '' && !isReading ? [] : [element('span', { class: 'readTo' }, readTo)];
     this.root.classList.toggle('isReading', isReading);
@@ -20,7 +20,7 @@ export class CoverageLine {
     );
   }
 
-  private note(note: Note): HTMLElement {
+  private renderItem(note: PageNote): HTMLElement {
     const attributes = {
       ...(note.isWarning && { class: 'isWarning' }),
       ...(note.isOnFindings && { 'data-findings': '' }),

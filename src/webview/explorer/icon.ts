@@ -7,10 +7,10 @@ export function svgElement<Tag extends keyof SVGElementTagNameMap>(
   attributes: Readonly<Record<string, string | number>> = {},
   ...children: readonly (Node | string)[]
 ): SVGElementTagNameMap[Tag] {
-  const made = document.createElementNS(namespace, tag);
-  for (const [name, value] of Object.entries(attributes)) made.setAttribute(name, String(value));
-  made.append(...children);
-  return made;
+  const node = document.createElementNS(namespace, tag);
+  for (const [name, value] of Object.entries(attributes)) node.setAttribute(name, String(value));
+  node.append(...children);
+  return node;
 }
 
 /** On a 16 × 16 grid. */
@@ -27,7 +27,7 @@ const paths = {
   save: 'M4 2.5h8v11l-4-3-4 3Z',
 } as const;
 
-export function icon(name: keyof typeof paths): SVGSVGElement {
+export function svgIcon(name: keyof typeof paths): SVGSVGElement {
   return svgElement(
     'svg',
     { class: 'icon', viewBox: '0 0 16 16', 'aria-hidden': 'true' },
@@ -38,9 +38,9 @@ export function icon(name: keyof typeof paths): SVGSVGElement {
 export function iconButton(
   name: keyof typeof paths,
   label: string,
-  pressed: () => void,
+  onClick: () => void,
 ): HTMLButtonElement {
-  return button(icon(name), pressed, { title: label, 'aria-label': label });
+  return button(svgIcon(name), onClick, { title: label, 'aria-label': label });
 }
 
 /** Each level has its own shape, so that colour is never the only sign. */
@@ -53,7 +53,7 @@ const shapes = {
 } as const;
 
 /** The mark of a level, or the tick of a review. */
-export function shape(name: keyof typeof shapes): SVGSVGElement {
+export function levelIcon(name: keyof typeof shapes): SVGSVGElement {
   const attributes = { class: `icon shape ${name}`, viewBox: '0 0 16 16', 'aria-hidden': 'true' };
   return svgElement('svg', attributes, svgElement('path', { d: shapes[name] }));
 }

@@ -1,12 +1,12 @@
 import type { HoverDescription } from '../../log/reference/hoverDescription';
 import type { Suggestion } from '../../log/search/suggestions';
-import type { Details, Line, Overview } from '../../answers/explorerModel/shown';
-import type { pageWords } from './pageWords';
+import type { EventDetails, TableLine, Overview } from '../../answers/explorerModel/shown';
+import type { explorerStrings } from './pageWords';
 
 /** The messages between the explorer's page and the extension. The page gets display text and numbers, never a log. */
 
 /** The page's localised strings. */
-export type PageWords = Readonly<ReturnType<typeof pageWords>>;
+export type ExplorerStrings = Readonly<ReturnType<typeof explorerStrings>>;
 
 /** The views, in the order of their tabs. */
 export const viewIds = ['events', 'findings', 'users', 'keys'] as const;
@@ -61,7 +61,7 @@ export interface LinesResponse<Content> extends Omit<LinesRequest, 'count'> {
 export type ToPage =
   | { readonly type: 'echo' }
   /** `isEarly` means sent before `ready`, so the messages that follow ignore the page's saved state. */
-  | { readonly type: 'words'; readonly words: PageWords; readonly isEarly?: boolean }
+  | { readonly type: 'words'; readonly words: ExplorerStrings; readonly isEarly?: boolean }
   | {
       readonly type: 'overview';
       readonly overview: Overview;
@@ -70,8 +70,8 @@ export type ToPage =
       /** The line of the selected event, if it is still listed. */
       readonly selected: number | undefined;
     }
-  | LinesResponse<Line>
-  | { readonly type: 'details'; readonly details: Details | undefined }
+  | LinesResponse<TableLine>
+  | { readonly type: 'details'; readonly details: EventDetails | undefined }
   | (HoverRequest & { readonly hover: HoverDescription })
   | {
       readonly type: 'suggestions';

@@ -1,17 +1,17 @@
-import { type Overview, textOf } from '../../answers/explorerModel/shown';
-import { adoptStyle, button, differs, element, fillPlaceholders } from '../rendering';
+import { type Overview, toPlainText } from '../../answers/explorerModel/shown';
+import { adoptStyle, button, hasChangedParts, element, fillPlaceholders } from '../rendering';
 import { Announcer } from './announcer';
 import { CoverageLine } from './coverageLine';
 import { eventsStyles, EventsView } from './events/eventsView';
 import style from './explorer.css';
-import { icon } from './icon';
+import { svgIcon } from './icon';
 import {
   type FollowedLink,
   type FromPage,
   type ModuleViewId,
   type PageCommand,
   type PageState,
-  type PageWords,
+  type ExplorerStrings,
   type PostedToPage,
   type ToPage,
   type ViewId,
@@ -56,19 +56,19 @@ class Page {
   private focused: HTMLElement | undefined;
 
   constructor(
-    private readonly words: PageWords,
-    kept: PageState | undefined,
+    private readonly strings: ExplorerStrings,
+    savedState: PageState | undefined,
     private readonly send: (message: FromPage) => void,
-    private readonly keep: (state: PageState) => void,
+    private readonly saveState: (state: PageState) => void,
   ) {
-    this.state = kept ?? { search: '', selected: undefined, top: undefined };
+    this.state = savedState ?? { search: '', selected: undefined, top: undefined };
     const links: LinkHost = {
       term: (term, not) => send({ type: 'term', term, not }),
       follow: (search, event) => this.follow(search, event),
       act: (id) => send({ type: 'action', id }),
     };
     this.search = new SearchLine({
-      words,
+      strings,
       search: (text, caret) => send({ type: 'search', text, caret }),
       suggest: (text, caret) => send({ type: 'suggest', text, caret }),
       remember: (text) => send({ type: 'remember', text }),
@@ -76,27 +76,28 @@ class Page {
       save: () => links.act('saveSearch'),
     });
     const beginTerm = (text: string): void => this.search.begin(text);
-    this.times = new TimeMenu(words.time);
+    this.times = new TimeMenu(strings.time);
     const toggleLive = (): void =>
       send({ type: 'live', state: this.overview?.live === 'on' ? 'off' : 'on' });
-    this.live = button(words.live, toggleLive, { class: 'live' });
+    this.live = button(strings.live, toggleLive, { class: 'live' });
     this.coverage = new CoverageLine(links);
     this.events = new EventsView({
       ...links,
-      words,
+      strings,
       send,
       beginTerm,
-      kept: this.state,
-      keep: (change) => this.setState(change),
+      savedState: this.state,
+      saveState: (change) => this.setState(change),
       showEvents: (search, event) => this.follow(search, event),
       showFindings: () => this.choose('findings'),
       dropFilter: () => this.dropFilter(),
     });
     for (const id of viewIds) {
-      const view = id === 'events' ? this.events : pageViews[id]?.create(this.hostOf(id, links));
+      const view =
+        id === 'events' ? this.events : pageViews[id]?.create(this.createHost(id, links));
       if (view !== undefined) this.views.set(id, view);
     }
-    this.tabs = new Tabs(words, this.views, (view) => this.choose(view));
+    this.tabs = new Tabs(strings, this.views, (view) => this.choose(view));
     const views = [...this.views.values()];
     const tools = views.flatMap((view) => view.tools ?? []);
     document.body.replaceChildren(
@@ -121,7 +122,7 @@ class Page {
       ...this.announcer.roots,
     );
     this.showView(this.state.view ?? 'events');
-    document.addEventListener('keydown', (event) => this.key(event));
+    document.addEventListener('keydown', (event) => this.handleKey(event));
     document.addEventListener('focusin', ({ target }) => {
       this.focused = target as HTMLElement;
     });
@@ -148,7 +149,7 @@ class Page {
         this.events.receive(message);
         break;
       case 'suggestions':
-        this.search.offer(message.text, message.from, message.items);
+        this.search.showSuggestions(message.text, message.from, message.items);
         break;
       case 'showView':
         this.choose(message.view);
@@ -170,14 +171,15 @@ class Page {
     }
   }
 
-  private hostOf(view: ModuleViewId, links: LinkHost): ViewHost {
+  private createHost(view: ModuleViewId, links: LinkHost): ViewHost {
     return {
       ...links,
-      words: this.words,
-      kept: this.state.views?.[view],
-      keep: (kept) => this.setState({ views: { ...this.state.views, [view]: kept } }),
+      strings: this.strings,
+      savedState: this.state.views?.[view],
+      saveState: (savedState) =>
+        this.setState({ views: { ...this.state.views, [view]: savedState } }),
       send: (message) => this.send({ type: 'view', view, message }),
-      say: (sentence) => this.announcer.say(sentence),
+      announce: (sentence) => this.announcer.say(sentence),
     };
   }
 
@@ -193,7 +195,7 @@ class Page {
   private showView(wanted: ViewId): void {
     this.view = this.views.has(wanted) ? wanted : 'events';
     this.tabs.show(this.view);
-    this.heading.textContent = this.words[this.view];
+    this.heading.textContent = this.strings[this.view];
     for (const [id, { tools }] of this.views) tools?.toggleAttribute('hidden', id !== this.view);
     this.times.root.hidden = this.views.get(this.view)?.replacesTime === true;
     this.showBack();
@@ -208,11 +210,12 @@ class Page {
   }
 
   private showBack(): void {
-    const { words, back, followed } = this;
+    const { strings, back, followed } = this;
     back.hidden = followed === undefined;
     const view = followed?.view ?? 'events';
-    const label = view === 'events' ? words.back : fillPlaceholders(words.backTo, words[view]);
-    if (back.textContent !== label) back.replaceChildren(icon('back'), label);
+    const label =
+      view === 'events' ? strings.back : fillPlaceholders(strings.backTo, strings[view]);
+    if (back.textContent !== label) back.replaceChildren(svgIcon('back'), label);
   }
 
   private focusView(): void {
@@ -224,28 +227,30 @@ class Page {
     const { search, faults, coverage, live, empty } = overview;
     this.overview = overview;
     this.search.show(overview);
-    if (differs(before, overview, 'times')) this.showTimes(overview);
-    if (differs(before, overview, 'live')) this.showLive(live);
-    if (differs(before, overview, 'coverage')) this.coverage.show(coverage);
-    if (differs(before, overview, 'faults'))
+    if (hasChangedParts(before, overview, 'times')) this.showTimes(overview);
+    if (hasChangedParts(before, overview, 'live')) this.showLive(live);
+    if (hasChangedParts(before, overview, 'coverage')) this.coverage.show(coverage);
+    if (hasChangedParts(before, overview, 'faults'))
       this.faults.replaceChildren(...faults.map(({ sentence }) => element('p', {}, sentence)));
     for (const view of this.views.values()) view.showOverview?.(overview);
     this.setState({ search, order: overview.order, isLive: live === 'on' || live === 'paused' });
     this.showBack();
     if (this.view !== 'events') return;
-    const counts = [coverage.count, ...coverage.notes.map(({ words }) => textOf(words))].join('. ');
-    this.announcer.announce(empty === undefined ? counts : textOf(empty.words), live === 'on');
+    const counts = [coverage.count, ...coverage.notes.map(({ words }) => toPlainText(words))].join(
+      '. ',
+    );
+    this.announcer.announce(empty === undefined ? counts : toPlainText(empty.words), live === 'on');
   }
 
   private showTimes({ times }: Overview): void {
-    const { words, search, send } = this;
-    const any = { label: words.anyTime, term: '', isChosen: !times.some((one) => one.isChosen) };
+    const { strings, search, send } = this;
+    const any = { label: strings.anyTime, term: '', isChosen: !times.some((one) => one.isChosen) };
     this.times.show([
       ...[any, ...times].map((one) => ({
         ...one,
         choose: () => send({ type: 'time', term: one.term }),
       })),
-      { label: words.otherTime, isChosen: false, choose: () => search.begin('since:') },
+      { label: strings.otherTime, isChosen: false, choose: () => search.begin('since:') },
     ]);
   }
 
@@ -254,7 +259,7 @@ class Page {
     this.live.setAttribute('aria-pressed', String(live === 'on' || live === 'paused'));
     this.live.replaceChildren(
       element('span', { class: `dot ${live}` }),
-      live === 'paused' ? this.words.livePaused : this.words.live,
+      live === 'paused' ? this.strings.livePaused : this.strings.live,
     );
   }
 
@@ -272,7 +277,7 @@ class Page {
     }
   }
 
-  private key(event: KeyboardEvent): void {
+  private handleKey(event: KeyboardEvent): void {
     const { key, ctrlKey, metaKey, altKey } = event;
     const isInInput = event.target instanceof HTMLInputElement;
     if (key === 'f' && (ctrlKey || metaKey) && !altKey) this.search.focus();
@@ -315,8 +320,8 @@ class Page {
       this.goBack();
       return;
     }
-    const words = text.match(/(?:"[^"]*"?|[^\s"])+/g) ?? [];
-    const last = words.at(-1);
+    const terms = text.match(/(?:"[^"]*"?|[^\s"])+/g) ?? [];
+    const last = terms.at(-1);
     if (last === undefined) return;
     this.send({ type: 'search', text: text.slice(0, text.lastIndexOf(last)).trimEnd() });
   }
@@ -340,7 +345,7 @@ class Page {
 
   private setState(change: Partial<PageState>): void {
     this.state = { ...this.state, ...change };
-    this.keep(this.state);
+    this.saveState(this.state);
   }
 }
 

@@ -1,17 +1,17 @@
 import type { Overview } from '../../answers/explorerModel/shown';
-import type { PageWords } from './messages';
+import type { ExplorerStrings } from './messages';
 import type { LinkHost } from './wording';
 
 /** What the page offers a view. Its `follow` leads to the Events view, and Escape there leads back. */
-export interface ViewHost<Sent = unknown, Kept = unknown> extends LinkHost {
-  readonly words: PageWords;
+export interface ViewHost<Sent = unknown, Saved = unknown> extends LinkHost {
+  readonly strings: ExplorerStrings;
   /** What the view kept before the page was last unloaded. */
-  readonly kept: Kept | undefined;
-  keep(state: Kept): void;
+  readonly savedState: Saved | undefined;
+  saveState(state: Saved): void;
   /** Sends a message to the view's `TabView`. */
   send(message: Sent): void;
   /** Announces a sentence to screen readers. */
-  say(sentence: string): void;
+  announce(sentence: string): void;
 }
 
 /** A view in the page. Its counterpart in the extension is a `TabView`. */

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 
 /** The page's labels. The extension sends them, because a webview has no access to translations. */
-export function pageWords() {
+export function explorerStrings() {
   return {
     writeReport: l10n.t('Write report…'),
     search: l10n.t('Search'),

@@ -9,22 +9,22 @@ export class ScrollBar {
     { class: 'scrollbar', 'aria-hidden': 'true', tabindex: '-1' },
     this.track,
   );
-  private place = 0;
+  private scrollTop = 0;
 
-  /** @param moved called when the user has scrolled */
+  /** @param onScroll called when the user has scrolled */
   constructor(
     private readonly scroller: Scroller,
-    private readonly moved: () => void,
+    private readonly onScroll: () => void,
   ) {
     this.root.addEventListener('scroll', () => this.follow());
   }
 
   paint(): void {
-    const { track, trackPlace } = this.scroller;
+    const { track, trackOffset } = this.scroller;
     this.track.style.height = `${track}px`;
-    if (Math.abs(this.root.scrollTop - trackPlace) < 1) return;
-    this.root.scrollTop = trackPlace;
-    this.place = this.root.scrollTop;
+    if (Math.abs(this.root.scrollTop - trackOffset) < 1) return;
+    this.root.scrollTop = trackOffset;
+    this.scrollTop = this.root.scrollTop;
   }
 
   wheel(event: WheelEvent): void {
@@ -32,14 +32,14 @@ export class ScrollBar {
     event.preventDefault();
     const unit = event.deltaMode === WheelEvent.DOM_DELTA_LINE ? this.scroller.lineHeight : 1;
     this.scroller.moveBy(event.deltaY * unit);
-    this.moved();
+    this.onScroll();
   }
 
   /** Follows the user's scrolling, and ignores the scroll events that `paint` causes. */
   private follow(): void {
-    if (Math.abs(this.root.scrollTop - this.place) < 1) return;
-    this.place = this.root.scrollTop;
-    this.scroller.moveToTrack(this.place);
-    this.moved();
+    if (Math.abs(this.root.scrollTop - this.scrollTop) < 1) return;
+    this.scrollTop = this.root.scrollTop;
+    this.scroller.moveToTrack(this.scrollTop);
+    this.onScroll();
   }
 }

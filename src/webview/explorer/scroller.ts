@@ -4,7 +4,7 @@ const maxTrackLength = 8_000_000;
 /** The pixel-exact scroll position of a table of any length, mapped to a scroll bar with a shorter track. */
 export class Scroller {
   /** In pixels from the top of the first line. */
-  private place = 0;
+  private position = 0;
   private lines = 0;
   private height = 0;
 
@@ -12,20 +12,20 @@ export class Scroller {
   constructor(readonly lineHeight: number) {}
 
   get offset(): number {
-    return this.place;
+    return this.position;
   }
 
   /** The lines [first, end) that are at least partly visible. */
-  get shown(): { readonly first: number; readonly end: number } {
-    const { place, height, lineHeight, lines } = this;
+  get visible(): { readonly first: number; readonly end: number } {
+    const { position, height, lineHeight, lines } = this;
     return {
-      first: Math.floor(place / lineHeight),
-      end: Math.min(lines, Math.ceil((place + height) / lineHeight)),
+      first: Math.floor(position / lineHeight),
+      end: Math.min(lines, Math.ceil((position + height) / lineHeight)),
     };
   }
 
   /** The number of whole lines that fit. */
-  get page(): number {
+  get pageLines(): number {
     return Math.max(1, Math.floor(this.height / this.lineHeight));
   }
 
@@ -35,36 +35,36 @@ export class Scroller {
   }
 
   /** The scroll bar's offset on its track. */
-  get trackPlace(): number {
-    return this.end === 0 ? 0 : (this.place / this.end) * (this.track - this.height);
+  get trackOffset(): number {
+    return this.end === 0 ? 0 : (this.position / this.end) * (this.track - this.height);
   }
 
   /** @param height the viewport height in pixels */
   resize(lines: number, height: number): void {
     this.lines = lines;
     this.height = height;
-    this.moveTo(this.place);
+    this.moveTo(this.position);
   }
 
-  moveTo(place: number): void {
-    this.place = Math.min(this.end, Math.max(0, place));
+  moveTo(position: number): void {
+    this.position = Math.min(this.end, Math.max(0, position));
   }
 
   moveBy(pixels: number): void {
-    this.moveTo(this.place + pixels);
+    this.moveTo(this.position + pixels);
   }
 
   /** Follows the scroll bar. */
-  moveToTrack(trackPlace: number): void {
+  moveToTrack(trackOffset: number): void {
     const length = this.track - this.height;
-    this.moveTo(length <= 0 ? 0 : (trackPlace / length) * this.end);
+    this.moveTo(length <= 0 ? 0 : (trackOffset / length) * this.end);
   }
 
   /** Scrolls just enough to show a line. */
   reveal(line: number, above = 0): void {
     const top = line * this.lineHeight;
-    if (top - above < this.place) this.moveTo(top - above);
-    else if (top + this.lineHeight > this.place + this.height) {
+    if (top - above < this.position) this.moveTo(top - above);
+    else if (top + this.lineHeight > this.position + this.height) {
       this.moveTo(top + this.lineHeight - this.height);
     }
   }

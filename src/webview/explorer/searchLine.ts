@@ -1,11 +1,11 @@
 import type { Suggestion } from '../../log/search/suggestions';
 import type { Overview } from '../../answers/explorerModel/shown';
 import { element } from '../rendering';
-import { icon, iconButton } from './icon';
-import type { PageWords } from './messages';
+import { svgIcon, iconButton } from './icon';
+import type { ExplorerStrings } from './messages';
 
 export interface SearchHost {
-  readonly words: PageWords;
+  readonly strings: ExplorerStrings;
   /** @param caret where to suggest, if the text was typed */
   search(text: string, caret?: number): void;
   suggest(text: string, caret: number): void;
@@ -26,7 +26,7 @@ export class SearchLine {
     spellcheck: 'false',
   });
   /** A highlighted copy behind the input's transparent text, since an input has only one colour. */
-  private readonly below = element('div', { class: 'below', 'aria-hidden': 'true' });
+  private readonly highlighted = element('div', { class: 'below', 'aria-hidden': 'true' });
   private readonly clear: HTMLButtonElement;
   private readonly save: HTMLButtonElement;
   private readonly list = element('div', { class: 'popup', role: 'listbox', id: 'suggestions' });
@@ -35,43 +35,43 @@ export class SearchLine {
   private from = 0;
   private chosen: number | undefined;
   /** Whether the suggestion was chosen after the last edit, so that the next list keeps the choice. */
-  private isChosenEarly = false;
+  private keepsChoice = false;
   private faults: Overview['faults'] = [];
   /** The text that `faults` refers to. */
-  private read = '';
+  private parsedText = '';
   private sent = '';
   /** Whether the text was edited and has no answer yet. Otherwise a command may replace it. */
   private isTyping = false;
 
   constructor(private readonly host: SearchHost) {
-    const { words } = host;
+    const { strings } = host;
     const { input, list } = this;
-    input.setAttribute('aria-label', words.search);
+    input.setAttribute('aria-label', strings.search);
     input.setAttribute('aria-autocomplete', 'list');
     input.setAttribute('aria-expanded', 'false');
     input.setAttribute('aria-controls', 'suggestions');
-    list.setAttribute('aria-label', words.suggestions);
+    list.setAttribute('aria-label', strings.suggestions);
     list.hidden = true;
     const clear = (): void => {
       this.write('');
       input.focus();
     };
-    this.clear = iconButton('close', words.clearSearch, clear);
-    this.save = iconButton('save', words.saveSearch, () => host.save());
+    this.clear = iconButton('close', strings.clearSearch, clear);
+    this.save = iconButton('save', strings.saveSearch, () => host.save());
     this.root = element(
       'div',
       { class: 'search' },
-      icon('search'),
-      element('div', { class: 'typed' }, this.below, input),
+      svgIcon('search'),
+      element('div', { class: 'typed' }, this.highlighted, input),
       this.save,
       this.clear,
       list,
     );
-    input.addEventListener('input', () => this.typed());
+    input.addEventListener('input', () => this.onInput());
     input.addEventListener('scroll', () => this.paint());
-    input.addEventListener('keydown', (event) => this.key(event));
+    input.addEventListener('keydown', (event) => this.handleKey(event));
     // Suggest on click, not on focus: VS Code also restores the focus, and the list would cover the tabs.
-    input.addEventListener('click', () => this.ask());
+    input.addEventListener('click', () => this.requestSuggestions());
     input.addEventListener('blur', () => {
       this.close();
       host.remember(input.value);
@@ -90,7 +90,7 @@ export class SearchLine {
     this.isTyping &&= document.activeElement === this.input && this.input.value !== search;
     const isPainted = this.input.value === search && this.faults.length + faults.length === 0;
     this.faults = faults;
-    this.read = search;
+    this.parsedText = search;
     if (!this.isTyping) {
       this.input.value = search;
       this.sent = search;
@@ -101,7 +101,7 @@ export class SearchLine {
   focus(): void {
     this.input.focus();
     this.input.select();
-    this.ask();
+    this.requestSuggestions();
   }
 
   /** Appends the start of a term for the user to complete. */
@@ -112,13 +112,13 @@ export class SearchLine {
     this.input.focus();
     this.input.setSelectionRange(this.input.value.length, this.input.value.length);
     this.paint();
-    this.ask();
+    this.requestSuggestions();
   }
 
-  offer(text: string, from: number, items: readonly Suggestion[]): void {
+  showSuggestions(text: string, from: number, items: readonly Suggestion[]): void {
     if (text !== this.input.value || document.activeElement !== this.input) return;
     // The user may have chosen from the previous list while this one was on its way.
-    const kept = this.isChosenEarly ? this.items[this.chosen ?? -1]?.label : undefined;
+    const kept = this.keepsChoice ? this.items[this.chosen ?? -1]?.label : undefined;
     this.from = from;
     this.items = items;
     this.chosen = undefined;
@@ -130,7 +130,7 @@ export class SearchLine {
           element('span', {}, label),
           element('small', {}, detail),
         );
-        option.addEventListener('click', () => this.take(index));
+        option.addEventListener('click', () => this.accept(index));
         return option;
       }),
     );
@@ -141,9 +141,9 @@ export class SearchLine {
     if (index >= 0) this.choose(index);
   }
 
-  private typed(): void {
-    this.isChosenEarly = false;
-    if (this.input.value === this.sent) this.ask();
+  private onInput(): void {
+    this.keepsChoice = false;
+    if (this.input.value === this.sent) this.requestSuggestions();
     else this.send(this.caret);
     this.paint();
   }
@@ -161,7 +161,7 @@ export class SearchLine {
     this.host.search(this.sent, caret);
   }
 
-  private ask(): void {
+  private requestSuggestions(): void {
     this.host.suggest(this.input.value, this.caret);
   }
 
@@ -169,7 +169,7 @@ export class SearchLine {
     return this.input.selectionStart ?? this.input.value.length;
   }
 
-  private take(index: number): void {
+  private accept(index: number): void {
     const item = this.items[index];
     if (item === undefined) return;
     const { selectionStart } = this.input;
@@ -179,7 +179,7 @@ export class SearchLine {
     this.input.setSelectionRange(before.length, before.length);
     this.close();
     // After a field name, suggest its values.
-    if (item.insert.endsWith(':')) this.ask();
+    if (item.insert.endsWith(':')) this.requestSuggestions();
   }
 
   private close(): void {
@@ -192,7 +192,7 @@ export class SearchLine {
 
   private choose(index: number): void {
     const options = [...this.list.children];
-    this.isChosenEarly = true;
+    this.keepsChoice = true;
     this.chosen = (index + options.length) % options.length;
     options.forEach((option, at) => {
       option.setAttribute('aria-selected', String(at === this.chosen));
@@ -201,7 +201,7 @@ export class SearchLine {
     this.input.setAttribute('aria-activedescendant', `suggestion-${this.chosen}`);
   }
 
-  private key(event: KeyboardEvent): void {
+  private handleKey(event: KeyboardEvent): void {
     // VS Code would treat AltGr as Ctrl+Alt and run a command.
     if (event.getModifierState('AltGraph')) event.stopPropagation();
     const { chosen, items } = this;
@@ -216,10 +216,10 @@ export class SearchLine {
         break;
       case 'Tab':
         if (chosen === undefined || event.shiftKey) return;
-        this.take(chosen);
+        this.accept(chosen);
         break;
       case 'Enter':
-        if (chosen !== undefined) this.take(chosen);
+        if (chosen !== undefined) this.accept(chosen);
         else {
           this.send();
           this.close();
@@ -240,7 +240,7 @@ export class SearchLine {
   /** Colours field names and underlines errors. */
   private paint(): void {
     const { value } = this.input;
-    const faults = value === this.read ? this.faults : [];
+    const faults = value === this.parsedText ? this.faults : [];
     const parts: HTMLElement[] = [];
     for (const { 0: text, index } of value.matchAll(/-?[a-z]+:(?=\S)|"[^"]*"?|[^\s"]+|\s+/gi)) {
       const part = element('span', {}, text);
@@ -249,8 +249,8 @@ export class SearchLine {
       if (faults.some(({ from, to }) => from < end && to > index)) part.classList.add('fault');
       parts.push(part);
     }
-    this.below.replaceChildren(...parts);
-    this.below.style.transform = `translateX(${-this.input.scrollLeft}px)`;
+    this.highlighted.replaceChildren(...parts);
+    this.highlighted.style.transform = `translateX(${-this.input.scrollLeft}px)`;
     this.clear.hidden = this.save.hidden = value === '';
     this.input.title = faults.map(({ sentence }) => sentence).join('\n');
     this.input.setAttribute('aria-invalid', String(faults.length > 0));

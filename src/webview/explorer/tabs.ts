@@ -8,14 +8,14 @@ export class Tabs<ViewId extends string> {
 
   /** @param panels the element of each view, in the order of the tabs */
   constructor(
-    private readonly words: Readonly<Record<NoInfer<ViewId> | 'views', string>>,
+    private readonly strings: Readonly<Record<NoInfer<ViewId> | 'views', string>>,
     private readonly panels: ReadonlyMap<ViewId, { readonly root: HTMLElement }>,
     private readonly choose: (view: ViewId) => void,
   ) {
-    this.root.setAttribute('aria-label', words.views);
+    this.root.setAttribute('aria-label', strings.views);
     for (const [view, { root }] of panels) {
       const attributes = { role: 'tab', id: `tab-${view}`, 'aria-controls': `view-${view}` };
-      const tab = button(words[view], () => choose(view), attributes);
+      const tab = button(strings[view], () => choose(view), attributes);
       this.tabs.set(view, tab);
       this.root.append(tab);
       root.id = `view-${view}`;
@@ -23,7 +23,7 @@ export class Tabs<ViewId extends string> {
       root.setAttribute('role', 'tabpanel');
       root.setAttribute('aria-labelledby', tab.id);
     }
-    this.root.addEventListener('keydown', (event) => this.key(event));
+    this.root.addEventListener('keydown', (event) => this.handleKey(event));
   }
 
   show(chosen: ViewId): void {
@@ -37,7 +37,7 @@ export class Tabs<ViewId extends string> {
   showBadge(view: ViewId, badge: Badge | undefined): void {
     const tab = this.tabs.get(view);
     if (tab === undefined) return;
-    const name = this.words[view];
+    const name = this.strings[view];
     tab.replaceChildren(name);
     tab.title = badge?.label ?? '';
     tab.removeAttribute('aria-label');
@@ -49,7 +49,7 @@ export class Tabs<ViewId extends string> {
     tab.append(' ', element('span', { class: isAlert ? 'badge isAlert' : 'badge' }, count));
   }
 
-  private key(event: KeyboardEvent): void {
+  private handleKey(event: KeyboardEvent): void {
     if (event.altKey || event.ctrlKey || event.metaKey) return;
     const all = [...this.tabs];
     const at = all.findIndex(([, tab]) => tab === event.target);

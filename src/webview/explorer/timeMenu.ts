@@ -1,5 +1,5 @@
 import { button, element } from '../rendering';
-import { icon } from './icon';
+import { svgIcon } from './icon';
 
 export interface TimeMenuItem {
   readonly label: string;
@@ -19,7 +19,7 @@ export class TimeMenu {
     this.opener.setAttribute('aria-haspopup', 'menu');
     this.opener.setAttribute('aria-expanded', 'false');
     this.root = element('div', { class: 'menu' }, this.opener, this.list);
-    this.root.addEventListener('keydown', (event) => this.key(event));
+    this.root.addEventListener('keydown', (event) => this.handleKey(event));
     this.root.addEventListener('focusout', ({ relatedTarget }) => {
       if (!this.root.contains(relatedTarget as Node | null)) this.close();
     });
@@ -28,22 +28,22 @@ export class TimeMenu {
   show(times: readonly TimeMenuItem[]): void {
     this.times = times;
     const chosen = times.find(({ isChosen }) => isChosen)?.label ?? '';
-    this.opener.replaceChildren(element('span', {}, chosen), icon('down'));
+    this.opener.replaceChildren(element('span', {}, chosen), svgIcon('down'));
     this.opener.title = this.title;
     this.opener.setAttribute('aria-label', `${this.title}: ${chosen}`);
   }
 
   open(): void {
     const item = ({ label, isChosen, choose }: TimeMenuItem): HTMLElement => {
-      const made = button(label, () => {
+      const option = button(label, () => {
         this.close();
         this.opener.focus();
         choose();
       });
-      made.setAttribute('role', 'menuitemradio');
-      made.setAttribute('aria-checked', String(isChosen));
-      made.tabIndex = -1;
-      return made;
+      option.setAttribute('role', 'menuitemradio');
+      option.setAttribute('aria-checked', String(isChosen));
+      option.tabIndex = -1;
+      return option;
     };
     this.list.replaceChildren(...this.times.map(item));
     this.list.hidden = false;
@@ -61,7 +61,7 @@ export class TimeMenu {
     this.opener.setAttribute('aria-expanded', 'false');
   }
 
-  private key(event: KeyboardEvent): void {
+  private handleKey(event: KeyboardEvent): void {
     const { items } = this;
     if (this.list.hidden) {
       if (event.key !== 'ArrowDown') return;

@@ -1,4 +1,4 @@
-import type { Action, Words, Note } from '../../answers/explorerModel/shown';
+import type { PageAction, RichText, PageNote } from '../../answers/explorerModel/shown';
 import { button, element } from '../rendering';
 
 /** Handles clicks on links in a sentence. */
@@ -14,8 +14,8 @@ export interface LinkHost {
  * Renders a sentence as nodes, never as HTML.
  * @param isTabStop whether its links are tab stops
  */
-export function renderWords(words: Words, host: LinkHost, isTabStop = true): readonly Node[] {
-  return words.map(({ text, look, term, search = term, event, citation, action }) => {
+export function renderRichText(parts: RichText, host: LinkHost, isTabStop = true): readonly Node[] {
+  return parts.map(({ text, look, term, search = term, event, citation, action }) => {
     if (citation !== undefined) {
       return element('a', { class: 'link', href: citation.url, title: citation.tooltip }, text);
     }
@@ -44,8 +44,8 @@ export function renderWords(words: Words, host: LinkHost, isTabStop = true): rea
 }
 
 /** Renders a sentence that wraps. Ties punctuation to the button before it, or the line could break between them. */
-export function renderParagraph(words: Words, host: LinkHost): readonly Node[] {
-  return renderWords(words, host).map((node, at, nodes) => {
+export function renderParagraph(parts: RichText, host: LinkHost): readonly Node[] {
+  return renderRichText(parts, host).map((node, at, nodes) => {
     const next = nodes[at + 1];
     if (!(node instanceof HTMLButtonElement && next instanceof Text)) return node;
     const [punctuation] = /^[,.;:!?)”]+/.exec(next.data) ?? [];
@@ -56,12 +56,15 @@ export function renderParagraph(words: Words, host: LinkHost): readonly Node[] {
 }
 
 /** A link that runs an action. */
-export function actionButton({ id, label }: Action, host: LinkHost): HTMLButtonElement {
+export function actionButton({ id, label }: PageAction, host: LinkHost): HTMLButtonElement {
   return button(label, () => host.act(id), { class: 'link' });
 }
 
 /** Renders a note's sentence, followed by its action. */
-export function renderNote({ words, action }: Note, host: LinkHost): readonly (Node | string)[] {
+export function renderNote(
+  { words, action }: PageNote,
+  host: LinkHost,
+): readonly (Node | string)[] {
   const link = action === undefined ? [] : [' ', actionButton(action, host)];
-  return [...renderWords(words, host), ...link];
+  return [...renderRichText(words, host), ...link];
 }

@@ -1,5 +1,5 @@
 import { button, element } from '../rendering';
-import type { PageWords } from './messages';
+import type { ExplorerStrings } from './messages';
 
 /** Switches between UTC and the time zone of the page. */
 export class ZoneSwitch {
@@ -10,12 +10,12 @@ export class ZoneSwitch {
 
   /** @param choose receives an IANA time zone, or undefined for UTC */
   constructor(
-    words: Pick<PageWords, 'utc' | 'local' | 'timeZone'>,
+    strings: Pick<ExplorerStrings, 'utc' | 'local' | 'timeZone'>,
     choose: (zone: string | undefined) => void,
   ) {
-    this.utc = button(words.utc, () => choose(undefined));
-    this.local = button(words.local, () => choose(this.ownZone));
-    const attributes = { class: 'zones', role: 'group', 'aria-label': words.timeZone };
+    this.utc = button(strings.utc, () => choose(undefined));
+    this.local = button(strings.local, () => choose(this.ownZone));
+    const attributes = { class: 'zones', role: 'group', 'aria-label': strings.timeZone };
     this.root = element('span', attributes, this.utc, this.local);
   }
 

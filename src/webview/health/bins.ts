@@ -1,6 +1,6 @@
 import { firstAtLeast } from '../../log/ordering/binarySearch';
-import type { Timeline } from './messages';
-import type { TimeRange } from './timelineScale';
+import type { HealthTimeline } from './messages';
+import type { PlotRange } from './timelineScale';
 
 /** Event counts per lane and pixel column. */
 export interface Bins {
@@ -16,7 +16,7 @@ export interface Bins {
  * @param width in pixels
  */
 export function binEvents(
-  timeline: Pick<Timeline, 'times' | 'lane' | 'failed' | 'lanes'>,
+  timeline: Pick<HealthTimeline, 'times' | 'lane' | 'failed' | 'lanes'>,
   from: number,
   to: number,
   width: number,
@@ -29,24 +29,24 @@ export function binEvents(
   const last = firstAtLeast(times, to);
   for (let row = firstAtLeast(times, from); row < last; row++) {
     const column = Math.min(width - 1, Math.floor(((times[row] ?? 0) - from) * scale));
-    const place = (lane[row] ?? 0) * width + column;
-    counts[place] = (counts[place] ?? 0) + 1;
-    if (ended[row] === 1) failed[place] = (failed[place] ?? 0) + 1;
+    const bin = (lane[row] ?? 0) * width + column;
+    counts[bin] = (counts[bin] ?? 0) + 1;
+    if (ended[row] === 1) failed[bin] = (failed[bin] ?? 0) + 1;
   }
   return { counts, failed };
 }
 
 /** The row in a lane nearest to a time; undefined if none is within `reach` ms. */
-export function nearestRow(
-  timeline: Pick<Timeline, 'times' | 'lane'>,
+export function findNearestRow(
+  timeline: Pick<HealthTimeline, 'times' | 'lane'>,
   lane: number,
   time: number,
-  reach: number,
+  reachMs: number,
 ): number | undefined {
   const { times } = timeline;
   const start = firstAtLeast(times, time);
   let best: number | undefined;
-  let distance = reach;
+  let distance = reachMs;
   const look = (row: number): boolean => {
     const away = Math.abs((times[row] ?? 0) - time);
     if (away > distance) return false;
@@ -62,13 +62,13 @@ export function nearestRow(
 }
 
 /** Zooms and pans a range, clamped to `whole`. */
-export function zoomed(
-  range: TimeRange,
-  whole: TimeRange,
+export function zoomRange(
+  range: PlotRange,
+  whole: PlotRange,
   factor: number,
   at: number,
   shift = 0,
-): TimeRange {
+): PlotRange {
   const shortest = Math.min(1000, whole.to - whole.from);
   const length = Math.min(
     whole.to - whole.from,

@@ -1,12 +1,12 @@
 import './validLocale';
 import uPlot from 'uplot';
 import { element, fillPlaceholders, makeSlider, placeTip, setSlider } from '../rendering';
-import type { Chart } from './messages';
+import type { MetricChart } from './messages';
 import { nearMarks, paintMarks } from './markPainting';
 import type { PlotContext } from './plotContext';
 import { alarmDash, stripes, type Theme } from './theme';
-import { left, right } from './timelineScale';
-import { ownMarks, summary, timeText, valueText } from './values';
+import { leftMargin, rightMargin } from './timelineScale';
+import { formatThresholds, summariseSeries, formatChartTime, formatChartValue } from './values';
 
 /** A taller tooltip would hide the chart. */
 const maxTipLines = 8;
@@ -16,15 +16,15 @@ const wholeSteps = Array.from({ length: 15 }, (_, power) =>
   [1, 2, 5].map((digit) => digit * 10 ** power),
 ).flat();
 
-export interface ChartHost extends PlotContext {
+export interface MetricChartHost extends PlotContext {
   /** Called when a range is selected, in Unix ms. */
   choose(from: number, to: number): void;
   /** Called with the hovered time in Unix ms, or undefined on leave. */
-  point(chart: ChartView, time: number | undefined): void;
+  point(chart: MetricChartView, time: number | undefined): void;
 }
 
 /** A metric's uPlot chart: one line per HSM, threshold lines and shaded alarm periods. */
-export class ChartView {
+export class MetricChartView {
   readonly root: HTMLElement;
   private readonly tip = element('div', { class: 'tip', hidden: '' });
   private readonly box = element('div', { class: 'plot' });
@@ -33,25 +33,25 @@ export class ChartView {
   private isPointing = false;
 
   constructor(
-    readonly chart: Chart,
-    private readonly host: ChartHost,
+    readonly chart: MetricChart,
+    private readonly host: MetricChartHost,
   ) {
     const { title, metric, meaning, message } = chart;
     const heading = element('h2', { title: meaning }, title);
-    const marks = element('span', { class: 'marks' }, ownMarks(chart));
+    const marks = element('span', { class: 'marks' }, formatThresholds(chart));
     this.root = element(
       'section',
       { class: 'chart', 'data-metric': metric },
       element('header', {}, heading, marks),
-      ...alarmKeys(chart),
+      ...renderAlarmLegend(chart),
     );
     if (message !== undefined) {
       this.root.append(element('p', { class: 'message' }, message));
       return;
     }
-    makeSlider(this.box, this.label(), host.words.chartHelp);
+    makeSlider(this.box, this.label(), host.strings.chartHelp);
     this.setAriaValue(chart.times.length - 1);
-    this.box.addEventListener('keydown', (event) => this.key(event));
+    this.box.addEventListener('keydown', (event) => this.handleKey(event));
     this.box.addEventListener('blur', () => {
       this.index = undefined;
       this.leave();
@@ -102,25 +102,25 @@ export class ChartView {
   /** The summary for screen readers. */
   private label(): string {
     const { title, series, format, marks, shades } = this.chart;
-    const { words } = this.host;
+    const { strings } = this.host;
     const parts = series.slice(0, maxTipLines).map(({ name, values }) => {
-      const { newest, lowest, highest } = summary(values);
-      const word = (value: number | undefined): string => valueText(format, value, words);
-      return `${name}: ${words.newest} ${word(newest)}, ${words.lowest} ${word(lowest)}, ${words.highest} ${word(highest)}`;
+      const { newest, lowest, highest } = summariseSeries(values);
+      const word = (value: number | undefined): string => formatChartValue(format, value, strings);
+      return `${name}: ${strings.newest} ${word(newest)}, ${strings.lowest} ${word(lowest)}, ${strings.highest} ${word(highest)}`;
     });
     const more = series.length - parts.length;
     return [
       title,
       ...marks.map(({ label }) => label),
       ...parts,
-      ...(more > 0 ? [fillPlaceholders(words.more, more)] : []),
-      ...(shades.length > 0 ? [`${words.alarmTimes}: ${shades.length}`] : []),
+      ...(more > 0 ? [fillPlaceholders(strings.more, more)] : []),
+      ...(shades.length > 0 ? [`${strings.alarmTimes}: ${shades.length}`] : []),
     ].join('. ');
   }
 
   /** Exposes a point's values to screen readers. */
   private setAriaValue(index: number): void {
-    setSlider(this.box, index, this.chart.times.length, this.lines(index).join(', '));
+    setSlider(this.box, index, this.chart.times.length, this.tooltipLines(index).join(', '));
   }
 
   private options(
@@ -141,7 +141,7 @@ export class ChartView {
     return {
       ...size,
       // Aligns the time axis with the timeline.
-      padding: [8, right, 0, 0],
+      padding: [8, rightMargin, 0, 0],
       legend: { show: false },
       // Dragging only selects; the page zooms all charts together.
       cursor: {
@@ -152,7 +152,7 @@ export class ChartView {
       select: { show: true, left: 0, top: 0, width: 0, height: 0 },
       scales: {
         x: { min: from / 1000, max: to / 1000 },
-        y: { range: (_plot, least, most) => this.range(least, most) },
+        y: { range: (_plot, min, max) => this.range(min, max) },
       },
       axes: [
         {
@@ -163,10 +163,10 @@ export class ChartView {
         },
         {
           ...axis,
-          size: left,
+          size: leftMargin,
           incrs: wholeSteps,
           values: (_plot, splits) =>
-            splits.map((value) => valueText(format, value, this.host.words)),
+            splits.map((value) => formatChartValue(format, value, this.host.strings)),
           ...(format === 'yes or no' && { splits: () => [0, 1] }),
         },
       ],
@@ -195,11 +195,11 @@ export class ChartView {
   }
 
   /** The y range: from zero (except for temperatures), with room for nearby thresholds. */
-  private range(least: number | null, most: number | null): [number, number] {
+  private range(min: number | null, max: number | null): [number, number] {
     const { format } = this.chart;
     if (format === 'yes or no') return [-0.1, 1.2];
-    const low = least ?? 0;
-    const high = most ?? 1;
+    const low = min ?? 0;
+    const high = max ?? 1;
     const top = Math.max(high, ...nearMarks(this.chart, high).map(({ value }) => value));
     const bottom = format === '°C' ? Math.min(low, top) - 5 : Math.min(0, low);
     const room = (top - bottom) * 0.08 || 1;
@@ -237,15 +237,15 @@ export class ChartView {
     }
     this.isPointing = true;
     this.host.point(this, plot.posToVal(x, 'x') * 1000);
-    this.tip.replaceChildren(...this.lines(idx).map((line) => element('div', {}, line)));
+    this.tip.replaceChildren(...this.tooltipLines(idx).map((line) => element('div', {}, line)));
     this.tip.hidden = false;
     const at = plot.valToPos(this.chart.times[idx] ?? 0, 'x') + plot.over.offsetLeft;
     placeTip(this.tip, at, this.box.clientWidth);
   }
 
-  private lines(index: number): readonly string[] {
+  private tooltipLines(index: number): readonly string[] {
     const { times, series, format } = this.chart;
-    const { words } = this.host;
+    const { strings } = this.host;
     const seconds = times[index] ?? 0;
     const values = series
       .flatMap(({ name, values: own }) => {
@@ -256,16 +256,16 @@ export class ChartView {
     const more = values.length - maxTipLines;
     const shades = this.chart.shades.filter(({ from, to }) => from <= seconds && seconds < to);
     return [
-      timeText(this.host.clock(), seconds * 1000),
+      formatChartTime(this.host.formatter(), seconds * 1000),
       ...values
         .slice(0, maxTipLines)
-        .map(({ name, value }) => `${name}: ${valueText(format, value, words)}`),
-      ...(more > 0 ? [fillPlaceholders(words.more, more)] : []),
-      ...shades.map(({ alarm }) => fillPlaceholders(words.alarm, alarm)),
+        .map(({ name, value }) => `${name}: ${formatChartValue(format, value, strings)}`),
+      ...(more > 0 ? [fillPlaceholders(strings.more, more)] : []),
+      ...shades.map(({ alarm }) => fillPlaceholders(strings.alarm, alarm)),
     ];
   }
 
-  private key(event: KeyboardEvent): void {
+  private handleKey(event: KeyboardEvent): void {
     const last = this.chart.times.length - 1;
     const at = this.index ?? last;
     const steps: Readonly<Record<string, number>> = {
@@ -294,7 +294,7 @@ export class ChartView {
 }
 
 /** The legend of a metric's alarms, including those without a line. */
-function alarmKeys({ marks, unmarked }: Chart): readonly HTMLElement[] {
+function renderAlarmLegend({ marks, unmarked }: MetricChart): readonly HTMLElement[] {
   const keys = marks
     .filter(({ kind }) => kind === 'alarm')
     .map(({ label }) => {

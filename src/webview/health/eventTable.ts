@@ -1,8 +1,8 @@
-import type { Clock } from '../../answers/explorerModel/clock';
-import { button, element, countText, fillPlaceholders } from '../rendering';
-import type { Timeline, Words } from './messages';
-import { table, tableRow, type Cell } from './table';
-import { timeText } from './values';
+import type { TimeFormatter } from '../../answers/explorerModel/clock';
+import { button, element, formatPageCount, fillPlaceholders } from '../rendering';
+import type { HealthTimeline, HealthStrings } from './messages';
+import { renderHtmlTable, renderHtmlRow, type HtmlCell } from './table';
+import { formatChartTime } from './values';
 
 const rowsAtOnce = 200;
 
@@ -10,51 +10,56 @@ const rowsAtOnce = 200;
  * The timeline as a table, newest first, with more rows on demand.
  * @param open called with the timeline row
  */
-export function eventTable(
-  events: Timeline,
-  words: Words,
-  clock: Clock,
+export function renderEventTable(
+  events: HealthTimeline,
+  strings: HealthStrings,
+  format: TimeFormatter,
   open: (row: number) => void,
 ): HTMLElement {
   const rows = [...events.times.keys()].filter((row) => events.again[row] !== 1).reverse();
-  const cellsOf = (row: number): readonly Cell[] => {
+  const cellsOf = (row: number): readonly HtmlCell[] => {
     const { times, kind, kinds, place, places, lane, lanes, failed } = events;
     const what = kinds[kind[row] ?? 0] ?? '';
     return [
-      timeText(clock, times[row] ?? 0),
+      formatChartTime(format, times[row] ?? 0),
       lanes[lane[row] ?? 0] ?? '',
-      button(failed[row] === 1 ? `${what} (${words.failed})` : what, () => open(row), {
+      button(failed[row] === 1 ? `${what} (${strings.failed})` : what, () => open(row), {
         class: 'link',
       }),
       places[place[row] ?? 0] ?? '',
     ];
   };
-  let shown = Math.min(rowsAtOnce, rows.length);
+  let visibleCount = Math.min(rowsAtOnce, rows.length);
   const captionText = (): string => {
-    const count = countText(rows.length);
-    return rows.length > shown
-      ? fillPlaceholders(words.newestEvents, count, countText(shown))
-      : fillPlaceholders(words.events, count);
+    const count = formatPageCount(rows.length);
+    return rows.length > visibleCount
+      ? fillPlaceholders(strings.newestEvents, count, formatPageCount(visibleCount))
+      : fillPlaceholders(strings.events, count);
   };
-  const section = element('section', { class: 'events' }, element('h2', {}, words.timeline));
+  const section = element('section', { class: 'events' }, element('h2', {}, strings.timeline));
   if (rows.length === 0) {
-    section.append(element('p', {}, words.noEvents));
+    section.append(element('p', {}, strings.noEvents));
     return section;
   }
-  const head = [words.time, words.lane, words.event, words.hsm];
-  const made = table(captionText(), head, rows.slice(0, shown).map(cellsOf));
-  section.append(made);
+  const head = [strings.time, strings.lane, strings.event, strings.hsm];
+  const grid = renderHtmlTable(captionText(), head, rows.slice(0, visibleCount).map(cellsOf));
+  section.append(grid);
   const moreText = (): string =>
-    fillPlaceholders(words.more, countText(Math.min(rowsAtOnce, rows.length - shown)));
-  if (rows.length > shown) {
+    fillPlaceholders(
+      strings.more,
+      formatPageCount(Math.min(rowsAtOnce, rows.length - visibleCount)),
+    );
+  if (rows.length > visibleCount) {
     const more = button(moreText(), () => {
-      const next = rows.slice(shown, shown + rowsAtOnce).map((row) => tableRow(cellsOf(row)));
-      shown += next.length;
-      made.tBodies[0]?.append(...next);
-      if (made.caption) made.caption.textContent = captionText();
+      const next = rows
+        .slice(visibleCount, visibleCount + rowsAtOnce)
+        .map((row) => renderHtmlRow(cellsOf(row)));
+      visibleCount += next.length;
+      grid.tBodies[0]?.append(...next);
+      if (grid.caption) grid.caption.textContent = captionText();
       next[0]?.querySelector('button')?.focus();
       more.textContent = moreText();
-      more.hidden = shown >= rows.length;
+      more.hidden = visibleCount >= rows.length;
     });
     more.className = 'link';
     section.append(more);

@@ -1,24 +1,24 @@
 import type uPlot from 'uplot';
-import type { Chart, Mark } from './messages';
+import type { MetricChart, ThresholdMark } from './messages';
 import { alarmDash, type Theme } from './theme';
 
 /** A mark above this multiple of the highest value stays off the chart, or it would flatten the data. */
-const farTimes = 2.5;
+const maxMarkFactor = 2.5;
 
 const usualDash = [5, 4];
 
 /** The marks that the y axis includes. Temperature limits are always included because they give the scale. */
 export function nearMarks(
-  { marks, format }: Pick<Chart, 'marks' | 'format'>,
+  { marks, format }: Pick<MetricChart, 'marks' | 'format'>,
   highest: number,
-): readonly Mark[] {
+): readonly ThresholdMark[] {
   return marks.filter(
-    ({ kind, value }) => value <= highest * farTimes || (format === '°C' && kind !== 'alarm'),
+    ({ kind, value }) => value <= highest * maxMarkFactor || (format === '°C' && kind !== 'alarm'),
   );
 }
 
 /** Draws thresholds as lines. Those off the chart are only named above it. */
-export function paintMarks(plot: uPlot, marks: readonly Mark[], theme: Theme): void {
+export function paintMarks(plot: uPlot, marks: readonly ThresholdMark[], theme: Theme): void {
   const { ctx, bbox } = plot;
   const colours = { attention: theme.warning, limit: theme.failure, alarm: theme.foreground };
   const taken: number[] = [];

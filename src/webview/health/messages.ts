@@ -1,13 +1,13 @@
-import type { pageWords } from './pageWords';
+import type { healthStrings } from './pageWords';
 
 /** The messages between the health page and the extension. Everything must survive structured cloning. */
 
 /** The selectable time spans. */
-export const spans = ['hour', 'day', 'week', 'month'] as const;
-export type Span = (typeof spans)[number];
+export const healthSpans = ['hour', 'day', 'week', 'month'] as const;
+export type HealthSpan = (typeof healthSpans)[number];
 
 /** A line across a chart: the metric's warning level, its limit or an alarm threshold. */
-export interface Mark {
+export interface ThresholdMark {
   readonly kind: 'attention' | 'limit' | 'alarm';
   readonly value: number;
   /** For example `limit 2,048`. */
@@ -15,7 +15,7 @@ export interface Mark {
 }
 
 /** A period in which an alarm was active, in Unix seconds. */
-export interface Shade {
+export interface AlarmShade {
   readonly from: number;
   readonly to: number;
   /** The alarm's name. */
@@ -40,7 +40,7 @@ export interface ChartSeries {
 }
 
 /** One metric as a small chart. */
-export interface Chart {
+export interface MetricChart {
   readonly metric: string;
   readonly title: string;
   readonly meaning: string;
@@ -50,15 +50,15 @@ export interface Chart {
   /** Unix seconds, ascending. */
   readonly times: readonly number[];
   readonly series: readonly ChartSeries[];
-  readonly marks: readonly Mark[];
+  readonly marks: readonly ThresholdMark[];
   readonly alarms: readonly ChartAlarm[];
   /** Messages about the alarms that have no mark. */
   readonly unmarked: readonly string[];
-  readonly shades: readonly Shade[];
+  readonly shades: readonly AlarmShade[];
 }
 
 /** The timeline's events as columns, sorted by time. */
-export interface Timeline {
+export interface HealthTimeline {
   /** Labels, from top to bottom. */
   readonly lanes: readonly string[];
   /** Unix ms. */
@@ -92,30 +92,34 @@ export interface HealthSummary {
 export interface HealthPage {
   readonly title: string;
   readonly summary: HealthSummary;
-  readonly span: Span;
+  readonly span: HealthSpan;
   /** Unix ms. */
   readonly from: number;
   readonly to: number;
   readonly hsms: readonly string[];
-  readonly charts: readonly Chart[];
+  readonly charts: readonly MetricChart[];
   /** Messages about what could not be loaded and what to do. */
   readonly notes: readonly string[];
 }
 
 /** The page's localised strings. */
-export type Words = Readonly<ReturnType<typeof pageWords>>;
+export type HealthStrings = Readonly<ReturnType<typeof healthStrings>>;
 
 export type ToPage =
-  | { readonly type: 'words'; readonly words: Words; readonly zone?: string | undefined }
-  | { readonly type: 'loading'; readonly span: Span }
+  | { readonly type: 'words'; readonly words: HealthStrings; readonly zone?: string | undefined }
+  | { readonly type: 'loading'; readonly span: HealthSpan }
   | { readonly type: 'page'; readonly page: HealthPage }
   /** Loading ended with an error. */
   | { readonly type: 'failed'; readonly sentence: string }
-  | { readonly type: 'timeline'; readonly timeline: Timeline; readonly notes: readonly string[] };
+  | {
+      readonly type: 'timeline';
+      readonly timeline: HealthTimeline;
+      readonly notes: readonly string[];
+    };
 
 export type FromPage =
   | { readonly type: 'ready' }
-  | { readonly type: 'span'; readonly span: Span }
+  | { readonly type: 'span'; readonly span: HealthSpan }
   /** An IANA time zone, or undefined for UTC. */
   | { readonly type: 'zone'; readonly zone: string | undefined }
   /** A row of the timeline. */

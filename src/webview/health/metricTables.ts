@@ -1,11 +1,15 @@
-import type { Clock } from '../../answers/explorerModel/clock';
-import { element, countText, fillPlaceholders } from '../rendering';
-import type { Chart, Words } from './messages';
-import { table } from './table';
-import { ownMarks, summary, timeText, valueText } from './values';
+import type { TimeFormatter } from '../../answers/explorerModel/clock';
+import { element, formatPageCount, fillPlaceholders } from '../rendering';
+import type { MetricChart, HealthStrings } from './messages';
+import { renderHtmlTable } from './table';
+import { formatThresholds, summariseSeries, formatChartTime, formatChartValue } from './values';
 
 /** A chart's content as tables, for screen readers and exact values. */
-export function metricTables(chart: Chart, words: Words, clock: Clock): HTMLElement {
+export function renderMetricTables(
+  chart: MetricChart,
+  strings: HealthStrings,
+  formatter: TimeFormatter,
+): HTMLElement {
   const { title, meaning, message, alarms } = chart;
   const section = element(
     'section',
@@ -13,61 +17,69 @@ export function metricTables(chart: Chart, words: Words, clock: Clock): HTMLElem
     element('h2', {}, title),
     element('p', {}, meaning),
   );
-  const marks = ownMarks(chart);
+  const marks = formatThresholds(chart);
   if (marks !== '') section.append(element('p', {}, marks));
   if (message !== undefined) section.append(element('p', {}, message));
-  else section.append(summaries(chart, words), allPoints(chart, words, clock));
-  if (alarms.length > 0) section.append(alarmThresholds(chart, words));
-  if (chart.shades.length > 0) section.append(alarmTimes(chart, words, clock));
+  else section.append(summaries(chart, strings), allPoints(chart, strings, formatter));
+  if (alarms.length > 0) section.append(alarmThresholds(chart, strings));
+  if (chart.shades.length > 0) section.append(alarmTimes(chart, strings, formatter));
   return section;
 }
 
-function summaries({ title, series, format }: Chart, words: Words): HTMLElement {
-  const word = (value: number | undefined): string => valueText(format, value, words);
+function summaries({ title, series, format }: MetricChart, strings: HealthStrings): HTMLElement {
+  const word = (value: number | undefined): string => formatChartValue(format, value, strings);
   const rows = series.map(({ name, values }) => {
-    const { newest, lowest, highest, points } = summary(values);
-    return [name, word(newest), word(lowest), word(highest), countText(points)];
+    const { newest, lowest, highest, points } = summariseSeries(values);
+    return [name, word(newest), word(lowest), word(highest), formatPageCount(points)];
   });
-  const head = [words.hsm, words.newest, words.lowest, words.highest, words.points];
-  return table(title, head, rows);
+  const head = [strings.hsm, strings.newest, strings.lowest, strings.highest, strings.points];
+  return renderHtmlTable(title, head, rows);
 }
 
-function alarmThresholds({ alarms }: Chart, words: Words): HTMLElement {
+function alarmThresholds({ alarms }: MetricChart, strings: HealthStrings): HTMLElement {
   const rows = alarms.map(({ name, hsm, condition, unmarked }) => [
     name,
     hsm,
     condition,
-    unmarked ?? words.yes,
+    unmarked ?? strings.yes,
   ]);
-  const head = [words.alarmName, words.hsm, words.condition, words.marked];
-  return table(words.alarms, head, rows);
+  const head = [strings.alarmName, strings.hsm, strings.condition, strings.marked];
+  return renderHtmlTable(strings.alarms, head, rows);
 }
 
-function alarmTimes({ shades }: Chart, words: Words, clock: Clock): HTMLElement {
+function alarmTimes(
+  { shades }: MetricChart,
+  strings: HealthStrings,
+  formatter: TimeFormatter,
+): HTMLElement {
   const rows = shades.map(({ alarm, from, to }) => [
     alarm,
-    timeText(clock, from * 1000),
-    timeText(clock, to * 1000),
+    formatChartTime(formatter, from * 1000),
+    formatChartTime(formatter, to * 1000),
   ]);
-  return table(words.alarmTimes, [words.alarmName, words.from, words.to], rows);
+  return renderHtmlTable(strings.alarmTimes, [strings.alarmName, strings.from, strings.to], rows);
 }
 
 /** A table of all points. It is built when expanded, because a full cluster has 100,000. */
-function allPoints(chart: Chart, words: Words, clock: Clock): HTMLElement {
+function allPoints(
+  chart: MetricChart,
+  strings: HealthStrings,
+  formatter: TimeFormatter,
+): HTMLElement {
   const { title, times, series, format } = chart;
   const rows = [...times.keys()].filter((at) =>
     series.some(({ values }) => typeof values[at] === 'number'),
   );
-  const name = fillPlaceholders(words.allPoints, countText(rows.length));
+  const name = fillPlaceholders(strings.allPoints, formatPageCount(rows.length));
   const details = element('details', {}, element('summary', {}, name));
   details.addEventListener('toggle', () => {
     if (details.querySelector('table') !== null) return;
-    const head = [words.time, ...series.map((one) => one.name)];
+    const head = [strings.time, ...series.map((one) => one.name)];
     const cells = rows.reverse().map((at) => [
-      timeText(clock, (times[at] ?? 0) * 1000),
+      formatChartTime(formatter, (times[at] ?? 0) * 1000),
       ...series.map(({ values }) => {
         const value = values[at];
-        return typeof value === 'number' ? valueText(format, value, words) : '';
+        return typeof value === 'number' ? formatChartValue(format, value, strings) : '';
       }),
     ]);
     const scroller = element('div', {
@@ -76,7 +88,7 @@ function allPoints(chart: Chart, words: Words, clock: Clock): HTMLElement {
       role: 'region',
       'aria-label': title,
     });
-    scroller.append(table(title, head, cells));
+    scroller.append(renderHtmlTable(title, head, cells));
     details.append(scroller);
   });
   return details;

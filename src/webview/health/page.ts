@@ -1,22 +1,22 @@
 import plotStyle from 'uplot/dist/uPlot.min.css';
-import { Clock } from '../../answers/explorerModel/clock';
+import { TimeFormatter } from '../../answers/explorerModel/clock';
 import bannersStyle from '../explorer/events/banners.css';
 import explorerStyle from '../explorer/explorer.css';
 import controlsStyle from '../explorer/searchLine.css';
 import tabsStyle from '../explorer/tabs.css';
-import { ChartView, type ChartHost } from './chart';
+import { MetricChartView, type MetricChartHost } from './chart';
 import { button, element, adoptStyle, fillPlaceholders } from '../rendering';
-import { eventTable } from './eventTable';
-import type { FromPage, HealthPage, Timeline, ToPage, Words } from './messages';
-import { metricTables } from './metricTables';
+import { renderEventTable } from './eventTable';
+import type { FromPage, HealthPage, HealthTimeline, ToPage, HealthStrings } from './messages';
+import { renderMetricTables } from './metricTables';
 import { drawPicture } from './picture';
 import type { PlotContext } from './plotContext';
 import { onThemeChange, readTheme, stripes, type Theme } from './theme';
-import { TimelineScale, type TimeRange } from './timelineScale';
+import { TimelineScale, type PlotRange } from './timelineScale';
 import { TimelineView } from './timelineView';
 import { Toolbar } from './toolbar';
 import pageStyle from './page.css';
-import { timeRangeText } from './values';
+import { formatChartRange } from './values';
 
 declare function acquireVsCodeApi(): { postMessage(message: FromPage): void };
 
@@ -27,16 +27,16 @@ const debounceMs = 80;
 class Page {
   private readonly toolbar: Toolbar;
   private readonly context: PlotContext;
-  private clock: Clock;
+  private format: TimeFormatter;
   /** In CSS pixels. */
   private chartWidth = 0;
   private isLoading = true;
   private theme: Theme = readTheme();
   private page: HealthPage | undefined;
-  private events: Timeline | undefined;
-  private charts: readonly ChartView[] = [];
+  private events: HealthTimeline | undefined;
+  private charts: readonly MetricChartView[] = [];
   private timeline: TimelineView | undefined;
-  private range: TimeRange | undefined;
+  private range: PlotRange | undefined;
   private debounceTimer: ReturnType<typeof setTimeout> | undefined;
   private readonly notes = element('div', { class: 'faults', role: 'status' });
   private readonly plots = element('div');
@@ -49,23 +49,23 @@ class Page {
   private readonly live = element('div', { class: 'said', 'aria-live': 'polite' });
 
   constructor(
-    private readonly words: Words,
+    private readonly strings: HealthStrings,
     zone: string | undefined,
     private readonly send: (message: FromPage) => void,
   ) {
-    this.clock = this.createClock(zone);
+    this.format = this.createFormatter(zone);
     this.context = {
-      words,
+      strings,
       theme: () => this.theme,
-      clock: () => this.clock,
+      formatter: () => this.format,
       // The timeline takes the charts' ticks, even if those are narrower.
-      ticks: (range) => new TimelineScale(this.chartWidth, range).ticks(this.clock),
+      ticks: (range) => new TimelineScale(this.chartWidth, range).ticks(this.format),
     };
     const views = new Map([
       ['charts', { root: this.plots }],
       ['table', { root: this.table }],
     ] as const);
-    this.toolbar = new Toolbar(words, views, {
+    this.toolbar = new Toolbar(strings, views, {
       read: (span) => send({ type: 'span', span }),
       setZone: (chosen) => this.setZone(chosen),
       showView: (view) => {
@@ -81,7 +81,7 @@ class Page {
       savePicture: () => this.sendPicture(),
       savePoints: () => send({ type: 'csv' }),
     });
-    this.toolbar.zones.show(this.clock.zone);
+    this.toolbar.zones.show(this.format.zone);
     this.over.append(this.lanes, this.rangeBar);
     this.plots.append(this.over, this.legend, this.grid);
     document.body.replaceChildren(
@@ -97,7 +97,7 @@ class Page {
         break;
       case 'loading':
         this.isLoading = true;
-        this.toolbar.showStatus(this.words.loading, message.span);
+        this.toolbar.showStatus(this.strings.loading, message.span);
         break;
       case 'page':
         this.show(message.page);
@@ -117,15 +117,15 @@ class Page {
   }
 
   /** “Today” is the day on which the metrics were read, which is fixed for the sample. */
-  private createClock(zone: string | undefined): Clock {
+  private createFormatter(zone: string | undefined): TimeFormatter {
     const now = (): number => this.page?.to ?? Date.now();
-    return new Clock({ now, locale: document.documentElement.lang, zone });
+    return new TimeFormatter({ now, locale: document.documentElement.lang, zone });
   }
 
   private setZone(zone: string | undefined): void {
-    this.clock = this.createClock(zone);
+    this.format = this.createFormatter(zone);
     this.send({ type: 'zone', zone });
-    this.toolbar.zones.show(this.clock.zone);
+    this.toolbar.zones.show(this.format.zone);
     if (!this.isLoading) this.showReadTime();
     if (this.timeline !== undefined) this.showRange(this.timeline.selection);
     this.showTables();
@@ -134,28 +134,28 @@ class Page {
 
   /** Shows when the metrics were read, with the date, because the tab may stay open for days. */
   private showReadTime(): void {
-    const { page, clock, words } = this;
+    const { page, format, strings } = this;
     this.isLoading = false;
     const text =
       page &&
-      fillPlaceholders(words.readAt, clock.date(page.to * 1000), clock.minute(page.to * 1000));
+      fillPlaceholders(strings.readAt, format.date(page.to * 1000), format.minute(page.to * 1000));
     this.toolbar.showStatus(text ?? '', page?.span);
   }
 
   private show(page: HealthPage): void {
-    const { words } = this;
+    const { strings } = this;
     performance.mark('health-received');
     const kept = this.keptRange(page);
     this.page = page;
     this.events = undefined;
     this.timeline = undefined;
     this.range = kept ?? { from: page.from, to: page.to };
-    this.lanes.replaceChildren(element('p', { class: 'waiting' }, words.loadingEvents));
+    this.lanes.replaceChildren(element('p', { class: 'waiting' }, strings.loadingEvents));
     this.rangeBar.hidden = true;
     this.toolbar.show(page);
     this.showNotes(page.notes);
     this.showLegend();
-    const host: ChartHost = {
+    const host: MetricChartHost = {
       ...this.context,
       choose: (from, to) => this.timeline?.choose({ from, to }),
       point: (chart, time) => {
@@ -164,7 +164,7 @@ class Page {
       },
     };
     for (const chart of this.charts) chart.dispose();
-    this.charts = page.charts.map((chart) => new ChartView(chart, host));
+    this.charts = page.charts.map((chart) => new MetricChartView(chart, host));
     this.grid.replaceChildren(...this.charts.map(({ root }) => root));
     this.drawCharts(this.range);
     this.showTables();
@@ -182,7 +182,7 @@ class Page {
   }
 
   /** The zoomed range to keep after a refresh, if the new page still covers it. */
-  private keptRange({ span, from, to }: HealthPage): TimeRange | undefined {
+  private keptRange({ span, from, to }: HealthPage): PlotRange | undefined {
     const { page, range } = this;
     if (page === undefined || range === undefined || page.span !== span) return undefined;
     const isPart = range.from !== page.from || range.to !== page.to;
@@ -190,8 +190,8 @@ class Page {
   }
 
   /** @param isPart some events could not be read */
-  private showTimeline(events: Timeline, isPart: boolean): void {
-    const { words, page } = this;
+  private showTimeline(events: HealthTimeline, isPart: boolean): void {
+    const { strings, page } = this;
     if (page === undefined) return;
     this.events = events;
     const whole = { from: page.from, to: page.to };
@@ -202,11 +202,11 @@ class Page {
       {
         ...this.context,
         open: (row) => this.send({ type: 'open', row }),
-        moved: (range) => this.moved(range),
-        chosen: (range) => this.showRange(range),
+        onRangeChange: (range) => this.onRangeChange(range),
+        onSelect: (range) => this.showRange(range),
         point: (time) => this.pointCharts(time),
       },
-      isPart ? '' : words.noEvents,
+      isPart ? '' : strings.noEvents,
     );
     this.lanes.replaceChildren(this.timeline.root);
     this.timeline.paint();
@@ -214,11 +214,11 @@ class Page {
     this.showTables();
   }
 
-  private pointCharts(time: number | undefined, but?: ChartView): void {
-    for (const chart of this.charts) if (chart !== but) chart.pointAt(time);
+  private pointCharts(time: number | undefined, except?: MetricChartView): void {
+    for (const chart of this.charts) if (chart !== except) chart.pointAt(time);
   }
 
-  private moved(range: TimeRange): void {
+  private onRangeChange(range: PlotRange): void {
     this.range = range;
     if (this.rangeBar.hidden) this.showRange(undefined);
     clearTimeout(this.debounceTimer);
@@ -227,27 +227,27 @@ class Page {
     }, debounceMs);
   }
 
-  private showRange(range: TimeRange | undefined): void {
-    const { words, page } = this;
+  private showRange(range: PlotRange | undefined): void {
+    const { strings, page } = this;
     if (page === undefined) return;
     const whole = { from: page.from, to: page.to };
     const isPart = this.range?.from !== whole.from || this.range.to !== whole.to;
     this.rangeBar.hidden = range === undefined && !isPart;
-    const show = (shown: TimeRange): void => {
-      this.timeline?.show(shown);
+    const show = (visible: PlotRange): void => {
+      this.timeline?.show(visible);
       this.timeline?.choose(undefined);
       this.timeline?.canvas.focus(); // the button that had the focus is gone
     };
     const link = { class: 'link' };
-    const showAll = button(words.wholeRange, () => show(whole), link);
+    const showAll = button(strings.wholeRange, () => show(whole), link);
     if (range === undefined) {
       this.rangeBar.replaceChildren(showAll);
       return;
     }
     this.rangeBar.replaceChildren(
-      element('span', {}, timeRangeText(this.clock, range)),
-      button(words.openRange, () => this.send({ type: 'openRange', ...range }), link),
-      button(words.zoomRange, () => show(range), link),
+      element('span', {}, formatChartRange(this.format, range)),
+      button(strings.openRange, () => this.send({ type: 'openRange', ...range }), link),
+      button(strings.zoomRange, () => show(range), link),
       showAll,
     );
     this.live.textContent = this.rangeBar.firstElementChild?.textContent ?? '';
@@ -269,13 +269,13 @@ class Page {
   }
 
   private showTables(): void {
-    const { words, page, events, clock } = this;
+    const { strings, page, events, format } = this;
     if (page === undefined || this.table.hidden) return;
     this.table.replaceChildren(
       ...(events
-        ? [eventTable(events, words, clock, (row) => this.send({ type: 'open', row }))]
+        ? [renderEventTable(events, strings, format, (row) => this.send({ type: 'open', row }))]
         : []),
-      ...page.charts.map((chart) => metricTables(chart, words, clock)),
+      ...page.charts.map((chart) => renderMetricTables(chart, strings, format)),
     );
   }
 
@@ -311,12 +311,12 @@ class Page {
         const url = drawPicture({
           page,
           notes: waiting === '' ? notes : [waiting, ...notes],
-          shown: range,
+          visibleRange: range,
           charts,
           timeline: timeline?.canvas,
           width: grid.clientWidth,
           theme,
-          clock: this.clock,
+          format: this.format,
         });
         this.send({ type: 'png', url });
       } finally {
@@ -325,7 +325,7 @@ class Page {
     });
   }
 
-  private drawCharts({ from, to }: TimeRange): void {
+  private drawCharts({ from, to }: PlotRange): void {
     this.measureCharts();
     for (const chart of this.charts) chart.draw(from, to);
   }

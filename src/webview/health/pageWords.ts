@@ -1,9 +1,9 @@
 import * as l10n from '@vscode/l10n';
-import { recentTimes } from '../../answers/explorerModel/recentTimes';
-import { pageWords as explorerWords } from '../explorer/pageWords';
+import { timePresets } from '../../answers/explorerModel/recentTimes';
+import { explorerStrings as explorerWords } from '../explorer/pageWords';
 
 /** The page's localised strings. The extension sends them, because a webview cannot call `l10n`. */
-export function pageWords() {
+export function healthStrings() {
   const { time, more, utc, local, timeZone, views } = explorerWords();
   return {
     time,
@@ -12,7 +12,7 @@ export function pageWords() {
     local,
     timeZone,
     views,
-    spans: recentTimes(),
+    spans: timePresets(),
     refresh: l10n.t('Refresh'),
     readAt: l10n.t('Read on {0} at {1}', '{0}', '{1}'),
     trailDelay: l10n.t('CloudTrail runs a few minutes behind.'),

@@ -1,14 +1,14 @@
-import type { Clock } from '../../answers/explorerModel/clock';
-import type { ChartView } from './chart';
-import type { Chart, HealthPage } from './messages';
+import type { TimeFormatter } from '../../answers/explorerModel/clock';
+import type { MetricChartView } from './chart';
+import type { MetricChart, HealthPage } from './messages';
 import { alarmDash, type Theme } from './theme';
-import type { TimeRange } from './timelineScale';
-import { ownMarks, timeRangeText } from './values';
-import { wrappedLines } from '../../log/text/wrappedLines';
+import type { PlotRange } from './timelineScale';
+import { formatThresholds, formatChartRange } from './values';
+import { wrapAtSpaces } from '../../log/text/wrappedLines';
 
 /** In CSS pixels. */
 const margin = 16;
-const line = 22;
+const lineHeight = 22;
 const keyWidth = 24;
 const keyGap = keyWidth + 5;
 /** The plot height if no chart has data. */
@@ -19,18 +19,18 @@ export interface PictureParts {
   /** Messages about what could not be loaded. */
   readonly notes: readonly string[];
   /** The visible time range. */
-  readonly shown: TimeRange;
-  readonly charts: readonly ChartView[];
+  readonly visibleRange: PlotRange;
+  readonly charts: readonly MetricChartView[];
   readonly timeline: HTMLCanvasElement | undefined;
   /** The width of the chart grid in CSS pixels. */
   readonly width: number;
   readonly theme: Theme;
-  readonly clock: Clock;
+  readonly format: TimeFormatter;
 }
 
 /** Renders the timeline and charts as a PNG data URL at the screen's pixel ratio. */
 export function drawPicture(parts: PictureParts): string {
-  const { page, shown, charts, timeline, width, theme } = parts;
+  const { page, visibleRange, charts, timeline, width, theme } = parts;
   const ratio = devicePixelRatio;
   const drawn = charts.flatMap(({ canvas }) => canvas ?? []);
   const cellWidth = Math.max(
@@ -52,20 +52,20 @@ export function drawPicture(parts: PictureParts): string {
   context.font = theme.font;
   const widthOf = (text: string): number => context.measureText(text).width;
   const fits = (text: string): boolean => widthOf(text) <= contentWidth;
-  const summary = wrappedLines(`${page.summary.sentence} ${page.summary.caveat}`, fits);
-  const notes = [...summary, ...parts.notes.flatMap((note) => wrappedLines(note, fits))];
-  const keys = flow(page.hsms, contentWidth, widthOf);
-  const timelineTop = margin + line * (1 + notes.length);
+  const summary = wrapAtSpaces(`${page.summary.sentence} ${page.summary.caveat}`, fits);
+  const notes = [...summary, ...parts.notes.flatMap((note) => wrapAtSpaces(note, fits))];
+  const keys = layOutLegend(page.hsms, contentWidth, widthOf);
+  const timelineTop = margin + lineHeight * (1 + notes.length);
   const timelineHeight = timeline === undefined ? 0 : timeline.height / ratio + margin;
   const top = timelineTop + timelineHeight;
   const cells: Cell[] = [];
   let cellTop = top;
   for (let first = 0; first < charts.length; first += columns) {
     const row = charts.slice(first, first + columns).map(({ chart, canvas }, index) => {
-      const keys = flow(alarmLabels(chart), cellWidth, widthOf);
+      const keys = layOutLegend(alarmLabels(chart), cellWidth, widthOf);
       return { chart, canvas, keys, x: margin + index * (cellWidth + margin), y: cellTop };
     });
-    const plotTop = line * (1 + Math.max(...row.map(({ keys }) => linesOf(keys))));
+    const plotTop = lineHeight * (1 + Math.max(...row.map(({ keys }) => linesOf(keys))));
     cells.push(...row.map((cell) => ({ ...cell, plotTop })));
     cellTop += plotTop + plotHeight + margin;
   }
@@ -73,24 +73,24 @@ export function drawPicture(parts: PictureParts): string {
 
   // Resizing a canvas resets its context.
   picture.width = Math.ceil((contentWidth + 2 * margin) * ratio);
-  picture.height = Math.ceil((legendTop + linesOf(keys) * line + margin) * ratio);
+  picture.height = Math.ceil((legendTop + linesOf(keys) * lineHeight + margin) * ratio);
   context.scale(ratio, ratio);
   context.fillStyle = theme.background;
   context.fillRect(0, 0, picture.width, picture.height);
-  const write = (text: string, x: number, y: number, colour: string, most?: number): void => {
+  const write = (text: string, x: number, y: number, colour: string, maxWidth?: number): void => {
     context.fillStyle = colour;
-    context.fillText(text, x, y, most);
+    context.fillText(text, x, y, maxWidth);
   };
   const copy = (canvas: HTMLCanvasElement, x: number, y: number): void =>
     context.drawImage(canvas, x, y, canvas.width / ratio, canvas.height / ratio);
 
   context.font = `bold ${theme.font}`;
-  const time = timeRangeText(parts.clock, shown);
+  const time = formatChartRange(parts.format, visibleRange);
   write(`${page.title}  ${time}`, margin, margin + 8, theme.foreground, contentWidth);
   context.font = theme.font;
   for (const [index, note] of notes.entries()) {
     const colour = index < summary.length ? theme.foreground : theme.warning;
-    write(note, margin, margin + 8 + line * (index + 1), colour);
+    write(note, margin, margin + 8 + lineHeight * (index + 1), colour);
   }
   if (timeline !== undefined) copy(timeline, margin, timelineTop);
   const drawKey = (x: number, y: number, colour: string, dash: readonly number[]): void => {
@@ -106,16 +106,16 @@ export function drawPicture(parts: PictureParts): string {
     context.font = `bold ${theme.font}`;
     write(chart.title, x, y + 10, theme.foreground);
     const titleWidth = widthOf(chart.title) + margin;
-    const marks = ownMarks(chart);
+    const marks = formatThresholds(chart);
     context.font = theme.font;
     const room = cellWidth - titleWidth;
     write(marks, x + cellWidth - Math.min(room, widthOf(marks)), y + 10, theme.muted, room);
     context.lineWidth = 1.5;
     const lines = chart.marks.filter(({ kind }) => kind === 'alarm').length;
     for (const [index, key] of alarms.entries()) {
-      const at = y + line * (1 + key.line);
+      const at = y + lineHeight * (1 + key.line);
       if (index < lines) drawKey(x + key.x, at + 6, theme.foreground, alarmDash);
-      const text = fitted(key.name, cellWidth - key.x - keyGap, widthOf);
+      const text = truncate(key.name, cellWidth - key.x - keyGap, widthOf);
       write(text, x + key.x + (index < lines ? keyGap : 0), at + 10, theme.foreground);
     }
     if (canvas !== undefined) {
@@ -132,7 +132,7 @@ export function drawPicture(parts: PictureParts): string {
   }
   context.lineWidth = 3;
   for (const [index, key] of keys.entries()) {
-    const [x, y] = [margin + key.x, legendTop + key.line * line];
+    const [x, y] = [margin + key.x, legendTop + key.line * lineHeight];
     const { colour, dash } = theme.series(index);
     drawKey(x, y + 5, colour, dash);
     write(key.name, x + keyGap, y + 9, theme.foreground);
@@ -141,7 +141,7 @@ export function drawPicture(parts: PictureParts): string {
 }
 
 /** A legend entry. */
-interface Key {
+interface LegendEntry {
   readonly name: string;
   readonly x: number;
   /** Zero-based. */
@@ -149,11 +149,11 @@ interface Key {
 }
 
 /** Lays out legend entries in wrapping lines. */
-function flow(
+function layOutLegend(
   names: readonly string[],
   width: number,
   widthOf: (text: string) => number,
-): readonly Key[] {
+): readonly LegendEntry[] {
   let x = 0;
   let row = 0;
   return names.map((name) => {
@@ -162,18 +162,18 @@ function flow(
       x = 0;
       row += 1;
     }
-    const place = { name, x, line: row };
+    const entry = { name, x, line: row };
     x += own;
-    return place;
+    return entry;
   });
 }
 
-function linesOf(keys: readonly Key[]): number {
+function linesOf(keys: readonly LegendEntry[]): number {
   return (keys.at(-1)?.line ?? -1) + 1;
 }
 
 /** Truncates text to a width. */
-function fitted(text: string, width: number, widthOf: (text: string) => number): string {
+function truncate(text: string, width: number, widthOf: (text: string) => number): string {
   if (widthOf(text) <= width) return text;
   let end = text.length;
   while (end > 0 && widthOf(`${text.slice(0, end)}…`) > width) end -= 1;
@@ -181,15 +181,15 @@ function fitted(text: string, width: number, widthOf: (text: string) => number):
 }
 
 /** Alarms with a line come first. */
-function alarmLabels({ marks, unmarked }: Chart): readonly string[] {
+function alarmLabels({ marks, unmarked }: MetricChart): readonly string[] {
   return [...marks.filter(({ kind }) => kind === 'alarm').map(({ label }) => label), ...unmarked];
 }
 
 /** A positioned chart. The plot is below its title and alarm legend. */
 interface Cell {
-  readonly chart: Chart;
+  readonly chart: MetricChart;
   readonly canvas: HTMLCanvasElement | undefined;
-  readonly keys: readonly Key[];
+  readonly keys: readonly LegendEntry[];
   readonly x: number;
   readonly y: number;
   readonly plotTop: number;

@@ -1,13 +1,13 @@
-import type { Clock } from '../../answers/explorerModel/clock';
+import type { TimeFormatter } from '../../answers/explorerModel/clock';
 import type { TimeTick } from '../../answers/explorerModel/timeTicks';
-import type { Words } from './messages';
+import type { HealthStrings } from './messages';
 import type { Theme } from './theme';
-import type { TimeRange } from './timelineScale';
+import type { PlotRange } from './timelineScale';
 
 /** What the timeline and the charts share. */
 export interface PlotContext {
-  readonly words: Words;
+  readonly strings: HealthStrings;
   readonly theme: () => Theme;
-  readonly clock: () => Clock;
-  readonly ticks: (range: TimeRange) => readonly TimeTick[];
+  readonly formatter: () => TimeFormatter;
+  readonly ticks: (range: PlotRange) => readonly TimeTick[];
 }

@@ -1,12 +1,12 @@
 import { element } from '../rendering';
 
-export type Cell = Node | string;
+export type HtmlCell = Node | string;
 
 /** A table with column headers. The first cell of each row is its row header. */
-export function table(
+export function renderHtmlTable(
   caption: string,
   head: readonly string[],
-  rows: Iterable<readonly Cell[]>,
+  rows: Iterable<readonly HtmlCell[]>,
 ): HTMLTableElement {
   return element(
     'table',
@@ -17,11 +17,11 @@ export function table(
       {},
       element('tr', {}, ...head.map((text) => element('th', { scope: 'col' }, text))),
     ),
-    element('tbody', {}, ...Array.from(rows, tableRow)),
+    element('tbody', {}, ...Array.from(rows, renderHtmlRow)),
   );
 }
 
-export function tableRow([name = '', ...cells]: readonly Cell[]): HTMLElement {
+export function renderHtmlRow([name = '', ...cells]: readonly HtmlCell[]): HTMLElement {
   return element(
     'tr',
     {},

@@ -1,24 +1,24 @@
 import type { TimeTick } from '../../answers/explorerModel/timeTicks';
 import { binEvents } from './bins';
-import type { Timeline } from './messages';
+import type { HealthTimeline } from './messages';
 import type { Theme } from './theme';
 import {
   axisHeight,
   laneHeight,
-  left,
-  right,
+  leftMargin,
+  rightMargin,
   type TimelineScale,
-  type TimeRange,
+  type PlotRange,
 } from './timelineScale';
 
 export interface TimelineMarks {
-  readonly selection: TimeRange | undefined;
+  readonly selection: PlotRange | undefined;
   /** The event at the keyboard cursor. */
   readonly row: number | undefined;
 }
 
 /** In CSS pixels. */
-export function timelineHeight({ lanes }: Timeline): number {
+export function timelineHeight({ lanes }: HealthTimeline): number {
   return lanes.length * laneHeight + axisHeight;
 }
 
@@ -28,7 +28,7 @@ export class TimelinePainting {
 
   /** The context must be `scale.width` by `timelineHeight`. */
   constructor(
-    private readonly timeline: Timeline,
+    private readonly timeline: HealthTimeline,
     private readonly context: CanvasRenderingContext2D,
     private readonly theme: Theme,
     private readonly scale: TimelineScale,
@@ -58,13 +58,13 @@ export class TimelinePainting {
       [theme.failure, failed],
     ] as const) {
       context.fillStyle = colour;
-      for (let place = 0; place < values.length; place++) {
-        const count = values[place] ?? 0;
+      for (let bin = 0; bin < values.length; bin++) {
+        const count = values[bin] ?? 0;
         if (count === 0) continue;
-        const lane = Math.floor(place / columns);
+        const lane = Math.floor(bin / columns);
         const tall = Math.min(laneHeight - 6, 6 + 3 * Math.log2(count));
         const y = lane * laneHeight + laneHeight - 3 - tall;
-        context.fillRect(left + (place % columns), y, 2, tall);
+        context.fillRect(leftMargin + (bin % columns), y, 2, tall);
       }
     }
   }
@@ -76,7 +76,7 @@ export class TimelinePainting {
     // Centre it in a lane, or a divider would strike it through.
     const lane = Math.floor(this.timeline.lanes.length / 2);
     const middle = (lane + 0.5) * laneHeight;
-    context.fillText(text, left + scale.plotWidth / 2, middle, scale.plotWidth);
+    context.fillText(text, leftMargin + scale.plotWidth / 2, middle, scale.plotWidth);
     context.textAlign = 'start';
   }
 
@@ -86,9 +86,9 @@ export class TimelinePainting {
     for (const [lane, name] of this.timeline.lanes.entries()) {
       const y = lane * laneHeight;
       context.fillStyle = theme.grid;
-      context.fillRect(left, y + laneHeight - 1, scale.plotWidth, 1);
+      context.fillRect(leftMargin, y + laneHeight - 1, scale.plotWidth, 1);
       context.fillStyle = theme.muted;
-      context.fillText(name, 2, y + laneHeight / 2, left - 6);
+      context.fillText(name, 2, y + laneHeight / 2, leftMargin - 6);
     }
   }
 
@@ -104,10 +104,10 @@ export class TimelinePainting {
     context.textAlign = 'start';
   }
 
-  private paintSelection({ from, to }: TimeRange): void {
+  private paintSelection({ from, to }: PlotRange): void {
     const { context, theme, scale } = this;
-    const start = Math.max(left, scale.xOf(from));
-    const end = Math.min(scale.width - right, scale.xOf(to));
+    const start = Math.max(leftMargin, scale.xOf(from));
+    const end = Math.min(scale.width - rightMargin, scale.xOf(to));
     if (end <= start) return;
     context.globalAlpha = 0.2;
     context.fillStyle = theme.focus;

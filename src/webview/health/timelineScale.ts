@@ -1,17 +1,17 @@
-import type { Clock } from '../../answers/explorerModel/clock';
-import { type TimeTick, timeTicks } from '../../answers/explorerModel/timeTicks';
+import type { TimeFormatter } from '../../answers/explorerModel/clock';
+import { type TimeTick, chooseTimeTicks } from '../../answers/explorerModel/timeTicks';
 
 /** In CSS pixels. */
 export const laneHeight = 22;
 export const axisHeight = 20;
 /** Margins shared by the timeline and charts, so that their time axes align. */
-export const left = 72;
-export const right = 8;
+export const leftMargin = 72;
+export const rightMargin = 8;
 /** The average width of a character in a tick's label. */
 const characterWidth = 6;
 
 /** Unix ms. */
-export interface TimeRange {
+export interface PlotRange {
   readonly from: number;
   readonly to: number;
 }
@@ -20,34 +20,34 @@ export interface TimeRange {
 export class TimelineScale {
   constructor(
     readonly width: number,
-    readonly range: TimeRange,
+    readonly range: PlotRange,
   ) {}
 
   get plotWidth(): number {
-    return Math.max(1, this.width - left - right);
+    return Math.max(1, this.width - leftMargin - rightMargin);
   }
 
   /** In ms. */
-  get perPixel(): number {
+  get msPerPixel(): number {
     return (this.range.to - this.range.from) / this.plotWidth;
   }
 
   /** As many ticks as have room for their labels. */
-  ticks(clock: Clock, maxTicks = 8): readonly TimeTick[] {
-    const ticks = timeTicks(this.range.from, this.range.to, clock, maxTicks);
+  ticks(format: TimeFormatter, maxTicks = 8): readonly TimeTick[] {
+    const ticks = chooseTimeTicks(this.range.from, this.range.to, format, maxTicks);
     const widthOf = ({ label }: TimeTick): number => (label.length + 1) * characterWidth;
     const [first = 0, second = Infinity] = ticks.map(({ time }) => this.xOf(time));
     if (maxTicks > 1 && ticks.some((tick) => widthOf(tick) > second - first))
-      return this.ticks(clock, maxTicks - 1);
+      return this.ticks(format, maxTicks - 1);
     return ticks.filter((tick) => this.xOf(tick.time) + widthOf(tick) / 2 <= this.width);
   }
 
   xOf(time: number): number {
     const { from, to } = this.range;
-    return left + ((time - from) / (to - from)) * this.plotWidth;
+    return leftMargin + ((time - from) / (to - from)) * this.plotWidth;
   }
 
   timeAt(x: number): number {
-    return this.range.from + (x - left) * this.perPixel;
+    return this.range.from + (x - leftMargin) * this.msPerPixel;
   }
 }

@@ -1,20 +1,27 @@
 import { firstAtLeast } from '../../log/ordering/binarySearch';
-import { nearestRow, zoomed } from './bins';
-import { countText, element, makeSlider, oncePerFrame, placeTip, setSlider } from '../rendering';
-import type { Timeline } from './messages';
+import { findNearestRow, zoomRange } from './bins';
+import {
+  formatPageCount,
+  element,
+  makeSlider,
+  oncePerFrame,
+  placeTip,
+  setSlider,
+} from '../rendering';
+import type { HealthTimeline } from './messages';
 import type { PlotContext } from './plotContext';
 import { timelineHeight, TimelinePainting, type TimelineMarks } from './timelinePainting';
-import { laneHeight, TimelineScale, type TimeRange } from './timelineScale';
-import { timeRangeText, timeText } from './values';
+import { laneHeight, TimelineScale, type PlotRange } from './timelineScale';
+import { formatChartRange, formatChartTime } from './values';
 
 /** The hit radius of an event. */
 const reachPixels = 6;
 
 export interface TimelineHost extends PlotContext {
   /** Called after a pan or zoom. */
-  moved(range: TimeRange): void;
+  onRangeChange(range: PlotRange): void;
   /** Called with the selected range, or undefined when it is cleared. */
-  chosen(range: TimeRange | undefined): void;
+  onSelect(range: PlotRange | undefined): void;
   open(row: number): void;
   /** Called with the hovered time in Unix ms, or undefined on leave. */
   point(time: number | undefined): void;
@@ -27,24 +34,24 @@ export class TimelineView implements TimelineMarks {
   private readonly tip = element('div', { class: 'tip', hidden: '' });
   /** The line at the hovered time. */
   private readonly pointer = element('div', { class: 'pointer', hidden: '' });
-  selection: TimeRange | undefined;
+  selection: PlotRange | undefined;
   row: number | undefined;
   private drag:
-    | { readonly x: number; readonly moves: boolean; readonly range: TimeRange }
+    | { readonly x: number; readonly moves: boolean; readonly range: PlotRange }
     | undefined;
   readonly draw = oncePerFrame(() => this.paint());
 
   constructor(
-    private readonly timeline: Timeline,
-    private readonly whole: TimeRange,
+    private readonly timeline: HealthTimeline,
+    private readonly whole: PlotRange,
     /** The visible part of `whole`. */
-    private range: TimeRange,
+    private range: PlotRange,
     private readonly host: TimelineHost,
     /** Shown if there are no events. */
     private readonly emptyText: string,
   ) {
     const { canvas } = this;
-    makeSlider(canvas, this.label(), host.words.timelineHelp);
+    makeSlider(canvas, this.label(), host.strings.timelineHelp);
     const { length } = timeline.times;
     setSlider(canvas, 0, length, length === 0 ? emptyText : this.counts());
     this.root = element('div', { class: 'timeline' }, canvas, this.pointer, this.tip);
@@ -59,23 +66,23 @@ export class TimelineView implements TimelineMarks {
     canvas.addEventListener('blur', () => this.leave());
   }
 
-  show(range: TimeRange): void {
+  show(range: PlotRange): void {
     this.range = range;
     this.draw();
-    this.host.moved(range);
+    this.host.onRangeChange(range);
   }
 
-  choose(range: TimeRange | undefined): void {
+  choose(range: PlotRange | undefined): void {
     this.selection = range;
     this.draw();
-    this.host.chosen(range);
+    this.host.onSelect(range);
   }
 
   /** Marks the time hovered in any view, in Unix ms; undefined hides it. */
   pointAt(time: number | undefined): void {
-    const isShown = time !== undefined && time >= this.range.from && time <= this.range.to;
-    this.pointer.hidden = !isShown;
-    if (isShown) this.pointer.style.transform = `translateX(${this.scale.xOf(time)}px)`;
+    const isVisible = time !== undefined && time >= this.range.from && time <= this.range.to;
+    this.pointer.hidden = !isVisible;
+    if (isVisible) this.pointer.style.transform = `translateX(${this.scale.xOf(time)}px)`;
   }
 
   paint(): void {
@@ -108,25 +115,25 @@ export class TimelineView implements TimelineMarks {
     const lane = Math.floor(event.offsetY / laneHeight);
     if (lane >= this.timeline.lanes.length) return undefined;
     const { scale } = this;
-    return nearestRow(
+    return findNearestRow(
       this.timeline,
       lane,
       scale.timeAt(event.offsetX),
-      reachPixels * scale.perPixel,
+      reachPixels * scale.msPerPixel,
     );
   }
 
   private wheel(event: WheelEvent): void {
     event.preventDefault();
     const { from } = this.range;
-    const { perPixel } = this.scale;
+    const { msPerPixel } = this.scale;
     const sideways = event.shiftKey ? event.deltaY || event.deltaX : event.deltaX;
     if (Math.abs(sideways) > Math.abs(event.shiftKey ? 0 : event.deltaY)) {
-      this.show(zoomed(this.range, this.whole, 1, from, sideways * perPixel));
+      this.show(zoomRange(this.range, this.whole, 1, from, sideways * msPerPixel));
       return;
     }
     const factor = Math.exp(event.deltaY * 0.002);
-    this.show(zoomed(this.range, this.whole, factor, this.scale.timeAt(event.offsetX)));
+    this.show(zoomRange(this.range, this.whole, factor, this.scale.timeAt(event.offsetX)));
   }
 
   private press(event: PointerEvent): void {
@@ -142,8 +149,8 @@ export class TimelineView implements TimelineMarks {
     }
     const { x, moves, range } = this.drag;
     if (moves) {
-      const { perPixel } = new TimelineScale(this.root.clientWidth, range);
-      this.show(zoomed(range, this.whole, 1, range.from, (x - event.offsetX) * perPixel));
+      const { msPerPixel } = new TimelineScale(this.root.clientWidth, range);
+      this.show(zoomRange(range, this.whole, 1, range.from, (x - event.offsetX) * msPerPixel));
     } else if (Math.abs(event.offsetX - x) > 3) {
       const [one, other] = [this.scale.timeAt(x), this.scale.timeAt(event.offsetX)];
       this.selection = { from: Math.min(one, other), to: Math.max(one, other) };
@@ -185,30 +192,30 @@ export class TimelineView implements TimelineMarks {
   private showTip(row: number | undefined): void {
     this.tip.hidden = row === undefined;
     if (row === undefined) return;
-    this.tip.replaceChildren(...this.words(row).map((line) => element('div', {}, line)));
+    this.tip.replaceChildren(...this.tooltipLines(row).map((line) => element('div', {}, line)));
     const x = this.scale.xOf(this.timeline.times[row] ?? 0);
     placeTip(this.tip, x, this.root.clientWidth);
   }
 
   /** The tooltip lines for a row. */
-  words(row: number): readonly string[] {
+  tooltipLines(row: number): readonly string[] {
     const { times, kind, kinds, place, places, failed, lane, lanes } = this.timeline;
     const what = kinds[kind[row] ?? 0] ?? '';
     return [
-      timeText(this.host.clock(), times[row] ?? 0),
-      failed[row] === 1 ? `${what} (${this.host.words.failed})` : what,
+      formatChartTime(this.host.formatter(), times[row] ?? 0),
+      failed[row] === 1 ? `${what} (${this.host.strings.failed})` : what,
       `${places[place[row] ?? 0] ?? ''} · ${lanes[lane[row] ?? 0] ?? ''}`,
     ];
   }
 
   private label(): string {
-    return `${this.host.words.timeline}, ${timeRangeText(this.host.clock(), this.whole)}`;
+    return `${this.host.strings.timeline}, ${formatChartRange(this.host.formatter(), this.whole)}`;
   }
 
   private counts(): string {
     const { lanes, lane } = this.timeline;
     const counts = lanes.map(
-      (name, index) => `${name}: ${countText(lane.filter((own) => own === index).length)}`,
+      (name, index) => `${name}: ${formatPageCount(lane.filter((own) => own === index).length)}`,
     );
     return counts.join(', ');
   }
@@ -221,7 +228,7 @@ export class TimelineView implements TimelineMarks {
       case 'ArrowLeft':
       case 'ArrowRight': {
         const sign = key === 'ArrowLeft' ? -1 : 1;
-        if (shift) this.show(zoomed(this.range, this.whole, 1, from, sign * tenth));
+        if (shift) this.show(zoomRange(this.range, this.whole, 1, from, sign * tenth));
         else this.step(sign);
         return true;
       }
@@ -233,10 +240,10 @@ export class TimelineView implements TimelineMarks {
         return true;
       case '+':
       case '=':
-        this.show(zoomed(this.range, this.whole, 0.5, this.centre(middle)));
+        this.show(zoomRange(this.range, this.whole, 0.5, this.centre(middle)));
         return true;
       case '-':
-        this.show(zoomed(this.range, this.whole, 2, this.centre(middle)));
+        this.show(zoomRange(this.range, this.whole, 2, this.centre(middle)));
         return true;
       case 'Enter':
         if (this.row === undefined) return false;
@@ -275,11 +282,11 @@ export class TimelineView implements TimelineMarks {
     const time = times[this.row] ?? 0;
     const { from, to } = this.range;
     if (time < from || time > to) {
-      this.show(zoomed(this.range, this.whole, 1, from, time - (from + to) / 2));
+      this.show(zoomRange(this.range, this.whole, 1, from, time - (from + to) / 2));
     }
     this.showTip(this.row);
     this.draw();
     this.pointTo(time);
-    setSlider(this.canvas, this.row, times.length, this.words(this.row).join(', '));
+    setSlider(this.canvas, this.row, times.length, this.tooltipLines(this.row).join(', '));
   }
 }

@@ -1,15 +1,15 @@
-import { shape } from '../explorer/icon';
+import { levelIcon } from '../explorer/icon';
 import { Tabs } from '../explorer/tabs';
 import { TimeMenu } from '../explorer/timeMenu';
 import { ZoneSwitch } from '../explorer/zoneSwitch';
 import { button, element } from '../rendering';
-import type { HealthPage, HealthSummary, Span, Words } from './messages';
+import type { HealthPage, HealthSummary, HealthSpan, HealthStrings } from './messages';
 
 export type HealthViewId = 'charts' | 'table';
 
 export interface ToolbarHost {
   /** Loads a span ending now, or reloads the current one. */
-  read(span: Span): void;
+  read(span: HealthSpan): void;
   setZone(zone: string | undefined): void;
   showView(view: HealthViewId): void;
   /** @returns whether the charts are now in one column */
@@ -29,27 +29,27 @@ export class Toolbar {
   private readonly banner = element('div', { class: 'banners', role: 'status' });
   /** The links that need a loaded page. */
   private readonly links: readonly HTMLElement[];
-  private span: Span = 'day';
+  private span: HealthSpan = 'day';
 
   constructor(
-    private readonly words: Words,
+    private readonly strings: HealthStrings,
     views: ReadonlyMap<HealthViewId, { readonly root: HTMLElement }>,
     private readonly host: ToolbarHost,
   ) {
-    this.zones = new ZoneSwitch(words, (zone) => host.setZone(zone));
-    this.tabs = new Tabs(words, views, (view) => host.showView(view));
-    this.times = new TimeMenu(words.time);
+    this.zones = new ZoneSwitch(strings, (zone) => host.setZone(zone));
+    this.tabs = new Tabs(strings, views, (view) => host.showView(view));
+    this.times = new TimeMenu(strings.time);
     const link = { class: 'link' };
     const toggleColumn = (): void => {
-      layout.textContent = host.toggleColumn() ? words.sideBySide : words.column;
+      layout.textContent = host.toggleColumn() ? strings.sideBySide : strings.column;
     };
-    const layout = button(words.sideBySide, toggleColumn, link);
+    const layout = button(strings.sideBySide, toggleColumn, link);
     this.links = [
       layout,
-      button(words.png, () => host.savePicture(), link),
-      button(words.csv, () => host.savePoints(), link),
+      button(strings.png, () => host.savePicture(), link),
+      button(strings.csv, () => host.savePoints(), link),
     ].map((one) => element('span', { hidden: '' }, one));
-    const refresh = button(words.refresh, () => host.read(this.span));
+    const refresh = button(strings.refresh, () => host.read(this.span));
     const summary = element('div', { class: 'summary' }, this.status, ...this.links);
     const coverage = element('div', { class: 'coverage' }, summary);
     this.roots = [
@@ -57,7 +57,7 @@ export class Toolbar {
       element('div', { class: 'tabBar' }, this.tabs.root, coverage),
       this.banner,
     ];
-    this.status.title = words.trailDelay;
+    this.status.title = strings.trailDelay;
     this.tabs.show('charts');
   }
 
@@ -66,7 +66,7 @@ export class Toolbar {
     this.title.textContent = title;
     for (const link of this.links) link.hidden = false;
     this.showSummary(summary);
-    this.showStatus(this.words.loadingEvents, span);
+    this.showStatus(this.strings.loadingEvents, span);
   }
 
   showSummary(summary: HealthSummary | undefined): void {
@@ -79,14 +79,14 @@ export class Toolbar {
       element('strong', {}, sentence),
       ` ${caveat}`,
     );
-    this.banner.append(element('p', { class: level }, shape(level), text));
+    this.banner.append(element('p', { class: level }, levelIcon(level), text));
   }
 
   showStatus(text: string, chosen = this.span): void {
     this.status.textContent = text;
     this.span = chosen;
     this.times.show(
-      this.words.spans.map(({ label, span }) => ({
+      this.strings.spans.map(({ label, span }) => ({
         label,
         isChosen: span === chosen,
         choose: () => this.host.read(span),

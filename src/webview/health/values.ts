@@ -1,21 +1,21 @@
-import type { Clock } from '../../answers/explorerModel/clock';
+import type { TimeFormatter } from '../../answers/explorerModel/clock';
 import { formatDecimal, formatMetricValue } from '../../log/text/quantities';
-import type { Chart, Words } from './messages';
-import type { TimeRange } from './timelineScale';
+import type { MetricChart, HealthStrings } from './messages';
+import type { PlotRange } from './timelineScale';
 
 /** Formats a value: `412`, `48.3 °C`, `1.2 kB/s`, `healthy`, or `-` for none. */
-export function valueText(
-  format: Chart['format'],
+export function formatChartValue(
+  format: MetricChart['format'],
   value: number | undefined,
-  words: Pick<Words, 'healthy' | 'unhealthy'>,
+  strings: Pick<HealthStrings, 'healthy' | 'unhealthy'>,
 ): string {
   if (value === undefined) return '-';
-  if (format === 'yes or no') return value > 0 ? words.unhealthy : words.healthy;
+  if (format === 'yes or no') return value > 0 ? strings.unhealthy : strings.healthy;
   return format === 'count' ? formatDecimal(value) : formatMetricValue({ unit: format }, value);
 }
 
 /** The labels of a metric's own thresholds, without alarms, on one line. */
-export function ownMarks({ marks }: Pick<Chart, 'marks'>): string {
+export function formatThresholds({ marks }: Pick<MetricChart, 'marks'>): string {
   return marks
     .filter(({ kind }) => kind !== 'alarm')
     .map(({ label }) => label)
@@ -23,16 +23,16 @@ export function ownMarks({ marks }: Pick<Chart, 'marks'>): string {
 }
 
 /** Formats Unix ms as the explorer does, to the second. */
-export function timeText(clock: Clock, ms: number): string {
-  return clock.full(ms * 1000, 'seconds');
+export function formatChartTime(format: TimeFormatter, ms: number): string {
+  return format.full(ms * 1000, 'seconds');
 }
 
-export function timeRangeText(clock: Clock, { from, to }: TimeRange): string {
-  return `${timeText(clock, from)} – ${timeText(clock, to)}`;
+export function formatChartRange(format: TimeFormatter, { from, to }: PlotRange): string {
+  return `${formatChartTime(format, from)} – ${formatChartTime(format, to)}`;
 }
 
 /** Summary statistics of a series. */
-export function summary(values: readonly (number | null)[]) {
+export function summariseSeries(values: readonly (number | null)[]) {
   const known = values.filter((value) => value !== null);
   const sorted = known.toSorted((one, other) => one - other);
   return { newest: known.at(-1), lowest: sorted[0], highest: sorted.at(-1), points: known.length };

@@ -3,8 +3,8 @@ import * as vscode from 'vscode';
 import { Locale } from '../../../src/log/time/moments';
 import { ConfigValue } from '../../../src/vscode/configValue';
 import { AuditHover } from '../../../src/vscode/editor/auditHover';
-import { embeddedHover } from '../../../src/vscode/editor/embeddedHover';
-import { EventDocuments } from '../../../src/vscode/editor/eventDocuments';
+import { buildEmbeddedHover } from '../../../src/vscode/editor/embeddedHover';
+import { ForeignDocumentHover } from '../../../src/vscode/editor/eventDocuments';
 import { AuditDocuments } from '../../../src/vscode/editor/reading/auditDocuments';
 import { amount, median } from '../measure';
 import type { HoverTime } from './times';
@@ -48,7 +48,9 @@ export async function embeddedHoverTimes(
   for (const file of files) {
     const document = await vscode.workspace.openTextDocument(uriOf(file));
     const provider = file.endsWith('.json')
-      ? new EventDocuments(enabled, (piece) => Promise.resolve(embeddedHover(piece, locale)))
+      ? new ForeignDocumentHover(enabled, (piece) =>
+          Promise.resolve(buildEmbeddedHover(piece, locale)),
+        )
       : new AuditHover(new AuditDocuments(), locale);
     const positions = positionsIn(document);
     const ask = (position: vscode.Position): Thenable<vscode.Hover[]> =>

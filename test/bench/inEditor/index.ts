@@ -10,7 +10,7 @@ import { checkLog } from '../../../src/cluster/check/checkLog';
 import { Locale } from '../../../src/log/time/moments';
 import { AuditDocuments } from '../../../src/vscode/editor/reading/auditDocuments';
 import { AuditHover } from '../../../src/vscode/editor/auditHover';
-import { Folding } from '../../../src/vscode/editor/symbols/folding';
+import { EventFolding } from '../../../src/vscode/editor/symbols/folding';
 import { Highlights } from '../../../src/vscode/editor/references/highlights';
 import { InlayHints } from '../../../src/vscode/editor/inlayHints';
 import { Outline } from '../../../src/vscode/editor/symbols/outline';
@@ -109,8 +109,8 @@ async function measured(): Promise<EditorTimes> {
   for (const open of vscode.workspace.textDocuments) {
     if (open !== document && open.languageId === document.languageId) await documents.read(open);
   }
-  const indexMs = milliseconds(() => documents.log(document)); // the text is already cached
-  const log = documents.log(document);
+  const indexMs = milliseconds(() => documents.readSync(document)); // the text is already cached
+  const log = documents.readSync(document);
   const keyAt = document.positionAt(text.indexOf(`: ${busyKey}`) + 3);
   const references = new References(documents, {
     logs: () => [],
@@ -151,7 +151,7 @@ async function measured(): Promise<EditorTimes> {
     slowestHoverMs: hover.slowest,
     outlineMs: await outlineTime('auto'),
     wholeOutlineMs: await outlineTime('all'),
-    foldingMs: await medianOf(() => new Folding(documents).provideFoldingRanges(document)),
+    foldingMs: await medianOf(() => new EventFolding(documents).provideFoldingRanges(document)),
     firstReferencesMs,
     referencesMs: await medianOf(() => references.provideReferences(document, keyAt)),
     highlightsMs: await medianOf(() => highlights.provideDocumentHighlights(document, keyAt)),

@@ -1,8 +1,8 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { viewUri } from '../../../src/vscode/documents/asText/decodedAddress';
+import { decodedViewUri } from '../../../src/vscode/documents/asText/decodedAddress';
 import { FetchedStream } from '../../../src/vscode/documents/streams/fetchedStream';
-import { type StreamStore, ShownStreams } from '../../../src/vscode/documents/streams/streamStore';
+import { type StreamStore, LoadedExtents } from '../../../src/vscode/documents/streams/streamStore';
 import { streamUri } from '../../../src/vscode/documents/streams/streamAddress';
 import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSource';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
@@ -14,8 +14,8 @@ import { messages, shownEvents, type StoredStream } from '../storedStreams';
 /** A store that keeps nothing. */
 const unkept: StreamStore = {
   read: () => Promise.reject(new Error('Nothing was kept.')),
-  keep: () => undefined,
-  shown: new ShownStreams(
+  cachePage: () => undefined,
+  extents: new LoadedExtents(
     { get: () => undefined, update: () => Promise.resolve() },
     () => undefined,
   ),
@@ -255,7 +255,7 @@ describe('a stream of CloudWatch Logs', () => {
       endpoint.store.seed(address.logGroup, stream, events);
     }
     const { document } = await vscode.window.showTextDocument(
-      viewUri({ sources: uris, search: '' }),
+      decodedViewUri({ sources: uris, search: '' }),
     );
     const lines = document.lineCount;
     await vscode.commands.executeCommand('cloudhsm.openOlderEvents');

@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import { gzipSync } from 'node:zlib';
 import * as vscode from 'vscode';
-import { viewUri } from '../../../src/vscode/documents/asText/decodedAddress';
+import { decodedViewUri } from '../../../src/vscode/documents/asText/decodedAddress';
 import { recordForms } from '../../fixtures/containers/recordForms';
 import { sampleEvents } from '../../fixtures/containers/storedEvents';
 import { textForms } from '../../fixtures/containers/textForms';
@@ -78,7 +78,7 @@ describe('a log in a container', () => {
       file(`containers/${hsm}/000000.log`, `${events[0]?.message ?? ''}\n`),
     );
     await vscode.window.showTextDocument(
-      viewUri({ sources: await Promise.all(files), search: '' }),
+      decodedViewUri({ sources: await Promise.all(files), search: '' }),
     );
     const lines = eventLines(activeEditor().document.getText());
     assert.equal(lines.length, hsms.length);

@@ -1,7 +1,10 @@
 import * as assert from 'node:assert/strict';
 import { gzipSync } from 'node:zlib';
 import * as vscode from 'vscode';
-import { decodedAddress, viewUri } from '../../../src/vscode/documents/asText/decodedAddress';
+import {
+  parseDecodedUri,
+  decodedViewUri,
+} from '../../../src/vscode/documents/asText/decodedAddress';
 import { auditLog, auditText, hostileNames, loginOf, someTime } from '../auditTexts';
 import {
   activated,
@@ -106,7 +109,7 @@ describe('a decoded view, for someone who prefers text', () => {
     const raw = await vscode.workspace.openTextDocument(uri);
     await showLine(raw, 9);
     await run('filterByUser');
-    assert.deepEqual(decodedAddress(activeEditor().document.uri)?.search, 'user:user0');
+    assert.deepEqual(parseDecodedUri(activeEditor().document.uri)?.search, 'user:user0');
     assert.equal(lines().length, 4);
     assert.equal(activeEditor().selection.active.line, 2, 'the cursor is not on its event');
     await run('filterBySession');
@@ -293,11 +296,11 @@ describe('a decoded view, for someone who prefers text', () => {
       }
       return places;
     };
-    await vscode.window.showTextDocument(viewUri({ sources: [one], search: 'user:bob' }));
+    await vscode.window.showTextDocument(decodedViewUri({ sources: [one], search: 'user:bob' }));
     assert.equal(lines().length, 4, 'a header, what it shows, two events');
     assert.deepEqual(await reached('goToNextFailure', 2), [3, 3]);
     assert.deepEqual(await reached('goToNextOfUser', 1, 2), [3]);
-    await vscode.window.showTextDocument(viewUri({ sources: [one, other], search: '' }));
+    await vscode.window.showTextDocument(decodedViewUri({ sources: [one, other], search: '' }));
     assert.deepEqual(await reached('goToNextFailure', 4), [2, 3, 4, 5]);
     assert.deepEqual(await reached('goToPreviousFailure', 2, 5), [4, 3]);
     assert.deepEqual(await reached('goToNextOfUser', 3, 1), [3, 4, 5]);
@@ -307,8 +310,8 @@ describe('a decoded view, for someone who prefers text', () => {
     for (const name of [...hostileNames, 'a b?c#d%20&=/\\', '\u202e', '../..']) {
       const sources = [vscode.Uri.file(`/tmp/${name} 1.log`), vscode.Uri.file('/tmp/2.log')];
       const search = searchOfFilter({ users: [name], keys: [1n << 63n] });
-      const uri = vscode.Uri.parse(viewUri({ sources, search }).toString(), true);
-      const back = decodedAddress(uri);
+      const uri = vscode.Uri.parse(decodedViewUri({ sources, search }).toString(), true);
+      const back = parseDecodedUri(uri);
       assert.deepEqual(back?.sources.map(String), sources.map(String));
       assert.deepEqual(back.search, search);
       assert.match(uri.path, /^\/[^/\\\p{Cc}\p{Cf}]*\.hsmdecoded$/u);

@@ -1,10 +1,10 @@
 import * as assert from 'node:assert/strict';
 import { readdir, readFile, utimes, writeFile } from 'node:fs/promises';
 import * as vscode from 'vscode';
-import { rawSource } from '../../../src/vscode/commands/export/rawSource';
-import { viewUri } from '../../../src/vscode/documents/asText/decodedAddress';
+import { readRawSource } from '../../../src/vscode/commands/export/rawSource';
+import { decodedViewUri } from '../../../src/vscode/documents/asText/decodedAddress';
 import { clusterUri } from '../../../src/vscode/documents/explorerAddress';
-import type { Manifest } from '../../../src/vscode/documents/export/manifest';
+import type { EvidenceManifest } from '../../../src/vscode/documents/export/manifest';
 import { streamUri } from '../../../src/vscode/documents/streams/streamAddress';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { answer, stopAnswering } from '../answers';
@@ -76,14 +76,14 @@ describe('exporting', () => {
     await endpoint.stop();
   });
 
-  async function evidence(): Promise<Manifest & { readonly html: string }> {
+  async function evidence(): Promise<EvidenceManifest & { readonly html: string }> {
     answer('showOpenDialog', () => [folder]);
     await vscode.commands.executeCommand('cloudhsm.exportEvidence');
     const made = (await vscode.workspace.fs.readDirectory(folder)).find(([name]) =>
       name.startsWith('cloudhsm-evidence-'),
     );
     const manifest = vscode.Uri.joinPath(folder, made?.[0] ?? '', 'manifest.json');
-    const read = JSON.parse(await readFile(manifest.fsPath, 'utf8')) as Manifest;
+    const read = JSON.parse(await readFile(manifest.fsPath, 'utf8')) as EvidenceManifest;
     const html = await readFile(vscode.Uri.joinPath(manifest, '../report.html').fsPath, 'utf8');
     await vscode.workspace.fs.delete(vscode.Uri.joinPath(manifest, '..'), { recursive: true });
     return { ...read, html };
@@ -134,7 +134,7 @@ describe('exporting', () => {
     const uri = clusterUri(connection, explored, 'user:bob');
     await vscode.commands.executeCommand('vscode.open', uri);
     answer('showErrorMessage', () => undefined); // until it is read
-    let manifest: Manifest | undefined;
+    let manifest: EvidenceManifest | undefined;
     await until(
       'it is exported',
       async () => (manifest = await evidence().catch(() => undefined)) !== undefined,
@@ -274,24 +274,24 @@ describe('exporting', () => {
   describe('part of a log as evidence', () => {
     const signal = new AbortController().signal;
     const fetched = { hasOlder: false, missing: undefined as string | undefined, text: 'text' };
-    const context = (of = fetched): Parameters<typeof rawSource>[0] => ({
+    const context = (of = fetched): Parameters<typeof readRawSource>[0] => ({
       streams: { open: () => Promise.resolve(of as never) },
-      released: { read: () => Promise.resolve({ ...of, changed: 0 }) },
+      legacyDocuments: { read: () => Promise.resolve({ ...of, changed: 0 }) },
       arnOf: () => Promise.resolve('arn'),
     });
     const whole = streamUri({ connection, logGroup, stream });
 
     it('records which part of a stream could not be read', async () => {
       const missing = '03:00 to 03:30 could not be read.';
-      const raw = await rawSource(context({ ...fetched, missing }), whole, signal);
+      const raw = await readRawSource(context({ ...fetched, missing }), whole, signal);
       assert.deepEqual([raw.whole, raw.missing], [false, missing]);
-      assert.equal((await rawSource(context(), whole, signal)).whole, true);
+      assert.equal((await readRawSource(context(), whole, signal)).whole, true);
     });
 
     it('says which time of a stream was asked for', async () => {
       const range = { from: ms, to: ms + 60_000 };
       const uri = streamUri({ connection, logGroup, stream, range });
-      const raw = await rawSource(context({ ...fetched, hasOlder: true }), uri, signal);
+      const raw = await readRawSource(context({ ...fetched, hasOlder: true }), uri, signal);
       assert.equal(raw.whole, false);
       assert.deepEqual(raw.range, {
         from: '2026-03-12T03:12:07.140Z',
@@ -308,7 +308,7 @@ describe('exporting', () => {
         query: { filter: { users: ['bob'] } },
         range: { from: ms, to: ms + 10_000 },
       });
-      const raw = await rawSource(context(), uri, signal);
+      const raw = await readRawSource(context(), uri, signal);
       assert.equal(Buffer.from(raw.bytes).toString().match(/bob/g)?.length, 5);
       assert.deepEqual(
         [raw.whole, raw.excerpt, raw.stream, raw.logGroup, raw.arn],
@@ -316,14 +316,14 @@ describe('exporting', () => {
       );
       assert.equal(raw.range?.to, '2026-03-12T03:12:17.140Z');
       const missing = 'It was cancelled.';
-      const cut = await rawSource(context({ ...fetched, missing }), uri, signal);
+      const cut = await readRawSource(context({ ...fetched, missing }), uri, signal);
       assert.equal(cut.missing, missing);
     });
 
     it('says which time of a file was opened', async () => {
       const source = await file('export/large.log', auditLog(loginOf('alice'), loginOf('bob')));
       const uri = rangeUri({ source, span: { from: 1000 * ms, to: 1000 * ms + 999 } });
-      const raw = await rawSource(context(), uri, signal);
+      const raw = await readRawSource(context(), uri, signal);
       assert.match(Buffer.from(raw.bytes).toString(), /alice[^]*bob/);
       assert.deepEqual([raw.whole, raw.excerpt], [false, 'time range']);
       assert.deepEqual(raw.range, {
@@ -338,7 +338,7 @@ describe('exporting', () => {
       await file('export/hsm-aaaaaaaaaaa.log', auditLog(loginOf('alice'), loginOf('carol'))),
       await file('export/hsm-bbbbbbbbbbb.log', auditLog(loginOf('bob', { usecs: someTime + 1n }))),
     ];
-    await vscode.window.showTextDocument(viewUri({ sources, search: '' }));
+    await vscode.window.showTextDocument(decodedViewUri({ sources, search: '' }));
     const editor = activeEditor();
     const lineOf = (name: string): number =>
       editor.document

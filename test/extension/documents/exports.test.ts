@@ -6,19 +6,25 @@ import * as path from 'node:path';
 import * as vscode from 'vscode';
 import { atOnce } from '../../../src/log/slices';
 import { AuditLog } from '../../../src/log/table/auditLog';
-import type { ShownEvent } from '../../../src/answers/namedLog';
-import { evidenceFiles, type RawSource } from '../../../src/vscode/documents/export/evidenceFiles';
+import type { LogRow } from '../../../src/answers/namedLog';
+import {
+  buildEvidenceFiles,
+  type RawSource,
+} from '../../../src/vscode/documents/export/evidenceFiles';
 import {
   exportSteps,
   type EventList,
   type ExportFormat,
 } from '../../../src/vscode/documents/export/exportedEvents';
-import type { EvidenceSource, Manifest } from '../../../src/vscode/documents/export/manifest';
+import type {
+  EvidenceSource,
+  EvidenceManifest,
+} from '../../../src/vscode/documents/export/manifest';
 import {
   writeFileAtomically,
   writeFolderAtomically,
 } from '../../../src/vscode/documents/files/atomicFiles';
-import { streamArn } from '../../../src/vscode/documents/streams/streamAddress';
+import { findStreamArn } from '../../../src/vscode/documents/streams/streamAddress';
 import { skip } from '../../host/skips';
 import { auditLog, loginOf, someTime } from '../auditTexts';
 import { FakeSource } from '../fakeSource';
@@ -44,7 +50,7 @@ function select(fromLine: number, toLine: number): void {
   activeEditor().selection = new vscode.Selection(fromLine, 0, toLine, 0);
 }
 
-function list(name = '/tmp/hsm-aaaaaaaaaaa.log', events?: readonly ShownEvent[]): EventList {
+function list(name = '/tmp/hsm-aaaaaaaaaaa.log', events?: readonly LogRow[]): EventList {
   const log = AuditLog.of(text);
   return {
     sources: [vscode.Uri.file(name)],
@@ -180,7 +186,7 @@ describe('evidence', () => {
       logs: [{ log: AuditLog.of(content), name: 'hsm-aaaaaaaaaaa' }],
     };
     const parts: number[] = [];
-    const files = await evidenceFiles(
+    const files = await buildEvidenceFiles(
       {
         list: of,
         raw: [
@@ -208,7 +214,7 @@ describe('evidence', () => {
     const read = (name: string): string => new TextDecoder().decode(files.get(name));
     assert.equal(read('source-1-hsm-aaaaaaaaaaa.log'), text);
     assert.equal(read('events.ndjson').trimEnd().split('\n').length, 1);
-    const manifest = JSON.parse(read('manifest.json')) as Manifest;
+    const manifest = JSON.parse(read('manifest.json')) as EvidenceManifest;
     assert.equal(manifest.made, '2026-03-12T00:00:00.000Z');
     assert.deepEqual(manifest.tool, { name: 'CloudHSM Log Explorer', version: '1.2.3' });
     assert.equal(manifest.filter, 'failed');
@@ -227,7 +233,7 @@ describe('evidence', () => {
     const source = async (known: Partial<RawSource>, content?: string): Promise<EvidenceSource> => {
       const files = await evidence('/tmp/a.log', known, content);
       const text = new TextDecoder().decode(files.get('manifest.json'));
-      return (JSON.parse(text) as Manifest).sources[0] ?? assert.fail();
+      return (JSON.parse(text) as EvidenceManifest).sources[0] ?? assert.fail();
     };
     const events = [1, 2, 5].map((sequence) =>
       loginOf('alice', { sequence, usecs: someTime + BigInt(sequence) * 1_000_000n }),
@@ -254,7 +260,9 @@ describe('evidence', () => {
     const report = new TextDecoder().decode(files.get('report.html'));
     assert.match(report, /^<!doctype html>/);
     assert.match(report, /source-1-hsm-aaaaaaaaaaa\.log/);
-    const manifest = JSON.parse(new TextDecoder().decode(files.get('manifest.json'))) as Manifest;
+    const manifest = JSON.parse(
+      new TextDecoder().decode(files.get('manifest.json')),
+    ) as EvidenceManifest;
     assert.equal(manifest.report?.file, 'report.html');
   });
 
@@ -280,9 +288,9 @@ describe('evidence', () => {
   it('uses the stream’s ARN from AWS, or none if it is not listed or listing fails', async () => {
     const source = new FakeSource([['a'], ['b']], [[{ name: 'hsm-b', arn: 'arn:b' }]]);
     const address = { connection: 'x', logGroup: '/aws/cloudhsm/b', stream: 'hsm-b' };
-    assert.equal(await streamArn(source, address), 'arn:b');
-    assert.equal(await streamArn(source, { ...address, stream: 'gone' }), undefined);
+    assert.equal(await findStreamArn(source, address), 'arn:b');
+    assert.equal(await findStreamArn(source, { ...address, stream: 'gone' }), undefined);
     source.failure = new Error('no');
-    assert.equal(await streamArn(source, address), undefined);
+    assert.equal(await findStreamArn(source, address), undefined);
   });
 });

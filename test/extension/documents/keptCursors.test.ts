@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { viewUri } from '../../../src/vscode/documents/asText/decodedAddress';
+import { decodedViewUri } from '../../../src/vscode/documents/asText/decodedAddress';
 import { streamUri } from '../../../src/vscode/documents/streams/streamAddress';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { loginOf, someTime } from '../auditTexts';
@@ -106,7 +106,7 @@ describe('the cursor stays at its event, raw and decoded, while older events com
   for (const at of [60, 199]) {
     it(`in a merged view, where older events are also inserted in between: line ${at}`, async () => {
       const sources = await newest('hsm-quiet', 'hsm-busy');
-      await staysAtItsEvent(viewUri({ sources, search: '' }), at);
+      await staysAtItsEvent(decodedViewUri({ sources, search: '' }), at);
     });
   }
 });

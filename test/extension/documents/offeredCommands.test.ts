@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { viewUri } from '../../../src/vscode/documents/asText/decodedAddress';
+import { decodedViewUri } from '../../../src/vscode/documents/asText/decodedAddress';
 import { streamUri } from '../../../src/vscode/documents/streams/streamAddress';
 import { activated, decodedUri } from '../openDocuments';
 
@@ -18,7 +18,7 @@ describe('the title bar of a fetched log', () => {
   const [stream, part] = [streamUri(place), streamUri({ ...place, range })];
   const file = vscode.Uri.file('/tmp/cloudhsm-log/hsm from.log');
   const since = 'since:2026-03-12';
-  const merged = (...sources: readonly vscode.Uri[]) => viewUri({ sources, search: since });
+  const merged = (...sources: readonly vscode.Uri[]) => decodedViewUri({ sources, search: since });
 
   /** Evaluates the command's condition on the URI. */
   async function isOffered(command: string, uri: vscode.Uri): Promise<boolean> {

@@ -3,10 +3,10 @@ import { readdir, readFile } from 'node:fs/promises';
 import { gzipSync } from 'node:zlib';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
-import { exploredLog } from '../../../src/answers/explorerModel/exploredLog';
+import { toExploredLog } from '../../../src/answers/explorerModel/exploredLog';
 import { ExplorerModel } from '../../../src/answers/explorerModel/explorerModel';
-import { FileLogs } from '../../../src/answers/reading/fileLogs';
-import type { ReadLogs } from '../../../src/answers/reading/readableLogs';
+import { FileLoader } from '../../../src/answers/reading/fileLogs';
+import type { LoadedLogs } from '../../../src/answers/reading/readableLogs';
 import { atOnce } from '../../../src/log/slices';
 import { logsUri } from '../../../src/vscode/documents/explorerAddress';
 import { problemCode } from '../../../src/vscode/editor/problems/problemSource';
@@ -255,12 +255,12 @@ interface SarifLog {
 
 /** What a tab holds, which the API of VS Code cannot look into. */
 async function explored(folder: vscode.Uri): Promise<{ model: ExplorerModel; notes: string[] }> {
-  const source = new FileLogs(() => [folder.fsPath]);
-  let read: ReadLogs | undefined;
+  const source = new FileLoader(() => [folder.fsPath]);
+  let read: LoadedLogs | undefined;
   await source.read(searched(''), (now) => (read = now), new AbortController().signal);
   const model = new ExplorerModel({ now: Date.now, locale: 'en' });
-  atOnce(model.setLogs(read!.logs.map(exploredLog)));
-  atOnce(model.explain());
+  atOnce(model.setLogs(read!.logs.map(toExploredLog)));
+  atOnce(model.replay());
   return { model, notes: source.notes(undefined, true).map(({ words }) => textOf(words)) };
 }
 

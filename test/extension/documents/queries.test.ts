@@ -1,13 +1,13 @@
 import * as assert from 'node:assert/strict';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
-import type { Context } from '../../../src/vscode/commands/context';
+import type { CommandContext } from '../../../src/vscode/commands/context';
 import { queryInsights, runQuery } from '../../../src/vscode/commands/queries';
 import { insightsLanguage } from '../../../src/vscode/editor/languages';
 import { hasMistakes, QueryDocuments } from '../../../src/vscode/queries/queryDocuments';
 import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSource';
 import { sampleConnectionName } from '../../../src/sources/connections/connection';
-import { writeQueryDocument } from '../../../src/sources/insights/queryDocument';
+import { formatQueryDocument } from '../../../src/sources/insights/queryDocument';
 import { queryLibrary } from '../../../src/sources/insights/queryLibrary';
 import { SampleSource } from '../../../src/sources/sample/sampleSource';
 import { activated, activeEditor, languageReady, opened, until } from '../openDocuments';
@@ -31,7 +31,7 @@ describe('a query with Logs Insights', () => {
     asked: Partial<{ connection: string; range: string }> = {},
     logGroups: readonly string[] = [logGroup],
   ) =>
-    writeQueryDocument({
+    formatQueryDocument({
       connection,
       logGroups,
       range,
@@ -152,7 +152,7 @@ describe('a query with Logs Insights', () => {
     await show(documentOf('fields @timestamp\n', { connection: sampleConnectionName }));
     const sourceOf = (): SampleSource => new SampleSource();
     const queries = new QueryDocuments(sourceOf, () => Date.now());
-    const context = { queries, sourceOf, clock: () => Date.now() } as unknown as Context;
+    const context = { queries, sourceOf, clock: () => Date.now() } as unknown as CommandContext;
     try {
       await assert.rejects(Promise.resolve(runQuery(context)()), {
         name: 'HumanError',
@@ -180,7 +180,7 @@ describe('a query with Logs Insights', () => {
     try {
       const groups = [logGroup, '/elsewhere/audit'];
       const document = await show(documentOf('fields @timestamp\n', {}, groups));
-      const query = queries.query(document);
+      const query = queries.parse(document);
       assert.ok(!hasMistakes(query));
       assert.equal(queries.estimate(query), undefined);
       await queries.loadSizes(query, new AbortController().signal);
@@ -197,7 +197,7 @@ describe('a query with Logs Insights', () => {
     try {
       const document = await show(documentOf('fields @timestamp\n', { range: '1h' }));
       const ends = [0, -7_200_000].map((ahead) => {
-        const query = queries.query(document, ahead);
+        const query = queries.parse(document, ahead);
         assert.ok(!hasMistakes(query));
         return query.range.to - now;
       });
@@ -241,7 +241,7 @@ describe('a query that runs when the window ends', () => {
     const { extensionPath } = await activated();
     const document = await vscode.workspace.openTextDocument({
       language: insightsLanguage,
-      content: writeQueryDocument({
+      content: formatQueryDocument({
         connection,
         logGroups: [streams[0]?.stream.cluster.logGroup ?? ''],
         range: '7d',

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { ReadonlyFiles, type FileContent } from '../../../src/vscode/documents/files/readonlyFiles';
+import { ReadonlyFiles, type VirtualFile } from '../../../src/vscode/documents/files/readonlyFiles';
 import { closeEditors, until } from '../openDocuments';
 
 const scheme = 'cloudhsm-test-held';
@@ -21,7 +21,7 @@ describe('a read-only file', () => {
   afterEach(closeEditors);
 
   it('shows its newest text even if an older read was still in progress', async () => {
-    let content: FileContent = { text: 'first\n', changed: 1 };
+    let content: VirtualFile = { text: 'first\n', changed: 1 };
     const changes = new vscode.EventEmitter<vscode.Uri>();
     const contents = { read: () => Promise.resolve(content), onDidChange: changes.event };
     const held = new HeldFile(

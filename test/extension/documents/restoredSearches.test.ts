@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { clusterUri } from '../../../src/vscode/documents/explorerAddress';
-import { streamAddress } from '../../../src/vscode/documents/streams/streamAddress';
+import { parseStreamUri } from '../../../src/vscode/documents/streams/streamAddress';
 import { systemClock } from '../../../src/sources/clock';
 import type { StoredEvent } from '../../../src/sources/logGroup';
 import type { Endpoint } from '../../endpoint/server';
@@ -51,7 +51,7 @@ describe('a restored search whose results are not cached', () => {
     editor.selection = new vscode.Selection(1, 0, 1, 0);
     await vscode.commands.executeCommand('cloudhsm.goToStoredEvent');
     const { document, selection } = activeEditor();
-    assert.equal(streamAddress(document.uri)?.stream, found.stream);
+    assert.equal(parseStreamUri(document.uri)?.stream, found.stream);
     const text = document.getText();
     const [first = ''] = failedLogins(found.stream);
     assert.equal(document.offsetAt(selection.active), text.indexOf(first));

@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { decodedAddress } from '../../../src/vscode/documents/asText/decodedAddress';
+import { parseDecodedUri } from '../../../src/vscode/documents/asText/decodedAddress';
 import type { LogStream } from '../../../src/sources/logGroup';
 import { SampleSource } from '../../../src/sources/sample/sampleSource';
 import { hoverAt } from '../editor/hovers';
@@ -194,7 +194,7 @@ describe('a stream of the sample, opened by its address', () => {
 
   it('has no decoded view for a malformed address', async () => {
     const broken = vscode.Uri.from({ scheme: 'cloudhsm-decoded', path: '/a', query: ':' });
-    assert.equal(decodedAddress(broken), undefined);
+    assert.equal(parseDecodedUri(broken), undefined);
     await vscode.workspace.fs.stat(broken); // it is a folder
   });
 

@@ -1,9 +1,9 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { clusterUri, explorerAddress } from '../../../src/vscode/documents/explorerAddress';
+import { clusterUri, parseExplorerUri } from '../../../src/vscode/documents/explorerAddress';
 import {
   storageKeyOf,
-  streamAddress,
+  parseStreamUri,
   streamUri,
 } from '../../../src/vscode/documents/streams/streamAddress';
 
@@ -33,20 +33,20 @@ describe('the names in the address of a tab', () => {
     ]) {
       const place = { connection: name, logGroup: `/my logs/${name.replace('/', '')}` };
       const cluster = restored(clusterUri(place.connection, place.logGroup));
-      assert.deepEqual(explorerAddress(cluster), { kind: 'cluster', ...place });
+      assert.deepEqual(parseExplorerUri(cluster), { kind: 'cluster', ...place });
       assert.doesNotMatch(cluster.path, /[$\u3164\u202e]/);
       for (const address of [
         { ...place, stream: name },
         { ...place, stream: name, range },
       ]) {
         const uri = restored(streamUri(address));
-        assert.deepEqual(streamAddress(uri), address);
+        assert.deepEqual(parseStreamUri(uri), address);
         const segments = [name, ...place.logGroup.split('/').slice(1), name].map(
           encodeURIComponent,
         );
         const end = /(?: 2026.*)?\.hsmaudit$/.exec(uri.path)?.[0] ?? '';
         const encoded = uri.with({ path: `/${segments.join('/')}${end}` });
-        assert.deepEqual(streamAddress(encoded), address);
+        assert.deepEqual(parseStreamUri(encoded), address);
         assert.deepEqual([uri, encoded].map(storageKeyOf), [encoded, encoded].map(String));
       }
     }

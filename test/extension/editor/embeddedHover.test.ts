@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { eventReach } from '../../../src/log/embedded/eventClue';
-import { EventDocuments } from '../../../src/vscode/editor/eventDocuments';
+import { ForeignDocumentHover } from '../../../src/vscode/editor/eventDocuments';
 import { auditLog, auditText, hostileNames, loginOf, someTime } from '../auditTexts';
 import { activated, closeEditors, opened, resetSettings, set, until } from '../openDocuments';
 import { hoverAt, hoverOn, liveMarkup } from './hovers';
@@ -128,7 +128,7 @@ describe('a hover on an event in another kind of document', () => {
     const other = '{"Opcode":"ADD","Response":"zh_CN_Hans"},'.repeat(1000);
     const document = await opened('embedded/long.jsonl', other + json(refusal) + other);
     const lengths: number[] = [];
-    const hovers = new EventDocuments({ valueFor: () => true }, ({ text }) => {
+    const hovers = new ForeignDocumentHover({ valueFor: () => true }, ({ text }) => {
       lengths.push(text.length);
       return Promise.resolve(undefined);
     });

@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { clusterName } from '../../../src/sources/sample/sampleFiles';
+import { sampleClusterName } from '../../../src/sources/sample/sampleFiles';
 import { sampleConnectionName } from '../../../src/sources/connections/connection';
 import { streamUri } from '../../../src/vscode/documents/streams/streamAddress';
 import { isTextIn } from '../../fixtures/hostileSurfaces';
@@ -105,7 +105,7 @@ describe('labels in a raw log', () => {
   });
 
   it('come from the lists of the sample for its streams', async () => {
-    const logGroup = `/aws/cloudhsm/${clusterName}`;
+    const logGroup = `/aws/cloudhsm/${sampleClusterName}`;
     const document = await vscode.workspace.openTextDocument(
       streamUri({ connection: sampleConnectionName, logGroup, stream: 'hsm-b6jx3rfdhyu' }),
     );

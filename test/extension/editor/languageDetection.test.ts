@@ -66,7 +66,7 @@ describe('the language of a file', () => {
       enabled: { valueFor: () => true },
       state: { keys: () => [], get: () => [], update: () => Promise.resolve() },
       onEvents: () => undefined,
-      report: (error) => reported.push(String(error)),
+      logError: (error) => reported.push(String(error)),
     });
     try {
       await opened('detect/gone.log', audit);

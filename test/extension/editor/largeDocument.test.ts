@@ -4,7 +4,7 @@ import { AuditLog } from '../../../src/log/table/auditLog';
 import { indexBytes } from '../../../src/log/table/indexLog';
 import { AuditDocuments } from '../../../src/vscode/editor/reading/auditDocuments';
 import { ChunkedText } from '../../../src/vscode/editor/reading/documentText';
-import { isTextOf, savedBytes } from '../../../src/vscode/editor/reading/savedBytes';
+import { matchesSavedFile, openSavedBytes } from '../../../src/vscode/editor/reading/savedBytes';
 import { openSavedText } from '../../../src/sources/files/savedText';
 import { tableRows } from '../../fixtures/tableRows';
 import { auditLog, auditText, someTime } from '../auditTexts';
@@ -41,9 +41,9 @@ const files: readonly (readonly [what: string, content: string, isText: boolean]
 
 /** Whether a document is indexed from a file, by default its own. */
 function isReadFrom(document: vscode.TextDocument, file = document.uri): boolean {
-  const saved = savedBytes(document, (_, mayReturn) => openSavedText(file.fsPath, mayReturn));
+  const saved = openSavedBytes(document, (_, mayReturn) => openSavedText(file.fsPath, mayReturn));
   if (saved === undefined) return false;
-  const isText = isTextOf(document, saved, indexBytes(saved, saved.size));
+  const isText = matchesSavedFile(document, saved, indexBytes(saved, saved.size));
   saved.close();
   return isText;
 }
@@ -87,7 +87,7 @@ describe('a large audit document', () => {
   it('keeps the text of a log that was read synchronously, even after an edit', async () => {
     const document = await opened('large/edited.hsmaudit', text);
     const documents = new AuditDocuments(openSavedText);
-    const log = documents.log(document);
+    const log = documents.readSync(document);
     const edit = new vscode.WorkspaceEdit();
     edit.delete(document.uri, new vscode.Range(0, 0, 100, 0));
     assert.ok(await vscode.workspace.applyEdit(edit));

@@ -1,9 +1,9 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { AuditDocuments } from '../../../src/vscode/editor/reading/auditDocuments';
-import { EndLenses, type FetchedDocument } from '../../../src/vscode/editor/endLenses';
+import { RawLogLenses, type FetchedDocument } from '../../../src/vscode/editor/endLenses';
 import { ProblemFixes } from '../../../src/vscode/editor/problems/problemFixes';
-import { partlyLoaded } from '../../../src/vscode/editor/problems/problemSource';
+import { partlyLoadedCode } from '../../../src/vscode/editor/problems/problemSource';
 import { problemSource } from '../../../src/vscode/editor/problems/problemSource';
 import { auditLog, auditText } from '../auditTexts';
 import { activated, opened } from '../openDocuments';
@@ -43,7 +43,7 @@ async function fixes(fetched: FetchedDocument | undefined, code: string) {
 
 async function lenses(fetched: FetchedDocument | undefined) {
   const document = await opened('partly/lens.hsmaudit', auditLog(auditText()));
-  const provider = new EndLenses(() => fetched, never);
+  const provider = new RawLogLenses(() => fetched, never);
   const { lineCount } = document;
   return provider.provideCodeLenses(document).map(({ range, command }) => ({
     atEnd: range.start.line === lineCount - 1,
@@ -55,7 +55,7 @@ async function lenses(fetched: FetchedDocument | undefined) {
 describe('a document that holds a part of its stream', () => {
   before(activated);
 
-  for (const code of [partlyLoaded, 'late-start', 'filtered-log']) {
+  for (const code of [partlyLoadedCode, 'late-start', 'filtered-log']) {
     it(`offers its older events as the fix of ${code}`, async () => {
       const [first] = await fixes(part, code);
       assert.deepEqual(first, {

@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { EndLenses } from '../../../src/vscode/editor/endLenses';
+import { RawLogLenses } from '../../../src/vscode/editor/endLenses';
 import { isTextIn, type Surface } from '../../fixtures/hostileSurfaces';
 import { hostileLog, hostileTexts, unknownLines } from '../../fixtures/hostileTexts';
 import { hoverAt, liveMarkup } from '../editor/hovers';
@@ -151,7 +151,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
       return hostileTexts.flatMap(({ text }) => {
         const known = { eventCount: 1, isRange: false, hasOlder: true, missing: text };
         return (
-          new EndLenses(() => known, never)
+          new RawLogLenses(() => known, never)
             .provideCodeLenses(document)
             // Its first icon is our own.
             .map(({ command }) => (command?.title ?? '').replace(/^\$\([\w-]+\) /, ''))

@@ -1,11 +1,11 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { termOf } from '../../../src/log/search/searchTerms';
-import { markdownText, oneLine } from '../../../src/log/export/markdown';
+import { formatTerm } from '../../../src/log/search/searchTerms';
+import { formatEventMarkdown, formatEventLine } from '../../../src/log/export/markdown';
 import { atOnce } from '../../../src/log/slices';
 import { AuditLog } from '../../../src/log/table/auditLog';
 import { safeFileName } from '../../../src/log/text/printable';
-import { evidenceFiles } from '../../../src/vscode/documents/export/evidenceFiles';
+import { buildEvidenceFiles } from '../../../src/vscode/documents/export/evidenceFiles';
 import {
   exportSteps,
   type EventList,
@@ -65,7 +65,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
     shown: () => {
       const { log } = list(unknownLines).logs[0]!;
       return hostileTexts.flatMap((_, row) =>
-        markdownText(log.event(row), { stream: 'hsm-a' }).split('\n'),
+        formatEventMarkdown(log.event(row), { stream: 'hsm-a' }).split('\n'),
       );
     },
   },
@@ -74,7 +74,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
     shown: () => {
       const { log } = list().logs[0]!;
       return hostileTexts.flatMap((_, row) => {
-        const text = markdownText(log.event(row), { stream: 'hsm-a' });
+        const text = formatEventMarkdown(log.event(row), { stream: 'hsm-a' });
         for (const line of text.split('\n')) {
           const bare = line.replace(/\\[!-/:-@[-`{-~]/g, '');
           assert.match(bare, /^(?:|\*\*[^*|<[`]*\*\*, [^*|<[`]*|\|(?:[^|<[`*]*\|){2})$/);
@@ -88,7 +88,9 @@ const surfaces: Readonly<Record<string, Surface>> = {
     longest: 2000,
     shown: () => {
       const { log } = list().logs[0]!;
-      const lines = hostileTexts.map((_, row) => oneLine(log.event(row), { stream: 'hsm-a' }));
+      const lines = hostileTexts.map((_, row) =>
+        formatEventLine(log.event(row), { stream: 'hsm-a' }),
+      );
       for (const line of lines) assert.equal(line.split(/ {2,}/).length, 9, line);
       return lines;
     },
@@ -96,7 +98,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
   'the manifest of evidence': {
     holds: 'all',
     async shown() {
-      const files = await evidenceFiles(
+      const files = await buildEvidenceFiles(
         {
           list: list(),
           raw: [
@@ -106,7 +108,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
               whole: true,
             },
           ],
-          search: hostileTexts.map(({ text }) => termOf('user', text)).join(' '),
+          search: hostileTexts.map(({ text }) => formatTerm('user', text)).join(' '),
           isSelection: false,
           now: 0,
           version: '1.2.3',

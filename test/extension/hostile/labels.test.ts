@@ -1,10 +1,10 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { withoutLinks } from '../../../src/log/text/withoutLinks';
-import { viewUri } from '../../../src/vscode/documents/asText/decodedAddress';
+import { decodedViewUri } from '../../../src/vscode/documents/asText/decodedAddress';
 import { clusterUri, logsUri } from '../../../src/vscode/documents/explorerAddress';
 import { noLogsUri } from '../../../src/vscode/documents/cluster/noLogsAddress';
-import { reportText } from '../../../src/vscode/documents/cluster/noLogsDocuments';
+import { renderNoLogsReport } from '../../../src/vscode/documents/cluster/noLogsDocuments';
 import { streamUri } from '../../../src/vscode/documents/streams/streamAddress';
 import { trailUri } from '../../../src/vscode/documents/cluster/trailAddress';
 import { tailNotes } from '../../../src/answers/reading/clusterNotes';
@@ -65,7 +65,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
         [new HumanError(text), undefined].flatMap((trouble) =>
           stringsIn(
             tailNotes({
-              audience: { isAsked: () => true, isShown: () => true },
+              audience: { wantsLive: () => true, isVisible: () => true },
               state: { way: 'polling', reason: text, trouble, isSampled: false },
             }),
           ),
@@ -82,7 +82,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
         const place = { connection: cut, logGroup: cut, stream: cut };
         const { query } = queryResult;
         const uris = [
-          viewUri({ sources: [vscode.Uri.file('/tmp/hsm-a.log')], search: text }),
+          decodedViewUri({ sources: [vscode.Uri.file('/tmp/hsm-a.log')], search: text }),
           streamUri(place),
           clusterUri(cut, cut),
           logsUri([vscode.Uri.file(cut)]),
@@ -98,7 +98,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
     also: (line) => assert.doesNotMatch(line.replace(/\\[!-/:-@[-`{-~]/g, ''), /[<[]|\]\(/),
     shown: () =>
       hostileTexts.flatMap(({ text }) =>
-        reportText(text, text, 0, [
+        renderNoLogsReport(text, text, 0, [
           { title: text, outcome: 'failed', finding: text, remedy: text },
         ]).split('\n'),
       ),

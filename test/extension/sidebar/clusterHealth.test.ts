@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import type * as vscode from 'vscode';
 import { ClusterTree } from '../../../src/vscode/sidebar/clusterTree';
 import { Favourites } from '../../../src/vscode/sidebar/favourites';
-import { parentOf, type Node } from '../../../src/vscode/sidebar/nodes';
+import { parentNodeOf, type TreeNode } from '../../../src/vscode/sidebar/nodes';
 import { TreeTimeFormat } from '../../../src/vscode/sidebar/itemText';
 import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSource';
 import type { LogSource } from '../../../src/sources/logSource';
@@ -24,20 +24,20 @@ function treeOf(source: LogSource) {
     new TreeTimeFormat(() => Date.UTC(2026, 5, 1), 'en'),
     new Favourites(memory()),
   );
-  const children = (node?: Node): Promise<Node[]> => tree.getChildren(node);
-  const item = (node: Node): vscode.TreeItem => tree.getTreeItem(node);
+  const children = (node?: TreeNode): Promise<TreeNode[]> => tree.getChildren(node);
+  const item = (node: TreeNode): vscode.TreeItem => tree.getTreeItem(node);
   /** The health node of the first cluster. */
-  const health = async (): Promise<Node> => {
+  const health = async (): Promise<TreeNode> => {
     const [connection] = await children();
     const [cluster] = await children(connection);
     const found = (await children(cluster)).find(({ kind }) => kind === 'health');
     assert.ok(found);
-    assert.equal(parentOf(found), cluster);
+    assert.equal(parentNodeOf(found), cluster);
     return found;
   };
-  const rows = async (node: Node): Promise<readonly string[]> =>
+  const rows = async (node: TreeNode): Promise<readonly string[]> =>
     (await children(node)).map((child) => {
-      assert.equal(parentOf(child), node);
+      assert.equal(parentNodeOf(child), node);
       const { label, description } = item(child);
       assert.equal(typeof label, 'string');
       return `${label as string}: ${description as string}`;
@@ -252,7 +252,7 @@ describe('the health of a cluster in the tree', () => {
     const { tree, health: healthNode, children, item } = treeOf(source);
     const node = await healthNode();
     assert.equal(item(node).description, undefined);
-    await tree.expanded(node);
+    await tree.trackExpansion(node);
     assert.equal(asked, 0, 'nothing was read that could be old');
 
     const isDrawnAgain = new Promise<void>((resolve) => {
@@ -262,12 +262,12 @@ describe('the health of a cluster in the tree', () => {
     await isDrawnAgain;
     assert.equal(item(node).description, 'as of Apr 17, 18:40 UTC');
     now += 4 * 60_000;
-    await tree.expanded(node);
+    await tree.trackExpansion(node);
     await children(node);
     assert.equal(asked, 1);
 
     now += 2 * 60_000;
-    await tree.expanded(node);
+    await tree.trackExpansion(node);
     await children(node);
     assert.equal(asked, 2);
     assert.equal(item(node).description, 'as of Apr 17, 18:46 UTC');

@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import type { Context } from '../../../src/vscode/commands/context';
+import type { CommandContext } from '../../../src/vscode/commands/context';
 import { refresh } from '../../../src/vscode/commands/tree';
 import type { ConnectionNode, MoreNode } from '../../../src/vscode/sidebar/nodes';
 import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSource';
@@ -168,10 +168,10 @@ describe('the tree of clusters', () => {
     const cluster = await row('cluster-a', await row('prod'));
     await rows(cluster);
     source.asked.length = 0;
-    await tree.expanded(cluster.node, false);
+    await tree.trackExpansion(cluster.node, false);
     await tree.refresh();
     assert.deepEqual(source.asked.splice(0), ['clusters 0']);
-    await tree.expanded(cluster.node, true);
+    await tree.trackExpansion(cluster.node, true);
     await tree.refresh();
     assert.deepEqual(source.asked, ['clusters 0', 'streams cluster-a 0']);
   });
@@ -238,7 +238,9 @@ describe('the tree of clusters', () => {
     const prod = await row('prod');
     const test = await row('test');
     for (const connection of [prod, test]) await rows(connection);
-    await refresh({ tree, renewCredentials: () => undefined } as Context)(prod.node as never);
+    await refresh({ tree, renewCredentials: () => undefined } as CommandContext)(
+      prod.node as never,
+    );
     assert.deepEqual(sources.test.asked, ['clusters 0', 'clusters 0']);
   });
 
@@ -290,7 +292,7 @@ describe('the tree of clusters', () => {
     const prod = await row('prod');
     source.failure = new HumanError('The network is gone.');
     await row('The network is gone.', prod);
-    await tree.expanded(prod.node, false);
+    await tree.trackExpansion(prod.node, false);
     assert.deepEqual(labels(await rows(prod)), ['cluster-a']);
   });
 

@@ -4,11 +4,11 @@ import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSour
 import { AddedListings } from '../../../src/vscode/documents/addedListings';
 import {
   clusterUri,
-  explorerAddress,
+  parseExplorerUri,
   streamsTabUri,
 } from '../../../src/vscode/documents/explorerAddress';
-import { streamAddress, streamUri } from '../../../src/vscode/documents/streams/streamAddress';
-import { eventOfRow, type RowSources } from '../../../src/vscode/queries/rowEvents';
+import { parseStreamUri, streamUri } from '../../../src/vscode/documents/streams/streamAddress';
+import { locateRowEvent, type RowSources } from '../../../src/vscode/queries/rowEvents';
 import type { ResultRow } from '../../../src/vscode/queries/resultDocuments';
 import type { ClusterNode } from '../../../src/vscode/sidebar/nodes';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
@@ -61,9 +61,9 @@ describe('one log group name in two linked accounts', () => {
       const cluster = { connection: 'all', logGroup: arnOf(second, group) };
       const uri = clusterUri('all', cluster.logGroup);
       for (const tab of [uri, streamsTabUri(uri, ['hsm-a'])])
-        assert.deepEqual(explorerAddress(tab), { kind: 'cluster', ...cluster });
+        assert.deepEqual(parseExplorerUri(tab), { kind: 'cluster', ...cluster });
       const stream = { ...cluster, stream: 'hsm-a' };
-      assert.deepEqual(streamAddress(vscode.Uri.parse(streamUri(stream).toString())), stream);
+      assert.deepEqual(parseStreamUri(vscode.Uri.parse(streamUri(stream).toString())), stream);
     }
   });
 
@@ -86,11 +86,11 @@ describe('one log group name in two linked accounts', () => {
     while (page.state !== 'complete') page = await source.insights.results(id);
     const table = { pointers: page.rows.map(({ pointer }) => pointer) };
     const streams = { openWith: () => Promise.resolve({ text: second }) };
-    const found = await eventOfRow(
+    const found = await locateRowEvent(
       { sourceOf: () => source, streams } as unknown as RowSources,
       { result: { query, table }, index: 0 } as unknown as ResultRow,
       new AbortController().signal,
     );
-    assert.equal(streamAddress(found!.uri)?.logGroup, arnOf(second));
+    assert.equal(parseStreamUri(found!.uri)?.logGroup, arnOf(second));
   });
 });

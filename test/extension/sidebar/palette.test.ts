@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { explorerAddress } from '../../../src/vscode/documents/explorerAddress';
-import { streamAddress } from '../../../src/vscode/documents/streams/streamAddress';
+import { parseExplorerUri } from '../../../src/vscode/documents/explorerAddress';
+import { parseStreamUri } from '../../../src/vscode/documents/streams/streamAddress';
 import { SampleSource } from '../../../src/sources/sample/sampleSource';
 import { listedItems } from '../../fixtures/listedItems';
 import { answer, stopAnswering } from '../answers';
@@ -33,7 +33,7 @@ describe('a command of the sidebar in the command palette', () => {
   it('opens a log stream that is chosen', async () => {
     const shown = () => {
       const uri = vscode.window.activeTextEditor?.document.uri;
-      return uri && streamAddress(uri);
+      return uri && parseStreamUri(uri);
     };
     await runFromPalette('openStream', () => shown() !== undefined);
     assert.equal(shown()?.connection, sampleConnection);
@@ -141,7 +141,7 @@ describe('a decoded stream in a tab', () => {
     for (const name of ['a/b 100%', 'a_b 100%', '..']) await decode(logGroup, name);
     await until('each has a tab', () => tabs().length === 3);
     for (const { input } of tabs()) {
-      const address = explorerAddress((input as vscode.TabInputCustom).uri);
+      const address = parseExplorerUri((input as vscode.TabInputCustom).uri);
       assert.deepEqual(address, { kind: 'cluster', connection: sampleConnection, logGroup });
     }
   });

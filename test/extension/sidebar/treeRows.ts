@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { ClusterTree } from '../../../src/vscode/sidebar/clusterTree';
 import { Favourites } from '../../../src/vscode/sidebar/favourites';
-import { parentOf, type Node } from '../../../src/vscode/sidebar/nodes';
+import { parentNodeOf, type TreeNode } from '../../../src/vscode/sidebar/nodes';
 import { TreeTimeFormat } from '../../../src/vscode/sidebar/itemText';
 import { checkConnections } from '../../../src/sources/connections/connectionCheck';
 import { HumanError } from '../../../src/sources/humanError';
@@ -21,7 +21,7 @@ export function memory(): vscode.Memento {
 }
 
 export interface Row {
-  readonly node: Node;
+  readonly node: TreeNode;
   readonly item: vscode.TreeItem;
   readonly label: string;
 }
@@ -44,7 +44,7 @@ export function treeOf(
       .map((name) => ({ name, region: 'us-east-1' }));
   const checked = () => checkConnections(setting);
   const reported: unknown[] = [];
-  const changed: (Node | undefined)[] = [];
+  const changed: (TreeNode | undefined)[] = [];
   const tree = new ClusterTree(
     {
       all: () => checked().connections,
@@ -66,7 +66,7 @@ export function treeOf(
     (await tree.getChildren(parent?.node)).map((node) => {
       const item = tree.getTreeItem(node);
       assert.equal(typeof item.label, 'string', 'a label with highlights');
-      assert.equal(parentOf(node), parent?.node);
+      assert.equal(parentNodeOf(node), parent?.node);
       return { node, item, label: item.label as string };
     });
   const row = async (label: string, parent?: Row): Promise<Row> => {

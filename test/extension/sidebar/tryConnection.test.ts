@@ -8,7 +8,7 @@ import {
   changeRegion,
   removeConnection,
 } from '../../../src/vscode/commands/connections';
-import type { Context } from '../../../src/vscode/commands/context';
+import type { CommandContext } from '../../../src/vscode/commands/context';
 import { retry } from '../../../src/vscode/commands/tree';
 import { type Endpoint, startEndpoint } from '../../endpoint/server';
 import { answer, stopAnswering } from '../answers';
@@ -22,7 +22,7 @@ describe('a connection that is added or moved to another region', () => {
   let stored: unknown[];
   let said: string[][];
   let endpoint: Endpoint;
-  let context: Context;
+  let context: CommandContext;
   let sidebar: ReturnType<typeof treeOf>;
   before(activated);
   beforeEach(async () => {
@@ -56,7 +56,7 @@ describe('a connection that is added or moved to another region', () => {
       tree: sidebar.tree,
       renewCredentials: () => undefined,
       log: { warn: () => undefined },
-    } as unknown as Context;
+    } as unknown as CommandContext;
   });
   afterEach(async () => {
     stopAnswering();
@@ -145,7 +145,7 @@ describe('a connection that is added or moved to another region', () => {
     endpoint.faults.add({ kind: 'accessDenied' });
     await add('eu-west-1');
     assert.equal(said.length, 0);
-    await sidebar.tree.expanded((await sidebar.row('default')).node, false);
+    await sidebar.tree.trackExpansion((await sidebar.row('default')).node, false);
     await moveTo('eu-north-1');
     const { item } = await sidebar.row('default');
     assert.equal(item.collapsibleState, vscode.TreeItemCollapsibleState.Expanded);

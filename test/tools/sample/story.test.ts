@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { AuditLog } from '../../../src/log/table/auditLog';
 import { ClusterRecord } from '../../../src/cluster/record/clusterRecord';
 import { type AuditEvent, fieldOf } from '../../../src/log/event/auditEvent';
-import { clusterName, type SampleStream } from '../../../src/sources/sample/sampleFiles';
+import { sampleClusterName, type SampleStream } from '../../../src/sources/sample/sampleFiles';
 import { keyHandles } from '../../fixtures/sample/cast';
 import { commandTypes, logTypes, opcodes } from '../../fixtures/sample/codes';
 import { tellStory } from '../../fixtures/sample/story';
@@ -71,7 +71,7 @@ describe('sample story', () => {
       const requesters = logs.flatMap(({ table }, log) =>
         Array.from({ length: table.length }, (_, row) => row)
           .filter((row) => table.opcode(row) === opcodes.approveToken.name)
-          .map((row) => record.by(log, row).name),
+          .map((row) => record.senderAt(log, row).name),
       );
       assert.deepEqual(requesters.sort(), [
         'admin',
@@ -95,8 +95,8 @@ describe('sample story', () => {
       streams.map(({ kind }) => kind),
       ['hsm', 'hsm', 'hsm', 'certificates'],
     );
-    assert.match(clusterName, /^cluster-[2-7a-zA-Z]{11}$/);
-    assert.equal(streams[3]!.name, clusterName);
+    assert.match(sampleClusterName, /^cluster-[2-7a-zA-Z]{11}$/);
+    assert.equal(streams[3]!.name, sampleClusterName);
     for (const { name } of streams.slice(0, 3)) assert.match(name, /^hsm-[2-7a-z]{11}$/);
   });
 

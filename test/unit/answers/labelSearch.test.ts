@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import { decodedSteps } from '../../../src/answers/decoded/decodedSteps';
+import { buildDecodedView } from '../../../src/answers/decoded/decodedSteps';
 import type { ExplorerModel } from '../../../src/answers/explorerModel/explorerModel';
-import { textOf } from '../../../src/answers/explorerModel/shown';
-import { queryPattern } from '../../../src/log/cloudwatchSearch/searchQuery';
+import { toPlainText } from '../../../src/answers/explorerModel/shown';
+import { buildFilterPattern } from '../../../src/log/cloudwatchSearch/searchQuery';
 import { parseSearch } from '../../../src/log/search/parseSearch';
 import { clockOfNow } from '../../../src/log/search/searchTimes';
 import { atOnce } from '../../../src/log/slices';
@@ -24,12 +24,12 @@ function run(...words: readonly string[]) {
 
 function explorer(cluster = labelledCluster): ExplorerModel {
   const model = labelledExplorer(cluster);
-  atOnce(model.explain());
+  atOnce(model.replay());
   return model;
 }
 
 const sentences = (model: ExplorerModel): readonly string[] =>
-  model.lines(0, 99).flatMap((line) => (line.kind === 'event' ? textOf(line.what) : []));
+  model.lines(0, 99).flatMap((line) => (line.kind === 'event' ? toPlainText(line.what) : []));
 
 describe('a search for a label', () => {
   const counts = [
@@ -107,7 +107,7 @@ describe('a search for a label', () => {
   });
 
   it('sends CloudWatch no pattern that would lose the events of a label', async () => {
-    assert.equal(queryPattern({ where: parseSearch('key:7,twin', clockOfNow(0)) }), '');
+    assert.equal(buildFilterPattern({ where: parseSearch('key:7,twin', clockOfNow(0)) }), '');
     for (const command of ['fetch', 'search', 'tail'])
       await assert.rejects(
         runCommand([command, 'cluster-a', '--where', 'key:twin'], {}),
@@ -119,10 +119,10 @@ describe('a search for a label', () => {
     const model = labelledExplorer(labelledCluster);
     const early = atOnce(model.search('key:tls-rot'));
     assert.deepEqual(
-      [early.faults, textOf(early.empty?.words ?? [])],
+      [early.faults, toPlainText(early.empty?.words ?? [])],
       [[], 'Matching the key list with the log…'],
     );
-    const { faults, empty } = atOnce(model.explain());
+    const { faults, empty } = atOnce(model.replay());
     assert.match(faults[0]?.sentence ?? '', /No listed key has the label/);
     assert.equal(empty?.actions[0]?.id, 'search key:tls-root');
     const unlisted = explorer({ events, keys: '' });
@@ -156,7 +156,7 @@ describe('labels beside handles', () => {
   it('are in the banner, and in the Key filter unless the handle was reused', () => {
     const model = explorer();
     const banner = (search: string) =>
-      textOf(atOnce(model.search(search)).findings[0]?.words ?? []);
+      toPlainText(atOnce(model.search(search)).findings[0]?.words ?? []);
     assert.match(
       banner('key:tls-root'),
       /^Key tls-root 7: AES-256 key of bob, created on .* by bob, exported on/,
@@ -175,10 +175,13 @@ describe('labels beside handles', () => {
 
   it('are in Show as Text, and follow a changed listing', () => {
     const request = { columns: ['subject'], maxCharacters: 1e6 } as const;
-    const view = atOnce(decodedSteps({ ...request, logs: [labelledLog(labelledCluster)] }));
+    const view = atOnce(buildDecodedView({ ...request, logs: [labelledLog(labelledCluster)] }));
     assert.match(view.text, /key 7\nkey 7\nkey 7 "tls-root"\n/);
     const renamed = labelledLog({ events, keys: keys.replace('tls-root', 'new-root') });
-    assert.match(atOnce(decodedSteps({ ...request, logs: [renamed] }, view)).text, /"new-root"/);
+    assert.match(
+      atOnce(buildDecodedView({ ...request, logs: [renamed] }, view)).text,
+      /"new-root"/,
+    );
   });
 
   it('are in the table of decode, also among events that print alike', async () => {

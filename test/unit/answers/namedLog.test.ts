@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { LogSet } from '../../../src/answers/logSet';
 import type { NamedLog } from '../../../src/answers/namedLog';
-import { anyOf } from '../../../src/log/search/searchText';
+import { formatAnyOfTerm } from '../../../src/log/search/searchText';
 import { atOnce } from '../../../src/log/slices';
 import { AuditLog } from '../../../src/log/table/auditLog';
 import { searched } from '../../fixtures/filters';
@@ -22,7 +22,7 @@ function stream(name: string, content = text): NamedLog {
 
 /** The number of events that an export takes from each log. */
 function exported(logs: readonly NamedLog[], search: string): readonly number[] {
-  const found = atOnce(new LogSet(logs).found({ search: searched(search), duplicates: 'drop' }));
+  const found = atOnce(new LogSet(logs).findRows({ search: searched(search), duplicates: 'drop' }));
   return found.map(({ length }) => length);
 }
 
@@ -53,7 +53,7 @@ describe('the name of a stream whose HSMs are guessed', () => {
     const logs = names.map((name) => stream(name));
     const model = listedExplorer(logs);
     for (const name of names) {
-      const search = anyOf('hsm', [name]);
+      const search = formatAnyOfTerm('hsm', [name]);
       const { coverage, facets } = atOnce(model.search(search));
       assert.equal(coverage.shown, 29, search);
       const { term, count, state } = facets.find(({ title }) => title === 'HSM')!.values[0]!;

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import type { Command } from '../../../src/cli/command';
+import type { CliCommand } from '../../../src/cli/command';
 import { parseCommandLine } from '../../../src/cli/commandLine';
-import { commands } from '../../../src/cli/commands';
+import { cliCommands } from '../../../src/cli/commands';
 import { validateFiles } from '../../../src/cli/inputOptions';
-import { commandHelp, usage } from '../../../src/cli/help';
+import { formatCommandHelp, formatUsage } from '../../../src/cli/help';
 
-const print: Command = {
+const print: CliCommand = {
   name: 'print',
   options: {
     format: { choices: () => ({ long: 'all of it', short: 'a part' }) },
@@ -26,7 +26,7 @@ const parsed = (...words: string[]) => parseCommandLine(words, [print]);
 function asked(...words: string[]) {
   const line = parsed(...words);
   assert.equal(line.kind, 'run');
-  return line.words;
+  return line.args;
 }
 
 function mistake(...words: string[]): string {
@@ -39,32 +39,32 @@ describe('the command line', () => {
   it('takes the files after a command in order, and options in any position', () => {
     assert.deepEqual(asked('print', 'b.log', '--format', 'short', '-', '-f', 'a.log'), {
       values: { format: 'short', fast: true },
-      words: ['b.log', '-', 'a.log'],
+      operands: ['b.log', '-', 'a.log'],
     });
     assert.deepEqual(asked('print', '--format=long', 'a').values, { format: 'long' });
   });
 
   it('treats everything after -- as a file', () => {
-    assert.deepEqual(asked('print', '--', '-x.log', '--help').words, ['-x.log', '--help']);
+    assert.deepEqual(asked('print', '--', '-x.log', '--help').operands, ['-x.log', '--help']);
   });
 
   it('prints help on request, and when given no arguments', () => {
     for (const words of [[], ['help'], ['-h'], ['--help']]) {
-      assert.deepEqual(parsed(...words), { kind: 'help', text: usage([print]) });
+      assert.deepEqual(parsed(...words), { kind: 'help', text: formatUsage([print]) });
     }
     for (const words of [
       ['print', '--help'],
       ['print', 'a.log', '-h'],
       ['help', 'print'],
     ]) {
-      assert.deepEqual(parsed(...words), { kind: 'help', text: commandHelp(print) });
+      assert.deepEqual(parsed(...words), { kind: 'help', text: formatCommandHelp(print) });
     }
-    assert.match(usage([print]), / {2}print {2}prints it\n/);
+    assert.match(formatUsage([print]), / {2}print {2}prints it\n/);
   });
 
   it('has a help with its options and exit codes for every command', () => {
-    for (const command of commands) {
-      const help = commandHelp(command);
+    for (const command of cliCommands) {
+      const help = formatCommandHelp(command);
       assert.match(
         help,
         new RegExp(`^usage: cloudhsm-logs ${command.name} [^]*\nExit codes:\n {2}0 [^]*\\n$`),
@@ -76,7 +76,7 @@ describe('the command line', () => {
 
   it('has the exit codes of every command in the documents', () => {
     const page = readFileSync('docs/command-line.md', 'utf8').replaceAll(/ +/g, ' ').split('\n');
-    for (const command of commands) {
+    for (const command of cliCommands) {
       const row = page.find((line) => line.endsWith(`| ${command.exits().join(' | ')} |`));
       const items = command.exits().map((when, code) => `- ${code} if ${when}`);
       const list = `\`${command.name}\` exits with:\n\n${items.join(';\n')}.`;
@@ -105,7 +105,7 @@ describe('the command line', () => {
 
   it('suggests the command or option that was probably meant', () => {
     const meant = (...words: string[]) => {
-      const line = parseCommandLine(words, commands);
+      const line = parseCommandLine(words, cliCommands);
       assert.equal(line.kind, 'mistake');
       return /\. Did you mean "(.*)"\?$/.exec(line.message)?.[1];
     };

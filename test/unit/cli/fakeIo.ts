@@ -7,7 +7,7 @@ import { openLog } from '../../../src/sources/files/openLog';
 import type { Io } from '../../../src/cli/io';
 import { processIo } from '../../../src/cli/processIo';
 import { parseCommandLine } from '../../../src/cli/commandLine';
-import { commands } from '../../../src/cli/commands';
+import { cliCommands } from '../../../src/cli/commands';
 import { runProgram } from '../../../src/cli/program';
 import { eagerRates } from '../../fixtures/eagerRates';
 
@@ -117,7 +117,7 @@ async function outcomeOf(
     },
     complain: (text) => (complaints += text),
   };
-  const asked = parseCommandLine(words, commands);
+  const asked = parseCommandLine(words, cliCommands);
   if (asked.kind !== 'run') throw new Error(`The words ask for ${asked.kind}.`);
   const code = await runProgram(words, io);
   return { code, output, complaints };

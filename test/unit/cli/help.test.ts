@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { Readable } from 'node:stream';
-import { nodeDisk } from '../../../src/answers/input/disk';
-import { commands } from '../../../src/cli/commands';
-import { commandHelp, usage } from '../../../src/cli/help';
+import { createNodeDisk } from '../../../src/answers/input/disk';
+import { cliCommands } from '../../../src/cli/commands';
+import { formatCommandHelp, formatUsage } from '../../../src/cli/help';
 import type { Io } from '../../../src/cli/io';
 import { runProgram } from '../../../src/cli/program';
 import { type Endpoint, startEndpoint } from '../../endpoint/server';
@@ -13,19 +13,19 @@ import { temporaryFolder, type TemporaryFolder } from '../../host/temporaryFolde
 import { type AwsFiles, makeAwsFiles } from '../sources/cloudwatch/awsFiles';
 import { runOnDisk } from './fakeIo';
 
-const firstExamples = usage(commands)
+const firstExamples = formatUsage(cliCommands)
   .split('\n')
   .slice(1, 4)
   .map((line) => line.trim().split('  ')[0] ?? '');
 
 describe('the help', () => {
   it('begins with three examples', () => {
-    assert.match(usage(commands), /^Examples:\n(?: {2}cloudhsm-logs .*\n){3}\n/);
+    assert.match(formatUsage(cliCommands), /^Examples:\n(?: {2}cloudhsm-logs .*\n){3}\n/);
   });
 
   it('lists each command once, under its task, in 80 columns', () => {
-    const text = usage(commands);
-    for (const { name } of commands) assert.equal(text.split(`\n  ${name} `).length, 2, name);
+    const text = formatUsage(cliCommands);
+    for (const { name } of cliCommands) assert.equal(text.split(`\n  ${name} `).length, 2, name);
     assert.match(text, /^Check integrity:\n {2}check .*\n {2}checkpoint .*\n {2}verify .*\n\n/m);
     assert.match(text, /^Set up:\n {2}mcp .*\n {2}completion .*\n\n/m);
     for (const line of text.split('\n')) assert.ok(line.length <= 80, line);
@@ -40,7 +40,7 @@ describe('the help', () => {
     };
     const isCommand = (line: string): boolean =>
       /^ {2}\S+ /.test(line) && line.includes('cloudhsm-logs ');
-    const asked = [[], ['help', 'audit'], ...commands.map(({ name }) => [name, '--help'])];
+    const asked = [[], ['help', 'audit'], ...cliCommands.map(({ name }) => [name, '--help'])];
     for (const words of asked) {
       const wide = await help(words, 80);
       assert.equal(await help(words, 120), wide);
@@ -54,7 +54,9 @@ describe('the help', () => {
   });
 
   it('offers both ends of a period wherever events are read', () => {
-    const lacking = commands.filter(({ options }) => !('since' in options && 'until' in options));
+    const lacking = cliCommands.filter(
+      ({ options }) => !('since' in options && 'until' in options),
+    );
     assert.deepEqual(lacking.map(({ name }) => name).sort(), [
       'clusters',
       'completion',
@@ -64,10 +66,12 @@ describe('the help', () => {
   });
 
   it('lists the values of an option on one line, and names the right default', () => {
-    for (const command of commands) {
+    for (const command of cliCommands) {
       for (const [name, { choices, value, about }] of Object.entries(command.options)) {
         if (choices === undefined || value !== undefined) continue;
-        assert.ok(commandHelp(command).includes(`--${name} ${Object.keys(choices()).join('|')}`));
+        assert.ok(
+          formatCommandHelp(command).includes(`--${name} ${Object.keys(choices()).join('|')}`),
+        );
         if (about === undefined && name !== 'format')
           assert.match(Object.values(choices())[0] ?? '', /\(the default\)/);
       }
@@ -84,8 +88,8 @@ describe('the help', () => {
       'life --key=262155',
     ]) {
       const words = [...line.split(' '), '--sample'];
-      const command = commands.find(({ name }) => name === words[0]) ?? assert.fail(line);
-      const [, format] = /--format \S+\s+default: (\w+)/.exec(commandHelp(command)) ?? [];
+      const command = cliCommands.find(({ name }) => name === words[0]) ?? assert.fail(line);
+      const [, format] = /--format \S+\s+default: (\w+)/.exec(formatCommandHelp(command)) ?? [];
       const named = await runOnDisk([...words, `--format=${format}`]);
       assert.equal(named.output, (await runOnDisk(words)).output, line);
     }
@@ -118,7 +122,9 @@ describe('the examples of the help @slow', () => {
     return Promise.all([endpoint.stop(), folder.remove(), awsFiles.remove()]);
   });
 
-  const own = commands.map((command) => /^Example:\n {2}(.*)/m.exec(commandHelp(command))?.[1]);
+  const own = cliCommands.map(
+    (command) => /^Example:\n {2}(.*)/m.exec(formatCommandHelp(command))?.[1],
+  );
   for (const example of [...firstExamples, ...own]) {
     it(`runs ${example}`, async () => {
       const line = example ?? '';
@@ -129,7 +135,7 @@ describe('the examples of the help @slow', () => {
       let complaints = '';
       const ping = Buffer.from('{"jsonrpc":"2.0","id":1,"method":"ping"}\n');
       const code = await runProgram(words, {
-        ...nodeDisk({ standardInput: () => Readable.from([ping]) }),
+        ...createNodeDisk({ standardInput: () => Readable.from([ping]) }),
         isTerminal: false,
         now: () => readingTime,
         rates: eagerRates(),

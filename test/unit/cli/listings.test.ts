@@ -141,7 +141,7 @@ describe('a list among the inputs', () => {
   it('is not treated as a client log by the explorer if it is alone', async () => {
     const reading = new FileReading(new AbortController().signal);
     await reading.read([path.join(folder, 'keys.json')]);
-    assert.deepEqual([reading.clients, reading.listings.length, reading.shownNotes], [[], 1, []]);
+    assert.deepEqual([reading.clients, reading.listings.length, reading.pageNotes], [[], 1, []]);
   });
 
   it('is refused if it unpacks to more than the size limit @slow', async () => {
@@ -191,7 +191,7 @@ describe('a list among the inputs', () => {
     await reading.read([folder]);
     const record = atOnce(new LogSet(reading.logs).record());
     assert.deepEqual(
-      [record.names.text(7, record.last), reading.clients, reading.shownNotes],
+      [record.names.text(7, record.last), reading.clients, reading.pageNotes],
       ['=root 7', [], []],
     );
   });

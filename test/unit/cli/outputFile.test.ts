@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { devNull } from 'node:os';
 import * as path from 'node:path';
 import { parseCommandLine } from '../../../src/cli/commandLine';
-import { commands } from '../../../src/cli/commands';
+import { cliCommands } from '../../../src/cli/commands';
 import type { Endpoint } from '../../endpoint/server';
 import { zipOf } from '../../fixtures/archives';
 import { clientRecord } from '../../fixtures/clientLines';
@@ -177,7 +177,7 @@ describe('--output', () => {
   });
 
   it('is not taken for the format, as in the AWS CLI', () => {
-    const asked = parseCommandLine(['clusters', '--output', 'json'], commands);
+    const asked = parseCommandLine(['clusters', '--output', 'json'], cliCommands);
     assert.match(asked.kind === 'mistake' ? asked.message : '', /use --format/);
   });
 

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { parseCommandLine } from '../../../src/cli/commandLine';
-import { commands } from '../../../src/cli/commands';
-import { withPatternsExpanded } from '../../../src/cli/patternArguments';
-import { nodeDisk } from '../../../src/answers/input/disk';
+import { cliCommands } from '../../../src/cli/commands';
+import { expandPatterns } from '../../../src/cli/patternArguments';
+import { createNodeDisk } from '../../../src/answers/input/disk';
 import { auditLogText } from '../../bench/fixtures/auditLog';
 import { temporaryFolder, type TemporaryFolder } from '../../host/temporaryFolder';
 import { runCommand } from './fakeIo';
@@ -12,11 +12,11 @@ describe('a pattern among the arguments', () => {
   let folder: TemporaryFolder;
   const at = (name: string): string => `${folder.path}/my logs/${name}`;
   const run = (platform: NodeJS.Platform, ...words: readonly string[]) =>
-    runCommand(words, {}, { ...nodeDisk(), platform });
+    runCommand(words, {}, { ...createNodeDisk(), platform });
 
   async function expanded(...words: readonly string[]) {
-    const asked = await withPatternsExpanded(parseCommandLine(words, commands), 'win32');
-    return asked.kind === 'run' ? asked.words : assert.fail(JSON.stringify(asked));
+    const asked = await expandPatterns(parseCommandLine(words, cliCommands), 'win32');
+    return asked.kind === 'run' ? asked.args : assert.fail(JSON.stringify(asked));
   }
 
   before(async () => {
@@ -53,14 +53,14 @@ describe('a pattern among the arguments', () => {
       ['verify', '--against', 'copy'],
     ];
     for (const start of [...plain.map((name) => [name]), ...others]) {
-      const { words } = await expanded(...start, 'z', at('?.log'), 'cluster-a');
-      assert.deepEqual(words, ['z', at('a.log'), at('b.LOG'), 'cluster-a']);
+      const { operands } = await expanded(...start, 'z', at('?.log'), 'cluster-a');
+      assert.deepEqual(operands, ['z', at('a.log'), at('b.LOG'), 'cluster-a']);
     }
   });
 
   it('is not expanded in a search or a text', async () => {
     assert.equal((await expanded('decode', '-', '--where', '*')).values.where, '*');
-    assert.deepEqual((await expanded('explain', '*')).words, ['*']);
+    assert.deepEqual((await expanded('explain', '*')).operands, ['*']);
   });
 
   it('may stand for the one file of an option', async () => {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { PassThrough } from 'node:stream';
 import { mock } from 'node:test';
 import { processIo } from '../../../src/cli/processIo';
-import { formatEventProgress, Progress, watched } from '../../../src/cli/progress';
+import { formatEventProgress, Progress, runWithStatus } from '../../../src/cli/progress';
 
 describe('the progress of long work', () => {
   function tellings(...steps: readonly (readonly [ms: number, amount: number, part?: number])[]) {
@@ -12,7 +12,7 @@ describe('the progress of long work', () => {
     const progress = new Progress(io, { now: () => now }, formatEventProgress);
     for (const [ms, amount, part] of steps) {
       now = 1000 + ms;
-      progress.reached(amount, part);
+      progress.update(amount, part);
     }
     return lines;
   }
@@ -68,7 +68,7 @@ describe('the progress of long work', () => {
     }
     const lines: string[] = [];
     const io = { status: (line: string) => void lines.push(line) };
-    assert.equal(watched(steps(), 'Replaying', io, { now: () => now }), 'done');
+    assert.equal(runWithStatus(steps(), 'Replaying', io, { now: () => now }), 'done');
     assert.deepEqual(lines, ['Replaying, 1 s', 'Replaying, 3 s', '']);
   });
 

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
-import { memoized } from '../../../src/log/maps';
+import { memoize } from '../../../src/log/maps';
 
 describe('a memoized function', () => {
   /** The keys for which it computes a result. */
   function computed(keys: string, most?: number): string {
     let seen = '';
-    const isVowel = memoized((key: string) => {
+    const isVowel = memoize((key: string) => {
       seen += key;
       return key === 'a';
     }, most);

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { mock } from 'node:test';
 import { ClientReader } from '../../../src/log/client/indexing/clientReader';
 import { LineMatcher } from '../../../src/log/client/indexing/lineMatcher';
-import { detectContainer, unwrapperOf } from '../../../src/log/containers/containers';
+import { detectContainer, createUnwrapper } from '../../../src/log/containers/containers';
 import { atOnce } from '../../../src/log/slices';
 import { AuditLog } from '../../../src/log/table/auditLog';
 import { auditLogText } from '../../bench/fixtures/auditLog';
@@ -16,7 +16,7 @@ function* auditLog(seed: number): Reading {
     seed % 2 ? text : text.replace(/^Time/gm, `${prefix}$&`),
   );
   assert.equal(table.length, 7000);
-  const columns = ['start', 'end', 'time', 'opcode', 'user', 'startKey'] as const;
+  const columns = ['start', 'end', 'time', 'opcode', 'user', 'bootKey'] as const;
   return Array.from({ length: table.length }, (_, row) =>
     columns.map((name) => table[name](row)),
   ).join();
@@ -34,7 +34,7 @@ function* records(seed: number): Reading {
     note: () => undefined,
     run: (run: unknown) => runs.push(run),
   };
-  const unwrapper = unwrapperOf(detectContainer(text.slice(0, 1 << 16))!, sink, {});
+  const unwrapper = createUnwrapper(detectContainer(text.slice(0, 1 << 16))!, sink, {});
   for (let at = 0; at < text.length; at += 50_000) {
     unwrapper.push(Buffer.from(text.slice(at, at + 50_000)));
     yield;

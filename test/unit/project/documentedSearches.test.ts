@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
-import { exploredLog, type ExploredLog } from '../../../src/answers/explorerModel/exploredLog';
+import { toExploredLog, type ExploredLog } from '../../../src/answers/explorerModel/exploredLog';
 import { ExplorerModel } from '../../../src/answers/explorerModel/explorerModel';
 import { parseSearch } from '../../../src/log/search/parseSearch';
 import { isEmptySearch } from '../../../src/log/search/search';
@@ -9,7 +9,7 @@ import { clockOfNow } from '../../../src/log/search/searchTimes';
 import { atOnce } from '../../../src/log/slices';
 import { AuditLog } from '../../../src/log/table/auditLog';
 import { SampleSource } from '../../../src/sources/sample/sampleSource';
-import { allItems } from '../../../src/sources/listPage';
+import { collectPages } from '../../../src/sources/listPage';
 
 const read = (file: string): string => readFileSync(file, 'utf8');
 const captured = (text: string, pattern: RegExp): readonly string[] =>
@@ -42,18 +42,20 @@ async function exploredSample(): Promise<ExplorerModel> {
   const source = new SampleSource();
   const health = await source.health();
   const model = new ExplorerModel({ now: () => health.now(), locale: 'en-GB' });
-  const [cluster] = await allItems(source.clusters());
+  const [cluster] = await collectPages(source.clusters());
   assert.ok(cluster);
   const logs: ExploredLog[] = [];
-  for (const stream of await allItems(source.streams(cluster))) {
+  for (const stream of await collectPages(source.streams(cluster))) {
     const texts: string[] = [];
     for await (const { events } of source.read(stream, { direction: 'newer' })) {
       texts.push(...events.map(({ message }) => message));
     }
-    logs.push(exploredLog({ name: stream.name, log: AuditLog.of(texts.join('\n')) }, logs.length));
+    logs.push(
+      toExploredLog({ name: stream.name, log: AuditLog.of(texts.join('\n')) }, logs.length),
+    );
   }
   atOnce(model.setLogs(logs));
-  atOnce(model.explain());
+  atOnce(model.replay());
   return model;
 }
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
-import { nodeDisk } from '../../../src/answers/input/disk';
+import { createNodeDisk } from '../../../src/answers/input/disk';
 import { runProgram } from '../../../src/cli/program';
 import { type Endpoint, startEndpoint } from '../../endpoint/server';
 import { fillWithRecipes, readingTime, refusedClientLog } from '../../fixtures/manualScenes';
@@ -57,7 +57,7 @@ async function run(command: string, folder: string): Promise<string> {
   process.chdir(folder);
   try {
     const code = await runProgram(words, {
-      ...nodeDisk(),
+      ...createNodeDisk(),
       isTerminal: true,
       width: 120,
       now: () => readingTime,

@@ -2,12 +2,12 @@
 import assert from 'node:assert/strict';
 import * as path from 'node:path';
 import fc from 'fast-check';
-import { CachedStreams } from '../../../src/sources/archive/cachedStreams';
+import { ArchivedStreams } from '../../../src/sources/archive/cachedStreams';
 import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSource';
 import { HumanError } from '../../../src/sources/humanError';
-import { allStreams } from '../../../src/sources/logSource';
-import { diskDirectory, SpoolDirectory } from '../../../src/sources/spool/spoolDirectory';
-import { nodeSpoolFiles } from '../../../src/sources/spool/spoolFiles';
+import { listAllStreams } from '../../../src/sources/logSource';
+import { diskDirectory, CacheDirectory } from '../../../src/sources/spool/spoolDirectory';
+import { nodeCacheFiles } from '../../../src/sources/spool/spoolFiles';
 import { allTime } from '../../../src/sources/timeRange';
 import type { Endpoint } from '../../endpoint/server';
 import type { ChangingGroup } from '../../fixtures/changingGroup';
@@ -79,15 +79,15 @@ export class CacheRuns {
     assert.deepEqual(printed.sort(), [...this.group.holds(), ...archived].sort());
   }
 
-  private async open({ disk, after }: CacheStep): Promise<CachedStreams> {
+  private async open({ disk, after }: CacheStep): Promise<ArchivedStreams> {
     const { cluster, clock } = this.options;
     const connection = { name: 'test', region: 'us-east-1', endpoint: this.endpoint.url };
     const ignore = (): void => undefined;
     const source = new CloudWatchSource(connection, { rates: eagerRates(), onListTrouble: ignore });
-    const listed = await allStreams(source, cluster);
-    return new CachedStreams({
+    const listed = await listAllStreams(source, cluster);
+    return new ArchivedStreams({
       ...{ source, cluster, clock, listed, streams: listed, folder: this.folder, tell: ignore },
-      files: disk === null ? nodeSpoolFiles : faultyDisk(disk, after),
+      files: disk === null ? nodeCacheFiles : faultyDisk(disk, after),
       key: [connection.region, connection.endpoint],
       random: () => 0.5,
     });
@@ -95,9 +95,9 @@ export class CacheRuns {
 
   /** The events of every folder, including those of deleted streams. */
   private async readDisk(): Promise<string[]> {
-    const directory = new SpoolDirectory(diskDirectory(path.join(this.folder, cacheFolder)));
+    const directory = new CacheDirectory(diskDirectory(path.join(this.folder, cacheFolder)));
     const cached: string[] = [];
-    for (const [name, label] of await directory.labels()) {
+    for (const [name, label] of await directory.readLabels()) {
       const events = await (await directory.peek(name)).collect(allTime);
       cached.push(...events.map(({ message }) => `${label?.name} ${message}`));
     }

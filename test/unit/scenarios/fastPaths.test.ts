@@ -2,17 +2,17 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { EventBatch } from '../../../src/answers/input/eventBatch';
-import { csvFormat, ndjsonFormat, type Format } from '../../../src/cli/decode/format';
+import { csvFormat, ndjsonFormat, type OutputFormat } from '../../../src/cli/decode/format';
 import { TableFormat } from '../../../src/cli/decode/tableFormat';
 import { BlockHasher, canonicalText } from '../../../src/cluster/checkpoints/canonicalForm';
-import { detectContainer, unwrapperOf } from '../../../src/log/containers/containers';
-import { eventCells } from '../../../src/log/print/eventTemplate';
-import { EventWriter, printedText } from '../../../src/log/print/eventWriter';
+import { detectContainer, createUnwrapper } from '../../../src/log/containers/containers';
+import { formatEventCells } from '../../../src/log/print/eventTemplate';
+import { EventWriter, joinPrintedCells } from '../../../src/log/print/eventWriter';
 import { Indexer } from '../../../src/log/scan/indexer';
 import { TextBytes } from '../../../src/log/scan/logBytes';
 import { Scanner } from '../../../src/log/scan/scanner';
 import { AuditLog } from '../../../src/log/table/auditLog';
-import { rawPart } from '../../../src/log/table/logPart';
+import { createRawPart } from '../../../src/log/table/logPart';
 import { auditEvents } from '../../bench/fixtures/auditLog';
 import { recordForms } from '../../fixtures/containers/recordForms';
 import { textForms } from '../../fixtures/containers/textForms';
@@ -56,8 +56,8 @@ function assertFew(slow: number, what: string): void {
 }
 
 /** Checks the output too, and returns how many of the last events needed the formatter. */
-function formattedEvents(text: string, format: Format): number {
-  const part = rawPart(AuditLog.of(text), new TextBytes(text), text.length, { record: 0 });
+function formattedEvents(text: string, format: OutputFormat): number {
+  const part = createRawPart(AuditLog.of(text), new TextBytes(text), text.length, { record: 0 });
   const batch = new EventBatch(part, { file: 'a.log', stream });
   const count = batch.table.length;
   format.head(batch, 0, count);
@@ -78,7 +78,7 @@ function formattedEvents(text: string, format: Format): number {
   formatted = 0;
   output += printed(count - counted, count);
   const expected = Array.from({ length: count }, (_, row) =>
-    printedText(eventCells(batch.eventText(row), batch.origin(row), format)),
+    joinPrintedCells(formatEventCells(batch.eventText(row), batch.origin(row), format)),
   );
   assert.ok(output === expected.join(''), 'The templates print other text than the formatter.');
   return formatted;
@@ -124,7 +124,7 @@ for (const [title, source, count] of sources) {
       for (const container of containers) {
         const text = written(container, events);
         let [read, parsed] = [0, 0];
-        const unwrapper = unwrapperOf(
+        const unwrapper = createUnwrapper(
           detectContainer(text.slice(0, 1 << 16))!,
           {
             event: () => (parsed += Number(read++ >= count - counted)),

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { decodedSteps } from '../../../src/answers/decoded/decodedSteps';
+import { buildDecodedView } from '../../../src/answers/decoded/decodedSteps';
 import type { ExplorerModel } from '../../../src/answers/explorerModel/explorerModel';
 import { atOnce } from '../../../src/log/slices';
 import { isTextIn, stringsIn, type Surface } from '../../fixtures/hostileSurfaces';
@@ -25,7 +25,7 @@ function explored(ask: (model: ExplorerModel, mark: string, key: number) => unkn
     holds: 'all',
     shown() {
       const model = labelledExplorer(hostileLabels);
-      atOnce(model.explain());
+      atOnce(model.replay());
       return hostileTexts.flatMap(({ mark }, at) => stringsIn(ask(model, mark, 100 + at)));
     },
   };
@@ -54,7 +54,9 @@ describe('a hostile label is text', () =>
       also: (line) => assert.equal(line.split(/ {2,}/).length, 2, line),
       shown() {
         const request = { columns: ['subject', 'opcode'], maxCharacters: 1e6 } as const;
-        const { text } = atOnce(decodedSteps({ ...request, logs: [labelledLog(hostileLabels)] }));
+        const { text } = atOnce(
+          buildDecodedView({ ...request, logs: [labelledLog(hostileLabels)] }),
+        );
         return text.trimEnd().split('\n');
       },
     },

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { humanAwsError } from '../../../src/sources/cloudwatch/errors/awsErrors';
+import { explainAwsError } from '../../../src/sources/cloudwatch/errors/awsErrors';
 import { HumanError } from '../../../src/sources/humanError';
 import { isTextIn, stringsIn, type Surface } from '../../fixtures/hostileSurfaces';
 import { hostileLog, hostileTexts } from '../../fixtures/hostileTexts';
@@ -29,7 +29,7 @@ function expired(profile: string): HumanError {
     },
   );
   const connection = { name: 'prod', region: 'eu-central-1', profile };
-  const error = humanAwsError(thrown, { connection, operation: 'DescribeLogGroups' });
+  const error = explainAwsError(thrown, { connection, operation: 'DescribeLogGroups' });
   assert.ok(error instanceof HumanError && error.terminal !== undefined);
   return error;
 }

@@ -1,20 +1,20 @@
 import assert from 'node:assert/strict';
 import { defaultColumns } from '../../../src/log/export/decodedColumns';
-import { decodedSteps } from '../../../src/answers/decoded/decodedSteps';
-import { clientLogOf } from '../../../src/log/client/indexing/clientIndex';
+import { buildDecodedView } from '../../../src/answers/decoded/decodedSteps';
+import { indexClientLog } from '../../../src/log/client/indexing/clientIndex';
 import { ExplorerModel } from '../../../src/answers/explorerModel/explorerModel';
 import { bundledRules } from '../../../src/cluster/findings/rules/rule';
 import { formatSearchQuery } from '../../../src/log/cloudwatchSearch/searchQuery';
 import { atOnce } from '../../../src/log/slices';
 import { AuditLog } from '../../../src/log/table/auditLog';
-import { trailEvent } from '../../../src/log/trail/trailEvent';
-import { trailText } from '../../../src/log/trail/trailText';
+import { parseTrailEvent } from '../../../src/log/trail/trailEvent';
+import { renderTrailText } from '../../../src/log/trail/trailText';
 import { SavedSearches } from '../../../src/vscode/explorer/savedSearches';
-import { healthCsv } from '../../../src/vscode/health/healthExport';
-import { timelineEvents } from '../../../src/vscode/health/timelineEvents';
+import { formatHealthCsv } from '../../../src/vscode/health/healthExport';
+import { buildTimelineEvents } from '../../../src/vscode/health/timelineEvents';
 import { HumanError } from '../../../src/sources/humanError';
-import { writeQueryDocument } from '../../../src/sources/insights/queryDocument';
-import { resultText } from '../../../src/sources/insights/resultText';
+import { formatQueryDocument } from '../../../src/sources/insights/queryDocument';
+import { renderQueryResult } from '../../../src/sources/insights/resultText';
 import { resultCsv, resultNdjson } from '../../../src/sources/insights/tableText';
 import { incompleteSearchMessage } from '../../../src/sources/search/searchMessages';
 import { auditLog, auditText, loginOf } from '../../extension/auditTexts';
@@ -40,7 +40,7 @@ const formula = /(?:^|,)"?[=+@-](?!\d)/;
 function decoded(text: string, missing?: string): readonly string[] {
   const log = { log: AuditLog.of(text), name: 'hsm-a', missing };
   const view = atOnce(
-    decodedSteps({ logs: [log], columns: defaultColumns, maxCharacters: 10_000_000 }),
+    buildDecodedView({ logs: [log], columns: defaultColumns, maxCharacters: 10_000_000 }),
   );
   return view.text.trimEnd().split('\n').slice(1);
 }
@@ -61,11 +61,11 @@ const surfaces: Readonly<Record<string, Surface>> = {
         return { log, table: log.table, name: index === 0 ? 'hsm-a' : (texts[index - 1] ?? '') };
       });
       const clients = texts.map((text) => ({
-        log: atOnce(clientLogOf(clientRecord({ message: text }))),
+        log: atOnce(indexClientLog(clientRecord({ message: text }))),
         name: text,
       }));
       atOnce(model.setLogs(logs, false, { clients }));
-      atOnce(model.explain());
+      atOnce(model.replay());
       atOnce(model.checkRules());
       const lines = model.lines(0, model.overview.lines);
       const details = lines.map((_, line) => model.details(line));
@@ -81,7 +81,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
       const model = new ExplorerModel({ now: () => Date.UTC(2026, 2, 12), locale: 'en-GB' });
       const log = AuditLog.of(hostileLog);
       atOnce(model.setLogs([{ log, table: log.table, name: 'hsm-a' }]));
-      atOnce(model.explain());
+      atOnce(model.replay());
       const rules = texts.map((text, index) => ({
         ...bundledRules[0]!,
         ...{ id: `own-${index}`, title: text, description: text, advice: text, method: undefined },
@@ -119,7 +119,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
         const log = AuditLog.of(auditLog(...refusals));
         const model = new ExplorerModel({ now: () => Date.UTC(2026, 2, 12), locale: 'en-GB' });
         atOnce(model.setLogs([{ log, table: log.table, name: 'hsm-a' }]));
-        atOnce(model.explain());
+        atOnce(model.replay());
         const { findings } = atOnce(model.checkRules());
         assert.notEqual(findings[0]?.incident, undefined, text);
         return wordsIn([findings, model.lines(0, 3), model.details(1)]);
@@ -152,7 +152,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
     holds: 'all',
     shown: () => {
       const view = atOnce(
-        decodedSteps({
+        buildDecodedView({
           logs: hostileTexts.map(({ text }) => ({
             log: AuditLog.of(auditLog(loginOf('bob'))),
             name: text,
@@ -174,7 +174,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
       hostileTexts.flatMap(({ text }) => {
         const filter = { users: [text], opcodes: [text] };
         const view = atOnce(
-          decodedSteps({
+          buildDecodedView({
             logs: [{ log: AuditLog.of(hostileLog), name: 'hsm-a' }],
             search: searchedBy(filter),
             columns: defaultColumns,
@@ -207,7 +207,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
     also: (line) => assert.doesNotMatch(line, formula),
     shown: () =>
       texts.flatMap((text) =>
-        healthCsv(pageOf([sessionsOf(text, [[0, 1]])]))
+        formatHealthCsv(pageOf([sessionsOf(text, [[0, 1]])]))
           .trimEnd()
           .split('\r\n'),
       ),
@@ -218,9 +218,9 @@ const surfaces: Readonly<Record<string, Surface>> = {
       texts.flatMap((text) => {
         const response = { code: 163, verdict: 'error', text: 'x' } as const;
         const event = loginOf('bob', { opcode: { name: inLine(text), code: 1 }, response });
-        const called = trailEvent({ eventName: text, eventTime: '2026-03-02T08:41:07Z' });
+        const called = parseTrailEvent({ eventName: text, eventTime: '2026-03-02T08:41:07Z' });
         const log = AuditLog.of(auditLog(event));
-        return stringsIn(timelineEvents([{ stream: text, log }], [called]).timeline);
+        return stringsIn(buildTimelineEvents([{ stream: text, log }], [called]).timeline);
       }),
   },
   'a decoded view, of lines without a label': {
@@ -256,7 +256,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
     holds: 'all',
     shown: () => {
       const events = texts.map((text) =>
-        trailEvent({
+        parseTrailEvent({
           eventName: text,
           eventSource: text,
           eventTime: '2026-03-02T08:41:07Z',
@@ -268,7 +268,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
           requestParameters: { [text]: text },
         }),
       );
-      const lines = trailText(events, texts).text.trimEnd().split('\n');
+      const lines = renderTrailText(events, texts).text.trimEnd().split('\n');
       assert.equal(lines.length, 1 + 2 * texts.length, 'a header, the notes, the events');
       return lines;
     },
@@ -276,7 +276,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
   'the rows of a query': {
     holds: 'all',
     shown: () => {
-      const { text, rows } = resultText({ ...queryResult, table }, 'en');
+      const { text, rows } = renderQueryResult({ ...queryResult, table }, 'en');
       assert.equal(rows, 1);
       return text.trimEnd().split('\n');
     },
@@ -294,7 +294,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
           query,
           table: { ...queryResult.table, unread },
         };
-        return resultText(result, 'en').text.trimEnd().split('\n');
+        return renderQueryResult(result, 'en').text.trimEnd().split('\n');
       }),
   },
   'the rows of a query as CSV': {
@@ -312,7 +312,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
     also: (line) => assert.match(line, /^#|^fields$|^$/),
     shown: () =>
       texts.flatMap((text) =>
-        writeQueryDocument({
+        formatQueryDocument({
           connection: text.slice(0, 200),
           logGroups: [text],
           range: '7d',

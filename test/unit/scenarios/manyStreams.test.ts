@@ -1,21 +1,21 @@
 import assert from 'node:assert/strict';
 import { Readable } from 'node:stream';
-import { exploredLog } from '../../../src/answers/explorerModel/exploredLog';
+import { toExploredLog } from '../../../src/answers/explorerModel/exploredLog';
 import { ExplorerModel } from '../../../src/answers/explorerModel/explorerModel';
 import type { ClusterMemory } from '../../../src/answers/reading/clusterLogs';
 import { atOnce } from '../../../src/log/slices';
 import { systemClock } from '../../../src/sources/clock';
 import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSource';
 import type { StoredEvent } from '../../../src/sources/logGroup';
-import { allStreams } from '../../../src/sources/logSource';
-import { tail, type TailOptions } from '../../../src/sources/tail/tail';
+import { listAllStreams } from '../../../src/sources/logSource';
+import { tailEvents, type TailOptions } from '../../../src/sources/tail/tail';
 import type { Endpoint } from '../../endpoint/server';
 import { ClusterTab, numberedEvent, numberedEvents } from '../../fixtures/clusterTab';
 import { EagerClock } from '../../fixtures/eagerClock';
 import { eagerRates } from '../../fixtures/eagerRates';
 import { labHsm } from '../../fixtures/labStreams';
 import { useGroupEndpoint } from '../cli/cloudwatch/groupEndpoint';
-import { type ScratchSpool, scratchSpool, stream } from '../sources/fetch/scratchSpool';
+import { type ScratchCache, scratchCache, stream } from '../sources/fetch/scratchSpool';
 
 const { cluster } = stream;
 const minute = 60_000;
@@ -24,13 +24,13 @@ const day = 86_400_000;
 describe('a log group with several streams @slow', () => {
   let endpoint: Endpoint;
   let source: CloudWatchSource;
-  let scratch: ScratchSpool;
+  let scratch: ScratchCache;
   let now: number;
   const served = useGroupEndpoint(cluster.logGroup, (started) => (endpoint = started));
   beforeEach(async () => {
     const connection = { name: 'test', region: 'us-east-1', endpoint: endpoint.url };
     source = new CloudWatchSource(connection, { rates: eagerRates() });
-    scratch = await scratchSpool(systemClock);
+    scratch = await scratchCache(systemClock);
     now = Date.now();
   });
   afterEach(() => scratch.remove());
@@ -38,14 +38,14 @@ describe('a log group with several streams @slow', () => {
   const seed = (hsm: number, events: readonly StoredEvent[]): void =>
     endpoint.store.seed(cluster.logGroup, labHsm(hsm), events);
   const tabOf = (search = '', memory: ClusterMemory = {}): ClusterTab =>
-    new ClusterTab({ source, cluster, spool: scratch.other(), clock: systemClock, memory }, search);
+    new ClusterTab({ source, cluster, cache: scratch.other(), clock: systemClock, memory }, search);
   const denySearch = () =>
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'FilterLogEvents' });
   const timesIn = (output: string): string[] => output.match(/usecs:\d+|"time":"[^"]+/g) ?? [];
 
   /** The number of events that a minute of polling brings. */
   async function polled(options: Pick<TailOptions, 'since' | 'onCurrent'>): Promise<number> {
-    const batches = tail({
+    const batches = tailEvents({
       ...options,
       source,
       cluster,
@@ -94,9 +94,9 @@ describe('a log group with several streams @slow', () => {
       const tab = await tabOf(retired, { allowance: 100_000 }).read();
       assert.match(tab.notes, /^Not read in the other streams: before [\d :-]+\.$/);
       const model = new ExplorerModel({ now: () => now, locale: 'en', zone: undefined });
-      atOnce(model.setLogs(tab.shown.logs.map(exploredLog), true, tab.shown));
+      atOnce(model.setLogs(tab.shown.logs.map(toExploredLog), true, tab.shown));
       model.setState({ ...model.facts.state, isReading: false, unread: tab.shown.unread ?? [] });
-      atOnce(model.explain());
+      atOnce(model.replay());
       atOnce(model.search(retired));
       assert.match(JSON.stringify(model.overview.coverage.notes), /"1 missing"/);
     });
@@ -104,7 +104,7 @@ describe('a log group with several streams @slow', () => {
     it('opens from the cache after a delivery, and reloads an event that fills no gap', async () => {
       await tabOf().read();
       seed(1, [numberedEvent(now - 5 * day + 1, 9000), numberedEvent(now, 8000)]);
-      const listed = await allStreams(source, cluster);
+      const listed = await listAllStreams(source, cluster);
       const items = listed.map((one) => ({ ...one, lastIngestionTime: Date.now() }));
       source.streams = () => Readable.from([{ items, hasMore: false }]);
       const tab = await tabOf().read();
@@ -170,7 +170,7 @@ describe('a log group with several streams @slow', () => {
     it('has the new event of one that woke up, before the list shows it', async () => {
       const tab = await tabOf().read();
       seed(100, [numberedEvent(now - 5 * minute, 3)]);
-      const listed = await allStreams(source, cluster);
+      const listed = await listAllStreams(source, cluster);
       assert.equal(listed[100]?.lastEventTime, now - 103 * day);
       assertRequests(20);
       assert.equal((await tab.reload()).count(labHsm(100)), 4);

@@ -13,7 +13,7 @@ import { metrics } from '../../../src/log/reference/metrics';
 import { trailCalls, trailServiceEvents } from '../../../src/log/reference/trailEvents';
 import { opcodes } from '../../../src/log/reference/opcodes';
 import { responses } from '../../../src/log/reference/responses';
-import { sources, type Source } from '../../../src/log/reference/sources';
+import { factSources, type FactSourceId } from '../../../src/log/reference/sources';
 import { userTypes } from '../../../src/log/reference/userTypes';
 import { maxSentenceLength as maxSentenceOfTools } from '../../../src/cli/mcp/pages';
 import { remedyOf } from '../../../src/log/client/lines/describeClientLine';
@@ -77,7 +77,7 @@ for (const [name, rows] of Object.entries(tables)) {
 
     it('should give the source and the confidence of every row', () => {
       for (const row of rows) {
-        assert.ok(row.source in sources, row.name);
+        assert.ok(row.source in factSources, row.name);
         assert.ok(confidences.includes(row.confidence), row.name);
       }
     });
@@ -119,7 +119,7 @@ for (const [name, rows] of Object.entries(tables)) {
         if (row.confidence === 'documented' && row.provenance === undefined) continue;
         const { citations: [citation] = [] } = factSentences(row);
         assert.ok(citation, row.name);
-        assert.ok(citation.tooltip.startsWith(sources[row.source].title), row.name);
+        assert.ok(citation.tooltip.startsWith(factSources[row.source].title), row.name);
         assert.ok(citation.tooltip.endsWith(row.provenance ?? ''), row.name);
       }
     });
@@ -152,7 +152,7 @@ describe('a remedy with its cause', () => {
 
 describe('the sources of the reference tables', () => {
   it('should have a title and a secure address each', () => {
-    for (const { title, url } of Object.values(sources)) {
+    for (const { title, url } of Object.values(factSources)) {
       assert.ok(title.length > 0);
       assert.equal(new URL(url).protocol, 'https:');
     }
@@ -160,7 +160,9 @@ describe('the sources of the reference tables', () => {
 
   it('should each be cited by a row', () => {
     const named = new Set(Object.values(tables).flatMap((rows) => rows.map((row) => row.source)));
-    const unnamed = Object.keys(sources).filter((key) => !named.has(key as keyof typeof sources));
+    const unnamed = Object.keys(factSources).filter(
+      (key) => !named.has(key as keyof typeof factSources),
+    );
     assert.deepEqual(unnamed, []);
   });
 
@@ -175,14 +177,14 @@ describe('the sources of the reference tables', () => {
 
   it('should be cited with a link into the source that is named', () => {
     // These have pages in several places.
-    const places: Partial<Record<Source, RegExp>> = {
+    const places: Partial<Record<FactSourceId, RegExp>> = {
       'aws-reference': /\/cloudhsm-audit-log-reference\.(?:html|md)$/,
       'aws-client-sample': /^https:\/\/github\.com\/aws-samples\//,
       'public-code': /^https:\/\/github\.com\/[^/]+\/[^/]+$/,
       'client-log-reports': /^https:\/\/(?:github\.com|community\.letsencrypt\.org)\//,
     };
     for (const row of [...Object.values(tables).flat(), ...pkcs11Advice]) {
-      const own = sources[row.source];
+      const own = factSources[row.source];
       for (const { title, url } of factSentences(row).citations ?? []) {
         assert.equal(title, own.title);
         assert.ok(places[row.source]?.test(url) ?? url.startsWith(own.url), `${row.name}: ${url}`);

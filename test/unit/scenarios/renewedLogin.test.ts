@@ -5,11 +5,11 @@ import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSour
 import { asHumanError } from '../../../src/sources/humanError';
 import { runInsights, type RunContext } from '../../../src/sources/insights/insightsRun';
 import { searchLogs } from '../../../src/sources/search/logSearch';
-import { tail } from '../../../src/sources/tail/tail';
+import { tailEvents } from '../../../src/sources/tail/tail';
 import { type Endpoint, startEndpoint } from '../../endpoint/server';
 import { EagerClock } from '../../fixtures/eagerClock';
 import { type AwsFiles, makeAwsFiles } from '../sources/cloudwatch/awsFiles';
-import { type ScratchSpool, scratchSpool } from '../sources/fetch/scratchSpool';
+import { type ScratchCache, scratchCache } from '../sources/fetch/scratchSpool';
 import { keptStreams, State } from '../vscode/documents/streams/keptStreams';
 
 const start = Date.UTC(2026, 2, 12);
@@ -60,9 +60,9 @@ describe('when a login expires and is renewed', () => {
   });
 
   it('a stream keeps its events and can then load older ones', async () => {
-    const scratch: ScratchSpool = await scratchSpool(clock);
+    const scratch: ScratchCache = await scratchCache(clock);
     try {
-      const kept = keptStreams(scratch.spool, new State(), clock);
+      const kept = keptStreams(scratch.cache, new State(), clock);
       const address = { connection: 'prod', logGroup: cluster.logGroup, stream: 'hsm-a' };
       const stream = new FetchedStream(
         address,
@@ -88,7 +88,7 @@ describe('when a login expires and is renewed', () => {
   it('a tail waits and misses nothing', async () => {
     const stop = new AbortController();
     const troubles: string[] = [];
-    const events = tail({
+    const events = tailEvents({
       source,
       cluster,
       since: () => start,

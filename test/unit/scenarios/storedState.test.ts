@@ -4,7 +4,7 @@ import * as path from 'node:path';
 import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSource';
 import type { AwsConnection } from '../../../src/sources/connections/connection';
 import { Connections } from '../../../src/sources/connections/connections';
-import { openSpool } from '../../../src/sources/fetch/openSpool';
+import { openDiskCaches } from '../../../src/sources/fetch/openSpool';
 import { SampleSource } from '../../../src/sources/sample/sampleSource';
 import { type Endpoint, startEndpoint } from '../../endpoint/server';
 import { temporaryFolder } from '../../host/temporaryFolder';
@@ -50,7 +50,7 @@ describe('stored state', () => {
           aws: (connection: AwsConnection) => new CloudWatchSource(connection),
         },
       );
-      const { ranges: reader } = openSpool(folder.path, () => 1_000_000);
+      const { ranges: reader } = openDiskCaches(folder.path, () => 1_000_000);
       const regions = ['eu-central-1', 'us-gov-west-1'];
       for (const region of regions) {
         const endpoint = await startEndpoint({ region, accessKeyIds: [keyId] });

@@ -19,7 +19,7 @@ import { testEnvironment } from '../../host/testEnvironment';
 import { until } from '../../host/until';
 import { runCommand } from '../cli/fakeIo';
 import { type AwsFiles, makeAwsFiles } from '../sources/cloudwatch/awsFiles';
-import { type ScratchSpool, scratchSpool, stream } from '../sources/fetch/scratchSpool';
+import { type ScratchCache, scratchCache, stream } from '../sources/fetch/scratchSpool';
 import { CacheRuns, cacheStep } from './cacheRuns';
 
 const { cluster } = stream;
@@ -68,7 +68,7 @@ class User {
   constructor(
     private readonly endpoint: Endpoint,
     private readonly group: ChangingGroup,
-    private readonly scratch: ScratchSpool,
+    private readonly scratch: ScratchCache,
     private readonly options: TabOptions,
   ) {
     this.tab = new ClusterTab(options);
@@ -118,7 +118,7 @@ class User {
 
   /** In a new window, with the cache of the earlier ones. */
   private async open(search: string, leavesAfter: number): Promise<void> {
-    this.tab = new ClusterTab({ ...this.options, spool: this.scratch.other() }, search);
+    this.tab = new ClusterTab({ ...this.options, cache: this.scratch.other() }, search);
     const leaving = new AbortController();
     let left = leavesAfter;
     this.onRequest = () => {
@@ -133,7 +133,7 @@ class User {
   private async live({ isPushed, meanwhile }: Extract<UserStep, { user: 'live' }>): Promise<void> {
     const { tab, group } = this;
     const off = new AbortController();
-    const audience = { isAsked: () => isPushed, isShown: () => true };
+    const audience = { wantsLive: () => isPushed, isVisible: () => true };
     const following = tab.logs.follow(audience, tab.show, off.signal);
     try {
       await tab.read();
@@ -186,11 +186,11 @@ describe('a log group that changes', () => {
     });
     if (service.isSearchDenied)
       endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'FilterLogEvents' });
-    const scratch = await scratchSpool(clock);
+    const scratch = await scratchCache(clock);
     const group = new ChangingGroup(endpoint, cluster.logGroup, clock);
     const connection = { name: 'test', region, endpoint: endpoint.url };
     const source = new CloudWatchSource(connection, { rates: eagerRates() });
-    const options = { source, cluster, clock, spool: scratch.spool, memory: {} };
+    const options = { source, cluster, clock, cache: scratch.cache, memory: {} };
     const user: User = new User(endpoint, group, scratch, options);
     try {
       for (const name of streamNames.slice(0, service.streams))

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { errorText } from '../../../src/sources/errorText';
+import { formatErrorForLog } from '../../../src/sources/errorText';
 import { HumanError } from '../../../src/sources/humanError';
 
 describe('an error in the log', () => {
@@ -9,7 +9,7 @@ describe('an error in the log', () => {
       name: 'AccessDeniedException',
       $metadata: { httpStatusCode: 400, requestId: 'abc-123' },
     });
-    const text = errorText(new HumanError('Ask for it.', 'retry', { cause: service }));
+    const text = formatErrorForLog(new HumanError('Ask for it.', 'retry', { cause: service }));
     const [human = '', aws = '', node = ''] = text.split('\nCaused by: ');
     assert.match(human, /^HumanError: Ask for it\.\n\s+at /);
     assert.match(aws, /^AccessDeniedException: not allowed\n\s+at /);
@@ -18,13 +18,13 @@ describe('an error in the log', () => {
   });
 
   it('is the thrown value if that is not an Error', () => {
-    assert.equal(errorText('gone'), 'gone');
-    assert.equal(errorText(null), 'null');
+    assert.equal(formatErrorForLog('gone'), 'gone');
+    assert.equal(formatErrorForLog(null), 'null');
   });
 
   it('ends, although an error is its own cause', () => {
     const error = new Error('round');
     error.cause = error;
-    assert.ok(errorText(error).length < 20_000);
+    assert.ok(formatErrorForLog(error).length < 20_000);
   });
 });

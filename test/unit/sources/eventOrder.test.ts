@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { inOrder } from '../../../src/sources/eventOrder';
+import { sortStoredEvents } from '../../../src/sources/eventOrder';
 
 function event(timestamp: number, usecs: number | undefined, sequence: string, label = 'usecs') {
   const time = usecs === undefined ? '' : `Time: 12/19/17 21:01:16.9, ${label}:${usecs}\n`;
@@ -16,7 +16,7 @@ describe('the order of events', () => {
       event(1001, 1_000_000, '1'),
     ];
 
-    assert.deepEqual(inOrder([...sorted].reverse()), sorted);
+    assert.deepEqual(sortStoredEvents([...sorted].reverse()), sorted);
   });
 
   it('stays as the service gave it if the text has no time or sequence number', () => {
@@ -25,13 +25,13 @@ describe('the order of events', () => {
       { timestamp: 5, message: 'a' },
     ];
 
-    assert.equal(inOrder(events), events);
+    assert.equal(sortStoredEvents(events), events);
   });
 
   it('looks at the first lines only, however long a text is', () => {
     const late = { timestamp: 5, message: `${'x'.repeat(500)}\nSequence No : 0x1` };
     const early = { timestamp: 5, message: 'Sequence No : 0x2' };
 
-    assert.deepEqual(inOrder([early, late]), [late, early]);
+    assert.deepEqual(sortStoredEvents([early, late]), [late, early]);
   });
 });

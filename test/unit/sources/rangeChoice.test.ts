@@ -1,5 +1,9 @@
 import * as assert from 'node:assert/strict';
-import { rangePresets, typedRange, type ReferenceTimes } from '../../../src/sources/rangeChoice';
+import {
+  rangePresets,
+  parseTypedRange,
+  type ReferenceTimes,
+} from '../../../src/sources/rangeChoice';
 import { allTime } from '../../../src/sources/timeRange';
 
 const moments: ReferenceTimes = {
@@ -9,7 +13,7 @@ const moments: ReferenceTimes = {
 };
 const ended = { ...moments, newest: Date.parse('2026-02-01T04:10:06.500Z') };
 
-function iso(range: ReturnType<typeof typedRange>): string | undefined {
+function iso(range: ReturnType<typeof parseTypedRange>): string | undefined {
   const text = (ms: number): string => new Date(ms).toISOString().replace('.000Z', 'Z');
   return range && `${text(range.from)} ${text(range.to)}`;
 }
@@ -42,7 +46,7 @@ describe('the choice of a time range', () => {
     ['', undefined],
   ] as const) {
     it(`"${text}" is ${expected ?? 'none'}`, () => {
-      assert.equal(iso(typedRange(text, moments)), expected);
+      assert.equal(iso(parseTypedRange(text, moments)), expected);
     });
   }
 
@@ -54,14 +58,14 @@ describe('the choice of a time range', () => {
 
   it('ends at the newest event if the local clock is behind it', () => {
     const ahead = { ...moments, newest: Date.parse('2026-03-12T10:04:59.500Z') };
-    assert.equal(iso(typedRange('1h', ahead))?.slice(21), '2026-03-12T10:05:00Z');
+    assert.equal(iso(parseTypedRange('1h', ahead))?.slice(21), '2026-03-12T10:05:00Z');
   });
 
   it('ends at the newest event of a log that has been quiet for a day', () => {
     const [first] = rangePresets(ended);
     assert.equal(iso(first?.range), '2026-02-01T03:55:07Z 2026-02-01T04:10:07Z');
     assert.equal(
-      iso(typedRange('04:00 to end', ended)),
+      iso(parseTypedRange('04:00 to end', ended)),
       '2026-02-01T04:00:00Z 2026-02-01T04:10:07Z',
     );
   });

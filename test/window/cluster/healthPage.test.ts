@@ -1,8 +1,13 @@
 import * as assert from 'node:assert/strict';
 import * as path from 'node:path';
 import type { Browser } from 'playwright-core';
-import { pageWords } from '../../../src/webview/health/pageWords';
-import type { FromPage, HealthPage, Timeline, ToPage } from '../../../src/webview/health/messages';
+import { healthStrings } from '../../../src/webview/health/pageWords';
+import type {
+  FromPage,
+  HealthPage,
+  HealthTimeline,
+  ToPage,
+} from '../../../src/webview/health/messages';
 import { laneHeight, TimelineScale } from '../../../src/webview/health/timelineScale';
 import { pageOf, sessionAlarm, sessionsOf } from '../../fixtures/healthPages';
 import { launchBrowser } from '../../host/browser';
@@ -24,7 +29,7 @@ const busy = pageOf([
     [19, 2000],
   ]),
 ]);
-const timeline: Timeline = {
+const timeline: HealthTimeline = {
   lanes: ['Failures', 'Users'],
   times: Float64Array.of(60_000, 120_000),
   lane: Uint8Array.of(0, 1),
@@ -35,7 +40,7 @@ const timeline: Timeline = {
   kinds: ['CN_LOGIN', 'CN_CREATE_USER'],
   places: ['hsm-a', 'CloudTrail'],
 };
-const noEvents: Timeline = {
+const noEvents: HealthTimeline = {
   ...timeline,
   times: new Float64Array(),
   lane: new Uint8Array(),
@@ -78,7 +83,7 @@ describe("the health view's page in a browser of its own", function () {
   async function open(theme: PageTheme, zone?: string): Promise<void> {
     const script = path.join(projectRoot, 'dist', 'health.js');
     view = await openBarePage(browser, script, { size: { width: 900, height: 800 }, theme });
-    await view.send({ type: 'words', words: pageWords(), zone });
+    await view.send({ type: 'words', words: healthStrings(), zone });
   }
 
   const press = (name: string): Promise<void> => view.page.getByRole('button', { name }).click();
@@ -224,7 +229,7 @@ describe("the health view's page in a browser of its own", function () {
   });
 
   it('opens the event of CloudTrail under a click on its lane', async () => {
-    const trail: Timeline = {
+    const trail: HealthTimeline = {
       ...timeline,
       lanes: [...timeline.lanes, 'CloudTrail'],
       lane: Uint8Array.of(0, 2),
@@ -310,7 +315,7 @@ describe("the health view's page in a browser of its own", function () {
 
   it('counts an event on two lanes once, and shows older events on request', async () => {
     const count = 251;
-    const many: Timeline = {
+    const many: HealthTimeline = {
       ...timeline,
       times: Float64Array.from({ length: 2 * count }, (_, row) => 1000 * (row >> 1)),
       lane: Uint8Array.from({ length: 2 * count }, (_, row) => row % 2),

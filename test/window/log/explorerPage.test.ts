@@ -2,16 +2,16 @@ import * as assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import type { Browser, Page } from 'playwright-core';
-import type { Line, Overview, Words } from '../../../src/answers/explorerModel/shown';
+import type { TableLine, Overview, RichText } from '../../../src/answers/explorerModel/shown';
 import type { ToFindings } from '../../../src/webview/explorer/findings/findingsMessages';
-import { findingsWords } from '../../../src/webview/explorer/findings/findingsWords';
+import { findingsStrings } from '../../../src/webview/explorer/findings/findingsWords';
 import type {
   InventoryLine,
-  ShownInventory,
+  InventoryViewModel,
 } from '../../../src/answers/explorerModel/inventory/shownInventory';
 import type { ToInventory } from '../../../src/webview/explorer/inventory/inventoryMessages';
-import { inventoryWords } from '../../../src/webview/explorer/inventory/inventoryWords';
-import { pageWords } from '../../../src/webview/explorer/pageWords';
+import { inventoryStrings } from '../../../src/webview/explorer/inventory/inventoryWords';
+import { explorerStrings } from '../../../src/webview/explorer/pageWords';
 import type { FromPage, PageState, ToPage } from '../../../src/webview/explorer/messages';
 import { eventLine, incident, incidentDetails, incidentLines } from '../../fixtures/explorerPages';
 import { hostileTexts } from '../../fixtures/hostileTexts';
@@ -35,13 +35,13 @@ describe("the explorer's page in a browser of its own", () => {
     const script = path.join(projectRoot, 'dist', 'explorer.js');
     view = await openBarePage(browser, script, { size: { width: 970, height: 710 }, ...options });
     ({ page } = view);
-    await view.send({ type: 'words', words: pageWords() });
+    await view.send({ type: 'words', words: explorerStrings() });
   }
 
   /** Shows an overview with its lines. */
   async function show(
     overview: Partial<Overview> = {},
-    lines: readonly Line[] = incidentLines,
+    lines: readonly TableLine[] = incidentLines,
     place: { readonly top?: number; readonly selected?: number } = {},
   ): Promise<void> {
     const shown = { ...incident, lines: lines.length, ...overview };
@@ -204,7 +204,7 @@ describe("the explorer's page in a browser of its own", () => {
   it('suggests on a click, but not when the search is cleared or the focus returns', async () => {
     await open();
     await show({ search: 'key:524400' });
-    await page.getByRole('button', { name: pageWords().clearSearch }).click();
+    await page.getByRole('button', { name: explorerStrings().clearSearch }).click();
     await sent('search', { text: '' });
     assert.equal(await page.evaluate("sent.some(({ type }) => type === 'suggest')"), false);
     await page.getByRole('combobox').click();
@@ -226,7 +226,7 @@ describe("the explorer's page in a browser of its own", () => {
 
   it('keeps the reason of a failure in a narrow row, and names each of many lanes', async () => {
     await open({ size: { width: 770, height: 710 } });
-    const what: Words = [
+    const what: RichText = [
       { text: 'Password change failed · a_user_with_a_rather_long_name', look: 'failed' },
       { text: ' · wrong password', look: 'failed', isReason: true },
     ];
@@ -505,7 +505,7 @@ describe("the explorer's page in a browser of its own", () => {
     await view.send({
       type: 'view',
       view: 'findings',
-      message: { words: findingsWords(), findings },
+      message: { words: findingsStrings(), findings },
     });
     const actions = [{ id: 'remedy', label: 'Sign In' }];
     await show({ empty: { words: [{ text: 'The session has expired.' }], actions } }, []);
@@ -515,7 +515,7 @@ describe("the explorer's page in a browser of its own", () => {
 
   it('expands every incident of a wide Findings view, and shows hostile text there as text', async () => {
     await open({ size: { width: 1400, height: 710 }, state: { search: '', view: 'findings' } });
-    const list = <Item>(make: (text: string, words: Words) => Item) => ({
+    const list = <Item>(make: (text: string, words: RichText) => Item) => ({
       total: '',
       items: hostileTexts.map(({ text }) => make(text, [{ text }, { text, term: text }])),
       more: undefined,
@@ -558,7 +558,7 @@ describe("the explorer's page in a browser of its own", () => {
       failures: { ...incidents, items: [] },
       chosen: undefined,
     };
-    const message: ToFindings = { words: findingsWords(), findings };
+    const message: ToFindings = { words: findingsStrings(), findings };
     await view.send({ type: 'view', view: 'findings', message });
     const expanded = page.locator('.incident [aria-expanded="true"]');
     assert.equal(await expanded.count(), hostileTexts.length);
@@ -617,13 +617,13 @@ describe("the explorer's page in a browser of its own", () => {
       { id: 'kept', title: 'Kept', width: 400, grow: 1 },
       { id: 'dropped', title: 'Dropped', width: 400, drop: 1 },
     ];
-    const inventory: ShownInventory = {
+    const inventory: InventoryViewModel = {
       ...{ version: 1, lines: top.length, count: '', asOf: undefined, sorting: undefined, columns },
       ...{ notes, listings: notes, command: texts.join(), add: { id: '', label: '' } },
       empty: undefined,
       groups: texts.map((id) => ({ id, title: id, summary: id, items: [[{ text: id }]] })),
     };
-    const words = inventoryWords();
+    const words = inventoryStrings();
     const message: ToInventory = {
       type: 'inventory',
       words,

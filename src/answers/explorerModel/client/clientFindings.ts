@@ -1,12 +1,12 @@
 import * as l10n from '@vscode/l10n';
-import { clockSentence } from '../../../cluster/clientLinks/auditLinks';
-import { failureFact, failureTitle } from '../../../log/client/describeClientFailure';
-import { isConnecting, unexplained } from '../../../log/client/lines/describeClientLine';
+import { describeClockOffset } from '../../../cluster/clientLinks/auditLinks';
+import { failureFact, formatFailureTitle } from '../../../log/client/describeClientFailure';
+import { isConnecting, describeUnexplained } from '../../../log/client/lines/describeClientLine';
 import { withTerm, incidentTerm } from '../../../log/search/searchTerms';
 import { printable } from '../../../log/text/printable';
-import type { Clock } from '../clock';
-import { type Explored, timeEnds } from '../explored';
-import type { Note } from '../shown';
+import type { TimeFormatter } from '../clock';
+import { type ExplorerFacts, findTimeEnds } from '../explored';
+import type { PageNote } from '../shown';
 import type { FoundClientRows } from './clientSelection';
 import type { ExploredClients } from './exploredClients';
 import type { ClientTimeline } from './clientTimeline';
@@ -35,23 +35,23 @@ export interface ClientFinding {
 }
 
 /** A failure is not ongoing if it last repeated more than this many µs before the end of all logs. */
-const maxAge = 3600e6;
+const maxAgeUsecs = 3600e6;
 
 /** Lists the failures among the matching rows: the ongoing ones first, then the most frequent. */
-export function clientFindings(
-  explored: Explored,
+export function listClientFindings(
+  explored: ExplorerFacts,
   found: FoundClientRows,
   search: string,
 ): readonly ClientFinding[] {
-  const { clients, clock } = explored;
-  const [, end = NaN] = timeEnds(explored) ?? [];
+  const { clients, format } = explored;
+  const [, end = NaN] = findTimeEnds(explored) ?? [];
   return clients.rows.failures
     .flatMap((group) => {
       const { count, since } = countRows(group, clients.rows, found);
       if (count === 0) return [];
       const isOver = group.failures.every(({ connected }) => connected !== undefined);
       const weight = isOver ? 0 : count;
-      const isOngoing = end - (group.repeatedUntil ?? NaN) <= maxAge;
+      const isOngoing = end - (group.repeatedUntil ?? NaN) <= maxAgeUsecs;
       return { group, count, since, weight, isOngoing };
     })
     .sort(
@@ -61,11 +61,11 @@ export function clientFindings(
       ...{ id: group.id, isOngoing, since },
       group: isOngoing ? 'now' : 'attention',
       level: (['low', 'medium'] as const)[weight] ?? 'high',
-      headline: headlineOf(group, isOngoing),
-      sentence: countMessage(group, count, since, clock),
-      ...explained(group, clock),
+      headline: formatHeadline(group, isOngoing),
+      sentence: formatCount(group, count, since, format),
+      ...explainFailures(group, format),
       search: withTerm(search, incidentTerm(group.id), 'only'),
-      link: clock.counted(count, 'Show 1 entry', 'Show {0} entries'),
+      link: format.plural(count, 'Show 1 entry', 'Show {0} entries'),
     }));
 }
 
@@ -79,14 +79,14 @@ function countRows(
   let first = Math.min(...kinds.map((kind) => firsts[kind] ?? 0));
   if (count > 0 && isConnecting(group.line)) {
     count = 0;
-    rows.visit(group, (place) => {
-      if (found[place] === 1 && count++ === 0) first = place;
+    rows.visit(group, (position) => {
+      if (found[position] === 1 && count++ === 0) first = position;
     });
   }
   return { count, since: rows.times[first] ?? NaN };
 }
 
-function headlineOf({ title, line }: FailureGroup, isOngoing: boolean): string {
+function formatHeadline({ title, line }: FailureGroup, isOngoing: boolean): string {
   if (!isConnecting(line) || line.hsm === undefined) return title;
   const hsm = printable(line.hsm, 64);
   return isOngoing
@@ -94,32 +94,37 @@ function headlineOf({ title, line }: FailureGroup, isOngoing: boolean): string {
     : l10n.t('HSM {0} could not be reached', hsm);
 }
 
-function countMessage({ line }: FailureGroup, count: number, since: number, clock: Clock): string {
+function formatCount(
+  { line }: FailureGroup,
+  count: number,
+  since: number,
+  format: TimeFormatter,
+): string {
   const rows = isConnecting(line)
-    ? clock.counted(count, '1 attempt to connect', '{0} attempts to connect')
-    : clock.counted(count, '1 failure', '{0} failures');
+    ? format.plural(count, '1 attempt to connect', '{0} attempts to connect')
+    : format.plural(count, '1 failure', '{0} failures');
   if (!Number.isFinite(since)) return `${rows}.`;
   return count === 1
-    ? l10n.t('{0} {1}.', rows, clock.at(since))
-    : l10n.t('{0} since {1}.', rows, clock.moment(since));
+    ? l10n.t('{0} {1}.', rows, format.at(since))
+    : l10n.t('{0} since {1}.', rows, format.moment(since));
 }
 
-function explained(
+function explainFailures(
   { line, failures }: FailureGroup,
-  clock: Clock,
+  format: TimeFormatter,
 ): Pick<ClientFinding, 'meaning' | 'cause' | 'advice'> {
   const only = (meaning: string) => ({ meaning, cause: '', advice: '' });
   const end = failures.reduce(
     (last, { connected }) => Math.max(last, connected?.line.time ?? NaN),
     0,
   );
-  if (!Number.isNaN(end)) return only(l10n.t('It connected {0}.', clock.at(end * 1000)));
+  if (!Number.isNaN(end)) return only(l10n.t('It connected {0}.', format.at(end * 1000)));
   const [fact, ...others] = failures.map(failureFact);
   if (fact === undefined) {
-    const quotes = failures.slice(0, 3).map((one) => `“${failureTitle(one)}”`);
+    const quotes = failures.slice(0, 3).map((one) => `“${formatFailureTitle(one)}”`);
     return {
       ...only(quotes.join(', ')),
-      advice: unexplained(line, failures[0]?.related).facts[0]?.[1] ?? '',
+      advice: describeUnexplained(line, failures[0]?.related).facts[0]?.[1] ?? '',
     };
   }
   if (others.some((one) => one?.meaning !== fact.meaning || one.whatToDo !== fact.whatToDo))
@@ -133,14 +138,14 @@ function explained(
 }
 
 /** Warns of each client whose clock is off, because the order of the table then misleads. */
-export function clockNotes({ rows, links }: ExploredClients): readonly Note[] {
+export function clientClockNotes({ rows, links }: ExploredClients): readonly PageNote[] {
   return rows.logs.flatMap(({ log, name }) => {
     const offset = links?.offsetOf(log.mentions);
     if (offset === undefined) return [];
     const text = l10n.t(
       '{0}: {1} Its lines keep their printed times.',
       printable(name, 64),
-      clockSentence(offset),
+      describeClockOffset(offset),
     );
     return { words: [{ text }], isWarning: true };
   });

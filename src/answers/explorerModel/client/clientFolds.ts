@@ -4,12 +4,12 @@ import { inBatches } from '../../../log/batches';
 import { clientOutcome } from '../../../log/client/lineRoles';
 import type { ClientLine } from '../../../log/client/lines/clientLine';
 import { explanationOf, isConnecting } from '../../../log/client/lines/describeClientLine';
-import type { Clock } from '../clock';
+import type { TimeFormatter } from '../clock';
 import type { Overview } from '../shown';
 import type { ClientTimeline } from './clientTimeline';
 
 /** A failure that comes back within this many µs joins its line. */
-const maxPause = 300e6;
+const maxPauseUsecs = 300e6;
 
 /**
  * The table lines for the client rows that a search finds, oldest first. The rows of one error, such as a stack trace,
@@ -22,25 +22,25 @@ export class ClientFolds {
     /** By position: 1 for the lead row of each entry in which any row matches. */
     private readonly found: Uint8Array,
     /** By fold, the position of the row that represents it: its newest or its oldest, as the table is sorted. */
-    private readonly faces: Uint32Array,
+    private readonly representatives: Uint32Array,
     /** The folds with more than one row, by the position of their representative row. */
     private readonly repeated: ReadonlyMap<number, Repetition>,
   ) {}
 
-  static *of(
+  static *build(
     rows: ClientTimeline,
     foundRows: Uint8Array,
     order: Overview['order'],
-    clock: Clock,
+    format: TimeFormatter,
   ): Steps<ClientFolds> {
     const { length, times, kinds, samples, leads } = rows;
     const found = new Uint8Array(length);
     yield* inBatches(0, length, (from, to) => {
-      for (let place = from; place < to; place++)
-        if (foundRows[place] === 1) found[leads[place] ?? 0] = 1;
+      for (let position = from; position < to; position++)
+        if (foundRows[position] === 1) found[leads[position] ?? 0] = 1;
     });
     const canFold = Uint8Array.from(samples, (line, kind) =>
-      Number(!rows.isMixed[kind] && isKnownTrouble(line)),
+      Number(!rows.isMixed[kind] && isFoldable(line)),
     );
     const open = new Map<number, Repetition>();
     const repeated = new Map<number, Repetition>();
@@ -48,27 +48,27 @@ export class ClientFolds {
     let day = { from: NaN, to: NaN };
     let count = 0;
 
-    const joinsFold = (place: number, kind: number, time: number): boolean => {
+    const joinsFold = (position: number, kind: number, time: number): boolean => {
       if (Number.isFinite(time) && !(time >= day.from && time < day.to)) {
-        day = { from: clock.dayStart(time), to: clock.nextDay(time) };
+        day = { from: format.dayStart(time), to: format.nextDay(time) };
         open.clear();
       }
       const fold = open.get(kind);
-      if (fold !== undefined && Math.abs(time - (times[fold.end] ?? 0)) <= maxPause) {
-        if (fold.count++ === 1) repeated.set(fold.face, fold);
-        fold.end = place;
+      if (fold !== undefined && Math.abs(time - (times[fold.end] ?? 0)) <= maxPauseUsecs) {
+        if (fold.count++ === 1) repeated.set(fold.representative, fold);
+        fold.end = position;
         return true;
       }
-      open.set(kind, { face: place, end: place, count: 1 });
+      open.set(kind, { representative: position, end: position, count: 1 });
       return false;
     };
     yield* inBatches(0, length, (from, to) => {
       for (let at = from; at < to; at++) {
-        const place = order === 'newest' ? length - 1 - at : at;
-        if (found[place] === 0) continue;
-        const kind = kinds[place] ?? 0;
-        if (canFold[kind] === 0 || !joinsFold(place, kind, times[place] ?? 0))
-          faces[count++] = place;
+        const position = order === 'newest' ? length - 1 - at : at;
+        if (found[position] === 0) continue;
+        const kind = kinds[position] ?? 0;
+        if (canFold[kind] === 0 || !joinsFold(position, kind, times[position] ?? 0))
+          faces[count++] = position;
       }
     });
     const used = faces.subarray(0, count);
@@ -76,46 +76,52 @@ export class ClientFolds {
   }
 
   get length(): number {
-    return this.faces.length;
+    return this.representatives.length;
   }
 
   at(fold: number): Readonly<Repetition> {
-    const face = this.faces[fold] ?? 0;
-    return this.repeated.get(face) ?? { face, end: face, count: 1 };
+    const representative = this.representatives[fold] ?? 0;
+    return this.repeated.get(representative) ?? { representative, end: representative, count: 1 };
   }
 
   /** Unix µs. */
   timeOf(fold: number): number {
-    return this.rows.times[this.faces[fold] ?? 0] ?? NaN;
+    return this.rows.times[this.representatives[fold] ?? 0] ?? NaN;
   }
 
   /** The positions of a fold's rows, ascending. */
-  placesOf(fold: number): readonly number[] {
+  positionsOf(fold: number): readonly number[] {
     const { kinds } = this.rows;
-    const { face, end } = this.at(fold);
-    const places = [];
-    for (let place = Math.min(face, end); place <= Math.max(face, end); place++) {
-      if (this.found[place] === 1 && kinds[place] === kinds[face]) places.push(place);
+    const { representative, end } = this.at(fold);
+    const positions = [];
+    for (
+      let position = Math.min(representative, end);
+      position <= Math.max(representative, end);
+      position++
+    ) {
+      if (this.found[position] === 1 && kinds[position] === kinds[representative])
+        positions.push(position);
     }
-    return places;
+    return positions;
   }
 
   /** The fold that contains the row at a position; undefined if the search does not match it. */
-  foldOf(ofRow: number): number | undefined {
-    const { faces, found, repeated, rows } = this;
-    const place = rows.leads[ofRow] ?? 0;
-    if (found[place] !== 1) return undefined;
+  foldOf(rowPosition: number): number | undefined {
+    const { representatives, found, repeated, rows } = this;
+    const position = rows.leads[rowPosition] ?? 0;
+    if (found[position] !== 1) return undefined;
     const fold = [...repeated.values()].find(
-      ({ face, end }) =>
-        rows.kinds[face] === rows.kinds[place] && (face - place) * (end - place) <= 0,
+      ({ representative, end }) =>
+        rows.kinds[representative] === rows.kinds[position] &&
+        (representative - position) * (end - position) <= 0,
     );
-    return lastAtOrBefore(faces, fold?.face ?? place);
+    return lastAtOrBefore(representatives, fold?.representative ?? position);
   }
 }
 
 /** The positions at both ends of a fold, and its number of rows. */
 interface Repetition {
-  readonly face: number;
+  readonly representative: number;
   end: number;
   count: number;
 }
@@ -124,7 +130,7 @@ interface Repetition {
  * Whether a row may be folded: an attempt to connect, or a known failure. Unexplained rows of one kind may say
  * different things, and a tool's answer belongs to the command above it.
  */
-function isKnownTrouble(line: ClientLine): boolean {
+function isFoldable(line: ClientLine): boolean {
   if (line.kind === 'result' || line.kind === 'node') return false;
   return (
     isConnecting(line) || (explanationOf(line) !== undefined && clientOutcome(line) === 'failure')

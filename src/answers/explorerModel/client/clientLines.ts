@@ -1,78 +1,84 @@
 import * as l10n from '@vscode/l10n';
 import { shortHsm } from '../../../log/event/hsmId';
 import { timeTerms } from '../../../log/search/searchText';
-import { termOf } from '../../../log/search/searchTerms';
+import { formatTerm } from '../../../log/search/searchTerms';
 import { printable, printableLines } from '../../../log/text/printable';
 import { contextPrefix, type ClientLine } from '../../../log/client/lines/clientLine';
 import type { ClientLog } from '../../../log/client/clientLog';
 import { ClientMentions } from '../../../log/client/links/clientMentions';
-import { hsmAt } from '../../../log/client/links/hsmAddress';
-import { type Details, type EventLine, type Part, type Words, textOf } from '../shown';
-import type { Explored } from '../explored';
-import { citedWords } from '../table/sentences';
+import { findHsmByAddress } from '../../../log/client/links/hsmAddress';
+import {
+  type EventDetails,
+  type EventLineView,
+  type RichTextPart,
+  type RichText,
+  toPlainText,
+} from '../shown';
+import type { ExplorerFacts } from '../explored';
+import { appendCitations } from '../table/sentences';
 import { searchAround } from '../surroundings';
-import { errorRows, explainRow } from '../../../log/client/errorRows';
+import { findErrorRows, explainRow } from '../../../log/client/errorRows';
 import { clientOutcome } from '../../../log/client/lineRoles';
 import type { ExploredClients } from './exploredClients';
 import type { ClientRow } from './clientTimeline';
 
 /** A link to the events around a line covers this many µs on each side. */
-const margin = 30e6;
+const marginUsecs = 30e6;
 
 /** `Caused by: ` and the Java package of an exception. In a table row they would leave no room for the reason. */
-const beforeException = /^(?:Caused by: )?(?:[a-z]\w{0,32}\.){2,9}(?=[A-Z])/;
+const exceptionPrefix = /^(?:Caused by: )?(?:[a-z]\w{0,32}\.){2,9}(?=[A-Z])/;
 
 /** A client row as a line of the table. */
-export function clientLine(
-  { clients: { rows, hsms = [] }, clock }: Explored,
-  place: number,
-  fold: EventLine['fold'],
-  repeated?: EventLine['repeated'],
-): EventLine {
-  const { log, row, name } = rows.at(place);
+export function buildClientLine(
+  { clients: { rows, hsms = [] }, format }: ExplorerFacts,
+  position: number,
+  fold: EventLineView['fold'],
+  repeated?: EventLineView['repeated'],
+): EventLineView {
+  const { log, row, name } = rows.at(position);
   const line = log.line(row);
   const time = log.times[row] ?? NaN;
   // The message of a tool's line lacks the call, the node and the code.
   const isTool = !['record', 'answer', 'other'].includes(line.kind);
-  const samples = errorRows(log, row).flatMap((one) => log.samples[log.kinds[one] ?? 0] ?? []);
+  const samples = findErrorRows(log, row).flatMap((one) => log.samples[log.kinds[one] ?? 0] ?? []);
   const { length } = samples;
   const counted =
     repeated ?? (length > 1 ? { times: l10n.t('{0} lines', length), words: '' } : undefined);
-  const message = length > 1 ? line.message.replace(beforeException, '') : line.message;
-  const what = messageWords(line, isTool ? log.text(row) : message);
+  const message = length > 1 ? line.message.replace(exceptionPrefix, '') : line.message;
+  const what = formatMessage(line, isTool ? log.text(row) : message);
   const who = printable(name.replace(/(?<=^|[\\/])cloudhsm[-_]/, ''), 128);
   return {
     kind: 'event',
-    id: rows.idOf(place),
-    day: clock.day(rows.times[place] ?? NaN),
-    time: clock.time(time),
-    fullTime: clock.full(time),
+    id: rows.idOf(position),
+    day: format.day(rows.times[position] ?? NaN),
+    time: format.time(time),
+    fullTime: format.full(time),
     who: [{ text: who, look: 'quiet' }],
     what,
     ...(counted && { repeated: counted }),
     hsms: [line.hsm ?? []].flat().map((address) => ({
-      name: shortHsm(hsmAt(address, hsms)?.id ?? address),
-      title: printable(`${hsmAt(address, hsms)?.id ?? ''} ${address}`.trim()),
+      name: shortHsm(findHsmByAddress(address, hsms)?.id ?? address),
+      title: printable(`${findHsmByAddress(address, hsms)?.id ?? ''} ${address}`.trim()),
     })),
     isFailed: samples.some((one) => clientOutcome(one) === 'failure'),
     around: searchAround(time),
     fold,
-    label: [clock.time(time), who, textOf(what), counted?.times, counted?.words]
+    label: [format.time(time), who, toPlainText(what), counted?.times, counted?.words]
       .filter(Boolean)
       .join(', '),
   };
 }
 
 /** The lines of an error that has several, indented, for the table as text. */
-export function errorText(shown: ClientRow | undefined): readonly string[] {
-  const rows = shown === undefined ? [] : errorRows(shown.log, shown.row);
+export function formatErrorLines(clientRow: ClientRow | undefined): readonly string[] {
+  const rows = clientRow === undefined ? [] : findErrorRows(clientRow.log, clientRow.row);
   return rows.length > 1
-    ? rows.map((row) => `    ${printableLines(shown?.log.text(row) ?? '')}`)
+    ? rows.map((row) => `    ${printableLines(clientRow?.log.text(row) ?? '')}`)
     : [];
 }
 
 /** The message as printed, with its key as a link, and the names of codes that it only gives as numbers. */
-function messageWords(line: ClientLine, message: string): Words {
+function formatMessage(line: ClientLine, message: string): RichText {
   const { key, codes } = line;
   const isDaemon = line.kind === 'record' && line.thread === undefined;
   const prefix = isDaemon ? line.function : line.messageCode;
@@ -83,11 +89,11 @@ function messageWords(line: ClientLine, message: string): Words {
   const look = clientOutcome(line) === 'failure' && ({ look: 'failed' } as const);
   const text = printable(message.trim(), 1000);
   const pieces = key === undefined ? [text] : text.split(new RegExp(`\\b(${key})\\b`));
-  const parts: Part[] = [
+  const parts: RichTextPart[] = [
     { text: printable(before), look: 'quiet' },
     ...pieces.map((piece) => ({
       text: piece,
-      ...(piece === key ? { term: termOf('key', key) } : look),
+      ...(piece === key ? { term: formatTerm('key', key) } : look),
     })),
     { text: printable(names.join('')), look: 'quiet' },
   ];
@@ -95,16 +101,19 @@ function messageWords(line: ClientLine, message: string): Words {
 }
 
 /** What a client row means, what to do, and what the cluster knows about it. */
-export function clientDetails({ clients, clock }: Explored, place: number): Details {
-  const { log, row, name } = clients.rows.at(place);
+export function buildClientDetails(
+  { clients, format }: ExplorerFacts,
+  position: number,
+): EventDetails {
+  const { log, row, name } = clients.rows.at(position);
   const line = log.line(row);
-  const rows = errorRows(log, row);
+  const rows = findErrorRows(log, row);
   const { description, cause } = explainRow(log, row);
   const { title, sentences = [], facts = [], citations } = description ?? {};
   const [meaning, ...notes] = sentences;
   const { level, process, thread, module } = line;
   const listed = [
-    [l10n.t('When'), clock.full(log.times[row] ?? NaN)],
+    [l10n.t('When'), format.full(log.times[row] ?? NaN)],
     [l10n.t('Where'), l10n.t('{0}, line {1}', name, log.lineNumber(row))],
     [l10n.t('Level'), level],
     [l10n.t('Process'), process && l10n.t('{0}, thread {1}', process, thread ?? '?')],
@@ -112,12 +121,12 @@ export function clientDetails({ clients, clock }: Explored, place: number): Deta
     [l10n.t('Note'), notes.join(' ')],
   ] as const;
   return {
-    id: clients.rows.idOf(place),
+    id: clients.rows.idOf(position),
     title: title ?? printable(line.message.trim(), 160),
     paragraphs: [
-      ...(meaning === undefined ? [] : [citedWords(meaning, citations)]),
-      ...linkWords(clients, log, cause ?? line),
-      ...facts.map(([label, text]): Words => [{ text: `${label}: `, look: 'strong' }, { text }]),
+      ...(meaning === undefined ? [] : [appendCitations(meaning, citations)]),
+      ...describeLinks(clients, log, cause ?? line),
+      ...facts.map(([label, text]): RichText => [{ text: `${label}: `, look: 'strong' }, { text }]),
     ],
     facts: listed.flatMap(([label, text]) =>
       text ? { label, value: [{ text: printable(text, 1000) }] } : [],
@@ -129,21 +138,25 @@ export function clientDetails({ clients, clock }: Explored, place: number): Deta
   };
 }
 
-function linkWords({ links }: ExploredClients, log: ClientLog, line: ClientLine): readonly Words[] {
+function describeLinks(
+  { links }: ExploredClients,
+  log: ClientLog,
+  line: ClientLine,
+): readonly RichText[] {
   if (links === undefined) return [];
   const ahead = links.offsetOf(log.mentions)?.ms ?? 0;
   const time = ((line.time ?? NaN) - ahead) * 1000;
   const mentions = new ClientMentions();
   mentions.add(line, 0);
-  return links.atOffset(mentions, ahead).map(({ kind, subject, sentence }) => {
-    const words: Part[] = [{ text: `${printable(sentence, 1000)} ` }];
+  return links.findLinksAtOffset(mentions, ahead).map(({ kind, subject, sentence }) => {
+    const parts: RichTextPart[] = [{ text: `${printable(sentence, 1000)} ` }];
     if (kind === 'login') {
-      const search = timeTerms(time - margin, time + margin).join(' ');
-      words.push({ text: l10n.t('Show the events around it'), search });
+      const search = timeTerms(time - marginUsecs, time + marginUsecs).join(' ');
+      parts.push({ text: l10n.t('Show the events around it'), search });
     } else if (subject !== undefined && kind !== 'clock') {
       const text = kind === 'key' ? l10n.t('Show the life of the key') : l10n.t('Show its events');
-      words.push({ text, search: termOf(kind, subject) });
+      parts.push({ text, search: formatTerm(kind, subject) });
     }
-    return words;
+    return parts;
   });
 }

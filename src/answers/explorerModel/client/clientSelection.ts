@@ -1,9 +1,9 @@
 import type { Steps } from '../../../log/slices';
 import { inBatches } from '../../../log/batches';
 import type { Search } from '../../../log/search/search';
-import { outcomeWords } from '../../../log/search/searchText';
+import { outcomeValues } from '../../../log/search/searchText';
 import { clientOutcome } from '../../../log/client/lineRoles';
-import { hsmAt } from '../../../log/client/links/hsmAddress';
+import { findHsmByAddress } from '../../../log/client/links/hsmAddress';
 import type { CountedValues } from '../columns/valueCounts';
 import type { FacetField } from '../overview/facets';
 import type { ClientTimeline } from './clientTimeline';
@@ -14,7 +14,7 @@ export interface FoundClientRows {
   /** 1 or 0 by position. */
   readonly found: Uint8Array;
   /** The same, ignoring the search's time. */
-  readonly foundEver: Uint8Array;
+  readonly foundAnyTime: Uint8Array;
   /** By kind: how many rows are found. */
   readonly counts: Uint32Array;
   /** The same, but an error of several rows counts once for each outcome among them. */
@@ -24,7 +24,7 @@ export interface FoundClientRows {
   readonly firsts: Uint32Array;
 }
 
-export interface ShownClients extends Pick<FoundClientRows, 'found'> {
+export interface VisibleClientRows extends Pick<FoundClientRows, 'found'> {
   readonly rows: ClientTimeline;
   readonly count: number;
 }
@@ -35,10 +35,9 @@ export function* findClientRows(
 ): Steps<FoundClientRows> {
   const texts = terms.filter(({ wanted: { kind } }) => kind === 'word' || kind === 'text');
   const fields = terms.filter((term) => !texts.includes(term));
-  const byField = yield* rows.matching(fields, (address) => hsmAt(address, hsms)?.id);
-  const byText =
-    texts.length > 0 && byField.includes(1) ? yield* rows.matchingText(texts) : byField;
-  const foundEver = new Uint8Array(rows.length);
+  const byField = yield* rows.match(fields, (address) => findHsmByAddress(address, hsms)?.id);
+  const byText = texts.length > 0 && byField.includes(1) ? yield* rows.matchText(texts) : byField;
+  const foundAnyTime = new Uint8Array(rows.length);
   const byKind = (): Uint32Array => new Uint32Array(rows.samples.length);
   const counts = byKind();
   const entries = byKind();
@@ -46,31 +45,31 @@ export function* findClientRows(
   const firsts = byKind();
   // By lead row: bit 1 is set once a failed row of its entry is counted, and bit 0 once any other is.
   const counted = new Uint8Array(rows.length);
-  const start = rows.placeAt(time.from);
-  const end = rows.placeAt(time.to);
+  const start = rows.positionAt(time.from);
+  const end = rows.positionAt(time.to);
   yield* inBatches(0, rows.length, (from, to) => {
-    for (let place = from; place < to; place++) {
-      const row = rows.rows[place] ?? 0;
+    for (let position = from; position < to; position++) {
+      const row = rows.rows[position] ?? 0;
       if (byField[row] === 0 || byText[row] === 0) continue;
-      foundEver[place] = 1;
-      if (place < start || place >= end) continue;
-      const kind = rows.kinds[place] ?? 0;
-      const lead = rows.leads[place] ?? 0;
+      foundAnyTime[position] = 1;
+      if (position < start || position >= end) continue;
+      const kind = rows.kinds[position] ?? 0;
+      const lead = rows.leads[position] ?? 0;
       const bit = 1 << (rows.isFailed[kind] ?? 0);
       counts[kind] = (counts[kind] ?? 0) + 1;
       if (((counted[lead] ?? 0) & bit) === 0) entries[kind] = (entries[kind] ?? 0) + 1;
       counted[lead] = (counted[lead] ?? 0) | bit;
-      if (lead !== place) continue;
-      if (leads[kind] === 0) firsts[kind] = place;
+      if (lead !== position) continue;
+      if (leads[kind] === 0) firsts[kind] = position;
       leads[kind] = (leads[kind] ?? 0) + 1;
     }
   });
-  const found = foundEver.slice().fill(0, 0, start).fill(0, end);
-  return { found, foundEver, counts, entries, leads, firsts };
+  const found = foundAnyTime.slice().fill(0, 0, start).fill(0, end);
+  return { found, foundAnyTime, counts, entries, leads, firsts };
 }
 
 /** How many of the rows have each value of a facet. */
-export function clientValues(
+export function countClientValues(
   { rows, hsms = [] }: ExploredClients,
   { counts, entries = counts, found }: Pick<FoundClientRows, 'counts'> & Partial<FoundClientRows>,
   field: FacetField,
@@ -80,12 +79,15 @@ export function clientValues(
   if (field === 'key') return rows.keys.count(counts, found, isWanted);
   if (field === 'hsm') {
     const { values, all } = rows.addresses.count(counts, found);
-    return { values: values.map(([hsm, count]) => [hsmAt(hsm, hsms)?.id ?? hsm, count]), all };
+    return {
+      values: values.map(([hsm, count]) => [findHsmByAddress(hsm, hsms)?.id ?? hsm, count]),
+      all,
+    };
   }
   const values = new Map<string, number>();
   for (const [kind, line] of rows.samples.entries()) {
     const count = (field === 'is' ? entries : counts)[kind] ?? 0;
-    const value = field === 'is' ? outcomeWords[clientOutcome(line)] : 'client';
+    const value = field === 'is' ? outcomeValues[clientOutcome(line)] : 'client';
     if (count > 0) values.set(value, (values.get(value) ?? 0) + count);
   }
   return { values: [...values].sort(([, one], [, other]) => other - one), all: values.size };
@@ -101,9 +103,13 @@ export function countClientRows(
   const { isFailed, kinds } = rows;
   let count = 0;
   let failed = 0;
-  for (let place = rows.placeAt(from), end = rows.placeAt(to); place < end; place++) {
-    count += found[place] ?? 0;
-    failed += (found[place] ?? 0) & (isFailed[kinds[place] ?? 0] ?? 0);
+  for (
+    let position = rows.positionAt(from), end = rows.positionAt(to);
+    position < end;
+    position++
+  ) {
+    count += found[position] ?? 0;
+    failed += (found[position] ?? 0) & (isFailed[kinds[position] ?? 0] ?? 0);
   }
   return [count, failed];
 }

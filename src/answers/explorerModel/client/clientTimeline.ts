@@ -6,10 +6,10 @@ import type { Term } from '../../../log/search/search';
 import { clientOutcome } from '../../../log/client/lineRoles';
 import type { ClientLine } from '../../../log/client/lines/clientLine';
 import type { ClientLog } from '../../../log/client/clientLog';
-import { matchingClientRows } from '../../../log/client/clientSearch';
-import { addUp } from '../columns/valueCounts';
+import { matchClientRows } from '../../../log/client/clientSearch';
+import { tallyColumn } from '../columns/valueCounts';
 import { ClientValueColumn } from './clientValueColumn';
-import { failureGroups, type FailureGroup } from './failureGroups';
+import { groupClientFailures, type FailureGroup } from './failureGroups';
 
 export interface NamedClientLog {
   readonly log: ClientLog;
@@ -67,13 +67,13 @@ export class ClientTimeline {
     this.isFailed = Uint8Array.from(this.samples, (line) =>
       Number(clientOutcome(line) === 'failure'),
     );
-    this.failures = failureGroups(
+    this.failures = groupClientFailures(
       logs.map(({ log }) => log),
       this.samples,
     );
   }
 
-  static *of(logs: readonly NamedClientLog[]): Steps<ClientTimeline> {
+  static *build(logs: readonly NamedClientLog[]): Steps<ClientTimeline> {
     const merged = new ClientTimeline(logs);
     const { length, rows, starts } = merged;
     const times = new Float64Array(length);
@@ -92,47 +92,47 @@ export class ClientTimeline {
       firstKind += log.samples.length;
     }
     rows.set(yield* orderByTime(times));
-    const places = new Uint32Array(length);
+    const positions = new Uint32Array(length);
     yield* inBatches(0, length, (from, to) => {
-      for (let place = from; place < to; place++) {
-        places[rows[place] ?? 0] = place;
-        merged.times[place] = times[rows[place] ?? 0] ?? 0;
-        merged.kinds[place] = kinds[rows[place] ?? 0] ?? 0;
+      for (let position = from; position < to; position++) {
+        positions[rows[position] ?? 0] = position;
+        merged.times[position] = times[rows[position] ?? 0] ?? 0;
+        merged.kinds[position] = kinds[rows[position] ?? 0] ?? 0;
       }
     });
     for (const [index, { log }] of logs.entries()) {
-      const own = places.subarray(starts[index]);
+      const own = positions.subarray(starts[index]);
       yield* inBatches(0, log.length, (from, to) => {
         for (let row = from; row < to; row++)
           merged.leads[own[row] ?? 0] = own[row + (log.toLead[row] ?? 0)] ?? 0;
       });
     }
-    yield* inBatches(0, length, (from, to) => addUp(merged.counts, kinds, from, to));
-    yield* merged.keys.fill(logs, 'key', places);
-    yield* merged.addresses.fill(logs, 'hsm', places);
+    yield* inBatches(0, length, (from, to) => tallyColumn(merged.counts, kinds, from, to));
+    yield* merged.keys.fill(logs, 'key', positions);
+    yield* merged.addresses.fill(logs, 'hsm', positions);
     return merged;
   }
 
-  isOf(logs: readonly NamedClientLog[] = []): boolean {
+  hasLogs(logs: readonly NamedClientLog[] = []): boolean {
     return (
       logs.length === this.logs.length && logs.every(({ log }, at) => log === this.logs[at]?.log)
     );
   }
 
   /** By row, counted through all logs: 1 if it matches all terms. */
-  *matching(
+  *match(
     terms: readonly Term[],
     hsmAt?: (address: string) => string | undefined,
   ): Steps<Uint8Array> {
     const found = new Uint8Array(this.length);
     const others = terms.filter(({ wanted }) => wanted.kind !== 'incident');
     for (const [index, { log }] of this.logs.entries())
-      found.set(yield* matchingClientRows(log, others, hsmAt), this.starts[index]);
+      found.set(yield* matchClientRows(log, others, hsmAt), this.starts[index]);
     for (const { wanted, isNot } of terms) {
       if (wanted.kind !== 'incident') continue;
       const own = new Uint8Array(this.length);
-      const group = this.failureWith(wanted.id);
-      if (group !== undefined) this.visit(group, (place) => (own[this.rows[place] ?? 0] = 1));
+      const group = this.findFailure(wanted.id);
+      if (group !== undefined) this.visit(group, (position) => (own[this.rows[position] ?? 0] = 1));
       yield* inBatches(0, this.length, (from, to) => {
         for (let row = from; row < to; row++) if (own[row] === Number(isNot)) found[row] = 0;
       });
@@ -140,47 +140,52 @@ export class ClientTimeline {
     return found;
   }
 
-  failureWith(id: string): FailureGroup | undefined {
+  findFailure(id: string): FailureGroup | undefined {
     return this.failures.find((group) => group.id === id);
   }
 
   /** Visits the positions of a group's rows, ascending. Skips rows that belong to the error of another lead. */
-  visit({ kinds, from, to }: FailureGroup, visitor: (place: number) => void): void {
+  visit({ kinds, from, to }: FailureGroup, visitor: (position: number) => void): void {
     const isOwn = new Uint8Array(this.samples.length);
     for (const kind of kinds) isOwn[kind] = 1;
-    for (let place = this.placeAt(from), end = this.placeAt(to); place < end; place++)
-      if (isOwn[this.kinds[place] ?? 0] === 1 && this.leads[place] === place) visitor(place);
+    for (
+      let position = this.positionAt(from), end = this.positionAt(to);
+      position < end;
+      position++
+    )
+      if (isOwn[this.kinds[position] ?? 0] === 1 && this.leads[position] === position)
+        visitor(position);
   }
 
   /** Matches words and quoted text. That reads the files and each facet repeats it, so the last result is cached. */
-  *matchingText(terms: readonly Term[]): Steps<Uint8Array> {
+  *matchText(terms: readonly Term[]): Steps<Uint8Array> {
     const key = JSON.stringify(terms.map(({ wanted, isNot }) => [wanted, isNot]));
-    if (this.lastText?.key !== key) this.lastText = { key, found: yield* this.matching(terms) };
+    if (this.lastText?.key !== key) this.lastText = { key, found: yield* this.match(terms) };
     return this.lastText.found;
   }
 
-  at(place: number): ClientRow {
+  at(position: number): ClientRow {
     const { logs, rows, starts } = this;
-    const row = rows[place] ?? -1;
+    const row = rows[position] ?? -1;
     const index = starts.findLastIndex((start) => start <= row);
     const log = logs[index];
-    if (log === undefined) throw new RangeError(`no client line ${place}`);
+    if (log === undefined) throw new RangeError(`no client line ${position}`);
     return { ...log, index, row: row - (starts[index] ?? 0) };
   }
 
   /** The first position that is not before a time. */
-  placeAt(usecs: number): number {
+  positionAt(usecs: number): number {
     return firstAtLeast(this.times, usecs);
   }
 
-  idOf(place: number): string {
-    const { log, index, row } = this.at(place);
+  idOf(position: number): string {
+    const { log, index, row } = this.at(position);
     const line = log.lineNumber(row);
     return clientLineId(index, line, row - firstRowFrom(log, line));
   }
 
   /** Looks up a row by its id; undefined for the id of an audit event. */
-  placeWith(id: string): number | undefined {
+  findById(id: string): number | undefined {
     const [index = -1, line = 0, record = 0] =
       /^client (\d+) (\d+) (\d+)$/.exec(id)?.slice(1).map(Number) ?? [];
     const log = this.logs[index]?.log;

@@ -2,7 +2,7 @@ import type { Steps } from '../../../log/slices';
 import { getOrAdd } from '../../../log/maps';
 import { inBatches } from '../../../log/batches';
 import type { ClientLog, MixedValues } from '../../../log/client/clientLog';
-import { type CountedValues, mostFrequent } from '../columns/valueCounts';
+import { type CountedValues, findMostFrequent } from '../columns/valueCounts';
 
 /** A few milliseconds if every value is new. */
 const valuesPerStep = 8192;
@@ -11,28 +11,28 @@ const valuesPerStep = 8192;
 export class ClientValueColumn {
   /** By number; 0 stands for none. */
   private readonly values = [''];
-  private readonly ofKinds: number[] = [];
+  private readonly kindValues: number[] = [];
   /** For kinds whose rows differ in value: the position of each row that has one, and the value's number. */
-  private readonly places: number[] = [];
-  private readonly ofPlaces: number[] = [];
+  private readonly positions: number[] = [];
+  private readonly rowValues: number[] = [];
 
   /** @param positions by row, counted through all logs */
   *fill(
     logs: readonly { readonly log: ClientLog }[],
     field: keyof MixedValues,
-    places: Uint32Array,
+    positions: Uint32Array,
   ): Steps<void> {
     const numbers = new Map([['', 0]]);
     const numberOf = (value = ''): number =>
       getOrAdd(numbers, value, () => this.values.push(value) - 1);
     let start = 0;
     for (const { log } of logs) {
-      for (const sample of log.samples) this.ofKinds.push(numberOf(sample[field]));
+      for (const sample of log.samples) this.kindValues.push(numberOf(sample[field]));
       const { rows, values } = log.mixedValues[field];
       const add = (from: number, to: number): void => {
         for (let at = from; at < to; at++) {
-          this.places.push(places[start + (rows[at] ?? 0)] ?? 0);
-          this.ofPlaces.push(numberOf(values[at]));
+          this.positions.push(positions[start + (rows[at] ?? 0)] ?? 0);
+          this.rowValues.push(numberOf(values[at]));
         }
       };
       yield* inBatches(0, rows.length, add, valuesPerStep);
@@ -54,9 +54,9 @@ export class ClientValueColumn {
     const add = (number: number, count = 1): void => {
       sums[number] = (sums[number] ?? 0) + count;
     };
-    this.ofKinds.forEach((number, kind) => add(number, counts[kind]));
-    this.ofPlaces.forEach((number, at) => add(number, found?.[this.places[at] ?? 0]));
-    const { numbers, all } = mostFrequent(sums);
+    this.kindValues.forEach((number, kind) => add(number, counts[kind]));
+    this.rowValues.forEach((number, at) => add(number, found?.[this.positions[at] ?? 0]));
+    const { numbers, all } = findMostFrequent(sums);
     const listed = new Set(numbers);
     if (isWanted !== undefined && all > listed.size) {
       this.values.forEach((value, number) => {

@@ -24,11 +24,11 @@ export interface FailureGroup {
 }
 
 /** A failure has ended once it has been missing for a minute, and for three of its usual pauses. */
-const leastPauseMs = 60_000;
+const minPauseMs = 60_000;
 const pausesMissed = 3;
 
 /** @param samples a line of each kind, through all logs */
-export function failureGroups(
+export function groupClientFailures(
   logs: readonly ClientLog[],
   samples: readonly ClientLine[],
 ): readonly FailureGroup[] {
@@ -45,10 +45,10 @@ export function failureGroups(
       const { line } = failure.first;
       const title = titleOf(line);
       if (title === undefined) continue;
-      if (line.isOurs === true) titles.set(failureKey(line), title);
+      if (line.isAboutHsm === true) titles.set(failureKey(line), title);
       const group = getOrAdd(groups, title, () => ({ line, failures: [], kinds: [] }));
       group.failures.push(failure);
-      if (repeatsAt(end, failure))
+      if (isStillRepeating(end, failure))
         group.repeatedUntil = Math.max(group.repeatedUntil ?? 0, (failure.last.time ?? 0) * 1000);
     }
   }
@@ -69,9 +69,9 @@ export function failureGroups(
 }
 
 /** @param end the time of its log's last line, Unix ms */
-function repeatsAt(end: number, { first, last, count, connected }: ClientFailure): boolean {
+function isStillRepeating(end: number, { first, last, count, connected }: ClientFailure): boolean {
   const [from = NaN, to = NaN] = [first.line.time, last.time];
-  const allowed = Math.max(leastPauseMs, (pausesMissed * (to - from)) / (count - 1));
+  const allowed = Math.max(minPauseMs, (pausesMissed * (to - from)) / (count - 1));
   return connected === undefined && count > 1 && end - to <= allowed;
 }
 

@@ -1,16 +1,16 @@
-import { widened } from '../../../log/typedArrays';
+import { growArray } from '../../../log/typedArrays';
 
 /**
  * Interns tuples of five signed 32-bit integers as numbers from 0. There is one lookup per event,
  * and a `Map` is several times slower.
  */
-export class Combinations {
+export class TupleInterner {
   private values = new Int32Array(width * 64);
   /** Open-addressing hash table: the tuple's number plus 1, or 0 for an empty slot. */
   private slots = new Int32Array(256);
   private count = 0;
 
-  numberOf(a: number, b: number, c: number, d: number, e: number): number {
+  intern(a: number, b: number, c: number, d: number, e: number): number {
     const { slots, values } = this;
     const last = slots.length - 1;
     let slot = hash(a, b, c, d, e) & last;
@@ -33,7 +33,7 @@ export class Combinations {
 
   private add(slot: number, ...combination: readonly number[]): void {
     if ((this.count + 1) * width > this.values.length)
-      this.values = widened(this.values, this.values.length * 2);
+      this.values = growArray(this.values, this.values.length * 2);
     this.values.set(combination, this.count * width);
     this.slots[slot] = ++this.count;
     if (this.count * 2 > this.slots.length) this.widen();

@@ -1,46 +1,53 @@
 import type { Steps } from '../../../log/slices';
-import { connectionOf } from '../../../log/event/sessionHandle';
+import { connectionOfSession } from '../../../log/event/sessionHandle';
 import { Lockouts } from '../../../cluster/record/lockouts';
 import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
-import type { Command } from '../../../log/reference/opcode';
+import type { ReplayCommand } from '../../../log/reference/opcode';
 import {
   logOf,
-  placeOf,
+  toEventRef,
   rowOf,
-  type Place,
+  type EventRef,
   type RecordLog,
 } from '../../../cluster/record/recordLog';
-import { hsmOf } from '../../../cluster/record/replay/startEvents';
-import { exportOfStep, wrappingStepOf } from '../../../cluster/record/wrappingKeys';
+import { hsmOfRow } from '../../../cluster/record/replay/startEvents';
+import { findExportOfStep, findWrappingStep } from '../../../cluster/record/wrappingKeys';
 import type { EventColumns } from './eventColumns';
 import { inBatches } from '../../../log/batches';
-import { widened } from '../../../log/typedArrays';
+import { growArray } from '../../../log/typedArrays';
 import { addTo } from '../../../log/maps';
 
 /** About a millisecond of work. */
 const eventsPerStep = 1024;
 /** The longest that an HSM takes to copy a command, in µs. */
-const maxDelay = 6_000_000;
+const maxDelayUsecs = 6_000_000;
 /** The maximum distance between two events of an action: `rootDistance` has 16 bits. */
 const maxRootDistance = 0xffff;
 /** A client logs in within this many µs of connecting. */
-const loginWindow = 2_000_000;
+const loginWindowUsecs = 2_000_000;
 
 /** Maps an end command to its begin command. */
-const beginnings: Readonly<Partial<Record<Command, Command>>> = {
+const beginnings: Readonly<Partial<Record<ReplayCommand, ReplayCommand>>> = {
   'backup-end': 'backup-begin',
   'restore-end': 'restore-begin',
 };
 
 /** Whether an event copied a key out, and no HSM received it. The search does not matter. */
-export function isUnreceived({ columns, kinds, length }: EventColumns, place: number): boolean {
+export function isUnreceivedCopy(
+  { columns, kinds, length }: EventColumns,
+  position: number,
+): boolean {
   const { rootDistance, times, keys } = columns;
   const commandAt = (at: number) => kinds.all[columns.kinds[at] ?? 0]?.command;
-  if (commandAt(place) !== 'extract-key') return false;
-  const root = place - (rootDistance[place] ?? 0);
+  if (commandAt(position) !== 'extract-key') return false;
+  const root = position - (rootDistance[position] ?? 0);
   const end = Math.min(length, root + maxRootDistance);
-  for (let at = root; at < end && (times[at] ?? 0) <= (times[place] ?? 0) + maxDelay; at++) {
-    const isOfCopy = keys[at] === keys[place] && at - (rootDistance[at] ?? 0) === root;
+  for (
+    let at = root;
+    at < end && (times[at] ?? 0) <= (times[position] ?? 0) + maxDelayUsecs;
+    at++
+  ) {
+    const isOfCopy = keys[at] === keys[position] && at - (rootDistance[at] ?? 0) === root;
     if (isOfCopy && commandAt(at) === 'insert-key') return false;
   }
   return true;
@@ -59,51 +66,52 @@ export class EventActions {
   /** Backups and restores in progress, with the position of their first event. */
   private readonly begun = new Map<string, number>();
   /** By key: the position of the event that created it, plus 1. Cleared when the key is copied out. */
-  private made = new Uint32Array(0);
+  private keyCreations = new Uint32Array(0);
   /** By original command: the positions of its copies that sort before it, because their HSM's clock is slow. */
-  private readonly earlyCopies = new Map<Place, number[]>();
+  private readonly earlyCopies = new Map<EventRef, number[]>();
   /** Connections without a login yet, oldest first. */
   private connections = new Map<string, number>();
   /** By login, the position of its first disconnection, oldest first. Only recent ones. */
-  private readonly disconnections = new Map<Place, number>();
+  private readonly disconnections = new Map<EventRef, number>();
 
   constructor(private readonly events: EventColumns) {}
 
   /** Annotates the events added since the last call. */
-  *explain(record: ClusterRecord): Steps<void> {
+  *annotate(record: ClusterRecord): Steps<void> {
     const { events } = this;
-    yield* events.named.loadLives(record.keys);
-    this.made = widened(this.made, events.named.length);
+    yield* events.keyHandles.loadEntries(record.keys);
+    this.keyCreations = growArray(this.keyCreations, events.keyHandles.length);
     const afterGaps = new Set(record.gaps.map(({ before }) => before));
     yield* inBatches(
       this.length,
       events.length,
-      (_from, to) => this.explainUpTo(record, afterGaps, to),
+      (_from, to) => this.annotateUpTo(record, afterGaps, to),
       eventsPerStep,
     );
     this.joinConnections(events.length - 1, Infinity);
   }
 
-  private explainUpTo(record: ClusterRecord, afterGaps: ReadonlySet<number>, end: number): void {
+  private annotateUpTo(record: ClusterRecord, afterGaps: ReadonlySet<number>, end: number): void {
     const { events, lockouts } = this;
     for (; this.length < end; this.length++) {
-      const place = this.length;
+      const position = this.length;
       const { columns, kinds } = events;
-      const number = columns.kinds[place] ?? 0;
+      const number = columns.kinds[position] ?? 0;
       const kind = kinds.all[number];
-      const logIndex = columns.logs[place] ?? 0;
+      const logIndex = columns.logs[position] ?? 0;
       const log = record.logs[logIndex];
       if (kind === undefined || log === undefined || kind.facts.isCertificate) continue;
-      const row = columns.rows[place] ?? 0;
-      const hsm = hsmOf(log, row);
-      columns.kinds[place] = kinds.explained(number, record.by(logIndex, row), hsm);
-      if (afterGaps.size > 0 && afterGaps.has(placeOf(logIndex, row))) lockouts.afterGap(hsm);
+      const row = columns.rows[position] ?? 0;
+      const hsm = hsmOfRow(log, row);
+      columns.kinds[position] = kinds.withSender(number, record.senderAt(logIndex, row), hsm);
+      if (afterGaps.size > 0 && afterGaps.has(toEventRef(logIndex, row)))
+        lockouts.resetAfterGap(hsm);
       const { command } = kind;
       if (command === 'other') continue;
-      lockouts.next(place, command, kind);
+      lockouts.add(position, command, kind);
       if (command === 'login' && this.connections.size > 0)
-        this.joinConnections(place, (columns.times[place] ?? 0) - loginWindow);
-      this.follow(record, place, command, logIndex, log, row, hsm);
+        this.joinConnections(position, (columns.times[position] ?? 0) - loginWindowUsecs);
+      this.joinToAction(record, position, command, logIndex, log, row, hsm);
     }
   }
 
@@ -116,36 +124,40 @@ export class EventActions {
   private joinConnections(now: number, before: number): void {
     const { columns, kinds } = this.events;
     const { times } = columns;
-    for (const [connection, place] of this.connections) {
-      const time = times[place] ?? 0;
+    for (const [connection, position] of this.connections) {
+      const time = times[position] ?? 0;
       if (time > before) return;
       this.connections.delete(connection);
-      for (let next = place + 1; next <= now && (times[next] ?? 0) - time < loginWindow; next++) {
+      for (
+        let next = position + 1;
+        next <= now && (times[next] ?? 0) - time < loginWindowUsecs;
+        next++
+      ) {
         if (kinds.all[columns.kinds[next] ?? 0]?.command !== 'login') continue;
-        this.join(place, next, now);
+        this.join(position, next, now);
         break;
       }
     }
   }
 
-  private follow(
+  private joinToAction(
     record: ClusterRecord,
-    place: number,
-    command: Command,
-    number: number,
+    position: number,
+    command: ReplayCommand,
+    logIndex: number,
     log: RecordLog,
     row: number,
     hsm: string,
   ): void {
-    const original = record.copyOf(number, row);
+    const original = record.originalOf(logIndex, row);
     if (original !== undefined) {
-      const first = this.placeOf(logOf(original), rowOf(original), place);
-      if (first !== undefined) this.join(first, place, place);
+      const first = this.findPosition(logOf(original), rowOf(original), position);
+      if (first !== undefined) this.join(first, position, position);
       else if (record.tableOf(original).time(rowOf(original)) >= log.table.time(row))
-        addTo(this.earlyCopies, original, place);
+        addTo(this.earlyCopies, original, position);
     } else if (this.earlyCopies.size > 0) {
-      const own = placeOf(number, row);
-      for (const copy of this.earlyCopies.get(own) ?? []) this.join(copy, place, place);
+      const own = toEventRef(logIndex, row);
+      for (const copy of this.earlyCopies.get(own) ?? []) this.join(copy, position, position);
       this.earlyCopies.delete(own);
     }
     switch (command) {
@@ -154,41 +166,42 @@ export class EventActions {
         if (command === 'login' && this.connections.size === 0) return;
         const session = log.table.exactSession(row);
         if (session === undefined) return;
-        const connection = `${hsm} ${connectionOf(session)}`;
+        const connection = `${hsm} ${connectionOfSession(session)}`;
         if (command === 'connect') {
           this.connections.delete(connection);
-          this.connections.set(connection, place);
+          this.connections.set(connection, position);
           return;
         }
         const connected = this.connections.get(connection);
         if (connected === undefined) return;
         this.connections.delete(connection);
-        this.join(connected, place, place);
+        this.join(connected, position, position);
         return;
       }
       case 'finalize': {
-        const login = record.lastLoginOf(placeOf(number, row))?.event;
-        if (login !== undefined) this.disconnected(login, place);
+        const login = record.lastLoginOf(toEventRef(logIndex, row))?.event;
+        if (login !== undefined) this.addDisconnection(login, position);
         return;
       }
       case 'use-key':
-        this.joinRow(number, exportOfStep(log.table, row), place);
+        this.joinRow(logIndex, findExportOfStep(log.table, row), position);
         return;
       case 'generate-key':
       case 'import-key':
-        if (command === 'import-key') this.joinRow(number, wrappingStepOf(log.table, row), place);
-        this.created(place);
+        if (command === 'import-key')
+          this.joinRow(logIndex, findWrappingStep(log.table, row), position);
+        this.addKeyCreation(position);
         return;
       case 'extract-key':
-        this.copiedOut(place);
+        this.addKeyExtraction(position);
         return;
       case 'backup-begin':
       case 'restore-begin':
-        this.begun.set(`${command} ${hsm}`, place);
+        this.begun.set(`${command} ${hsm}`, position);
         return;
       case 'backup-end':
       case 'restore-end':
-        this.end(`${beginnings[command] ?? ''} ${hsm}`, place);
+        this.joinToBegin(`${beginnings[command] ?? ''} ${hsm}`, position);
         return;
       default:
         return;
@@ -196,54 +209,60 @@ export class EventActions {
   }
 
   /** Joins an event to an earlier row of its log. */
-  private joinRow(log: number, row: number | undefined, place: number): void {
-    const first = row === undefined ? undefined : this.placeOf(log, row, place);
-    if (first !== undefined) this.join(first, place, place);
+  private joinRow(log: number, row: number | undefined, position: number): void {
+    const first = row === undefined ? undefined : this.findPosition(log, row, position);
+    if (first !== undefined) this.join(first, position, position);
   }
 
-  private disconnected(login: Place, place: number): void {
+  private addDisconnection(login: EventRef, position: number): void {
     const { times } = this.events.columns;
     for (const [other, first] of this.disconnections) {
-      if ((times[place] ?? 0) - (times[first] ?? 0) < maxDelay) break;
+      if ((times[position] ?? 0) - (times[first] ?? 0) < maxDelayUsecs) break;
       this.disconnections.delete(other);
     }
     const first = this.disconnections.get(login);
-    if (first === undefined) this.disconnections.set(login, place);
-    else this.join(first, place, place);
+    if (first === undefined) this.disconnections.set(login, position);
+    else this.join(first, position, position);
   }
 
-  private created(place: number): void {
-    const { columns, named } = this.events;
-    const keys = columns.keys[place] ?? 0;
-    this.made[keys] = place + 1;
+  private addKeyCreation(position: number): void {
+    const { columns, keyHandles } = this.events;
+    const keys = columns.keys[position] ?? 0;
+    this.keyCreations[keys] = position + 1;
     // The halves of a pair are copied one by one.
-    const handles = named.handles(keys);
-    if (handles.length > 1) for (const one of handles) this.made[named.numberOf(one)] = place + 1;
+    const handles = keyHandles.handles(keys);
+    if (handles.length > 1)
+      for (const one of handles) this.keyCreations[keyHandles.intern(one)] = position + 1;
   }
 
-  private copiedOut(place: number): void {
+  private addKeyExtraction(position: number): void {
     const { times, keys } = this.events.columns;
-    const key = keys[place] ?? 0;
-    const first = (this.made[key] ?? 0) - 1;
+    const key = keys[position] ?? 0;
+    const first = (this.keyCreations[key] ?? 0) - 1;
     if (first < 0) return;
-    this.made[key] = 0;
-    if ((times[place] ?? 0) - (times[first] ?? 0) < maxDelay) this.join(first, place, place);
+    this.keyCreations[key] = 0;
+    if ((times[position] ?? 0) - (times[first] ?? 0) < maxDelayUsecs)
+      this.join(first, position, position);
   }
 
-  private end(what: string, place: number): void {
+  private joinToBegin(what: string, position: number): void {
     const first = this.begun.get(what);
     if (first === undefined) return;
     this.begun.delete(what);
-    this.join(first, place, place);
+    this.join(first, position, position);
   }
 
   /** Finds a row's position by scanning back from the position `before`. */
-  private placeOf(log: number, row: number, before: number): number | undefined {
+  private findPosition(log: number, row: number, before: number): number | undefined {
     const { times, logs, rows } = this.events.columns;
-    const earliest = (times[before] ?? 0) - maxDelay;
-    for (let place = before - 1; place >= 0 && before - place <= maxRootDistance; place--) {
-      if (rows[place] === row && logs[place] === log) return place;
-      if ((times[place] ?? 0) < earliest) return undefined;
+    const earliest = (times[before] ?? 0) - maxDelayUsecs;
+    for (
+      let position = before - 1;
+      position >= 0 && before - position <= maxRootDistance;
+      position--
+    ) {
+      if (rows[position] === row && logs[position] === log) return position;
+      if ((times[position] ?? 0) < earliest) return undefined;
     }
     return undefined;
   }
@@ -259,8 +278,9 @@ export class EventActions {
     const first = Math.min(root, otherRoot);
     const last = Math.max(root, otherRoot);
     if (first === last || now - first > maxRootDistance) return;
-    for (let place = last; place <= now; place++) {
-      if (place - (rootDistance[place] ?? 0) === last) this.events.columns.join(place, first);
+    for (let position = last; position <= now; position++) {
+      if (position - (rootDistance[position] ?? 0) === last)
+        this.events.columns.join(position, first);
     }
   }
 }

@@ -1,13 +1,13 @@
 import { partitionPoint } from '../../../log/ordering/binarySearch';
-import type { ShownEvent } from '../../namedLog';
+import type { LogRow } from '../../namedLog';
 import type { Shape } from '../../../log/scan/shape';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import { type EventKind, EventKinds, type LogPiece } from './eventKinds';
 import type { ExploredLog } from '../exploredLog';
 import { inBatches } from '../../../log/batches';
 import { orderByTime, compareTies, tieKeyOf } from '../../../log/ordering/orderByTime';
-import { NamedKeys } from './namedKeys';
-import { DistinctEvents, rowsWithout, writerOf } from '../../../log/ordering/distinctEvents';
+import { KeyHandles } from './namedKeys';
+import { DistinctEvents, rowsWithout, logIdentityOf } from '../../../log/ordering/distinctEvents';
 import type { Steps } from '../../../log/slices';
 
 /** About a millisecond of work. */
@@ -34,7 +34,7 @@ class Columns {
   readonly rows: Uint32Array;
   /** Indexes into `EventKinds`. */
   readonly kinds: Uint32Array;
-  /** Indexes into `NamedKeys`. */
+  /** Indexes into `KeyHandles`. */
   readonly keys: Uint32Array;
   /** The distance back to the first event (the root) of its action; 0 for the root itself. */
   readonly rootDistance: Uint16Array;
@@ -54,10 +54,10 @@ class Columns {
   }
 
   /** Joins an event to the action of an earlier one. */
-  join(place: number, root: number): void {
-    this.rootDistance[place] = place - root;
-    this.longestAction = Math.max(this.longestAction, place - root);
-    this.joinedBlocks[place >> blockBits] = 1;
+  join(position: number, root: number): void {
+    this.rootDistance[position] = position - root;
+    this.longestAction = Math.max(this.longestAction, position - root);
+    this.joinedBlocks[position >> blockBits] = 1;
   }
 
   /** False only if all events in [first, last] are roots. */
@@ -95,14 +95,14 @@ class Columns {
  */
 export class EventColumns {
   readonly kinds = new EventKinds();
-  readonly named = new NamedKeys();
+  readonly keyHandles = new KeyHandles();
   length = 0;
   columns = new Columns(0);
   /** Incremented when events are inserted between others, which invalidates later positions. */
   moves = 0;
   private readonly distinct = new DistinctEvents();
   /** By log: the number of rows read, and the time of the last one. */
-  private readonly taken: { readonly rows: number; readonly last: number }[] = [];
+  private readonly readByLog: { readonly rows: number; readonly last: number }[] = [];
 
   /** The number of duplicates dropped, as logs may overlap. */
   get repeats(): number {
@@ -110,34 +110,34 @@ export class EventColumns {
   }
 
   /** Whether the logs still contain the rows already read. A file may have been replaced. */
-  isOf(logs: readonly ExploredLog[]): boolean {
-    return this.taken.every(({ rows, last }, log) => {
+  isPrefixOf(logs: readonly ExploredLog[]): boolean {
+    return this.readByLog.every(({ rows, last }, log) => {
       const table = logs[log]?.table;
       return table !== undefined && table.length >= rows && Object.is(table.time(rows - 1), last);
     });
   }
 
-  eventAt(place: number): ShownEvent {
-    return { log: this.columns.logs[place] ?? 0, row: this.columns.rows[place] ?? 0 };
+  eventAt(position: number): LogRow {
+    return { log: this.columns.logs[position] ?? 0, row: this.columns.rows[position] ?? 0 };
   }
 
-  kindAt(place: number): EventKind | undefined {
-    return this.kinds.all[this.columns.kinds[place] ?? 0];
+  kindAt(position: number): EventKind | undefined {
+    return this.kinds.all[this.columns.kinds[position] ?? 0];
   }
 
   /** The time to show for an event, Unix µs; NaN if it has none of its own. */
-  timeAt(place: number): number {
-    return this.kindAt(place)?.isTimed === true ? (this.columns.times[place] ?? NaN) : NaN;
+  timeAt(position: number): number {
+    return this.kindAt(position)?.isTimed === true ? (this.columns.times[position] ?? NaN) : NaN;
   }
 
   /** The first position at or after a time, Unix µs. */
-  placeAt(time: number): number {
+  positionAt(time: number): number {
     const { times } = this.columns;
-    return partitionPoint(this.length, (place) => (times[place] ?? 0) < time);
+    return partitionPoint(this.length, (position) => (times[position] ?? 0) < time);
   }
 
   /** The positions of events of the wanted kinds from a time on, Unix µs. */
-  *placesOf(
+  *findByKind(
     isWanted: (kind: EventKind) => boolean,
     from = -Infinity,
   ): Generator<number, undefined, undefined> {
@@ -145,8 +145,8 @@ export class EventColumns {
     if (!wanted.includes(1)) return;
     const { kinds } = this.columns;
     const end = this.length;
-    let place = nextWanted(kinds, wanted, this.placeAt(from), end);
-    for (; place < end; place = nextWanted(kinds, wanted, place + 1, end)) yield place;
+    let position = nextWanted(kinds, wanted, this.positionAt(from), end);
+    for (; position < end; position = nextWanted(kinds, wanted, position + 1, end)) yield position;
   }
 
   /** Adds the rows that have not been read yet. */
@@ -155,9 +155,9 @@ export class EventColumns {
     let rows = 0;
     for (const [log, explored] of logs.entries()) {
       const { table } = explored;
-      const from = this.taken[log]?.rows ?? 0;
+      const from = this.readByLog[log]?.rows ?? 0;
       const to = table.length;
-      this.taken[log] = { rows: to, last: table.time(to - 1) };
+      this.readByLog[log] = { rows: to, last: table.time(to - 1) };
       if (to > from) waiting.push({ explored, log, from, to, start: rows });
       rows += to - from;
       // A merge may move every event, so small logs are merged together.
@@ -183,20 +183,20 @@ export class EventColumns {
         const read = (row: number, end: number): void => {
           const at = row - first;
           const last = end - first;
-          const place = start + row - from;
-          sorted.push(readTimes(part, at, last, added, place, row === from));
-          this.kinds.read(part, at, last, added.kinds, place);
-          this.readKeys(part, at, last, added.keys, place);
+          const position = start + row - from;
+          sorted.push(readTimes(part, at, last, added, position, row === from));
+          this.kinds.read(part, at, last, added.kinds, position);
+          this.readKeys(part, at, last, added.keys, position);
         };
         yield* inBatches(Math.max(first, from), Math.min(first + rows, to), read, eventsPerStep);
         first += rows;
       }
     }
-    const fresh = yield* this.withoutRepeats(all, added);
+    const fresh = yield* this.dropDuplicates(all, added);
     if (!sorted.includes(false)) return fresh;
     const breakTie = (one: number, other: number): number =>
       this.compareTies(logs, [fresh, one], [fresh, other]);
-    return yield* picked(fresh, yield* orderByTime(fresh.times, breakTie));
+    return yield* pickEvents(fresh, yield* orderByTime(fresh.times, breakTie));
   }
 
   /** Writes the keys of a piece's rows [from, to) to `column`, starting at `start`. */
@@ -211,14 +211,14 @@ export class EventColumns {
     // Consecutive events often name the same key.
     let lastHandle = 0;
     let number = 0;
-    for (let at = from, place = start; at < to; at++, place++) {
+    for (let at = from, position = start; at < to; at++, position++) {
       const shape = vocabulary.shape(shapes[at] ?? 0);
       if (!hasKeys(shape)) continue;
       const handle = onlyKey(shape, extras, extrasAt[at] ?? 0);
       if (handle === 0) number = this.keysOf(explored, first + at);
-      else if (handle !== lastHandle) number = this.named.numberOf(handle);
+      else if (handle !== lastHandle) number = this.keyHandles.intern(handle);
       lastHandle = handle;
-      column[place] = number;
+      column[position] = number;
     }
   }
 
@@ -229,18 +229,18 @@ export class EventColumns {
       // Some logs print `Key Handle` next to the other two labels, with a different number.
       if (handle === 0 || handle === first) return;
       if (first === 0) first = handle;
-      else if (isOther) this.named.hasUnlisted = true;
+      else if (isOther) this.keyHandles.hasUnlisted = true;
       else (others ??= [first]).push(handle);
     });
-    if (others !== undefined) return this.named.numberOfAll(others);
-    return first === 0 ? 0 : this.named.numberOf(first);
+    if (others !== undefined) return this.keyHandles.internAll(others);
+    return first === 0 ? 0 : this.keyHandles.intern(first);
   }
 
   /** Removes the rows that were read before, as logs may overlap. */
-  private *withoutRepeats(all: readonly NewRows[], added: Columns): Steps<Columns> {
+  private *dropDuplicates(all: readonly NewRows[], added: Columns): Steps<Columns> {
     const repeated: number[] = [];
     for (const { explored, from, to, start } of all) {
-      const writer = writerOf(explored.name, explored.isFetched);
+      const writer = logIdentityOf(explored.name, explored.isFetched);
       yield* inBatches(from, to, (first, end) => {
         for (const row of this.distinct.add(explored.log, writer, first, end))
           repeated.push(start + row - from);
@@ -248,7 +248,7 @@ export class EventColumns {
     }
     return repeated.length === 0
       ? added
-      : yield* picked(added, rowsWithout(added.capacity, repeated));
+      : yield* pickEvents(added, rowsWithout(added.capacity, repeated));
   }
 
   /** Orders two events of the same time: negative if the first comes first. */
@@ -256,9 +256,9 @@ export class EventColumns {
     logs: readonly ExploredLog[],
     ...events: readonly (readonly [Columns, number])[]
   ): number {
-    const [one, other] = events.map(([columns, place]) => {
-      const explored = logs[columns.logs[place] ?? 0];
-      return explored && tieKeyOf(explored.table, columns.rows[place] ?? 0, explored.stream);
+    const [one, other] = events.map(([columns, position]) => {
+      const explored = logs[columns.logs[position] ?? 0];
+      return explored && tieKeyOf(explored.table, columns.rows[position] ?? 0, explored.stream);
     });
     return one && other ? compareTies(one, other) : 0;
   }
@@ -275,21 +275,21 @@ export class EventColumns {
       old.times[one] === added.times[other]
         ? this.compareTies(logs, [old, one], [added, other]) <= 0
         : (old.times[one] ?? 0) < (added.times[other] ?? 0);
-    const same = partitionPoint(length, (place) => isOldFirst(place, 0));
-    const isBehind = same === length;
+    const same = partitionPoint(length, (position) => isOldFirst(position, 0));
+    const isAppended = same === length;
     // Appending moves no existing event, so it can be done in place.
-    const hasRoom = isBehind && old.capacity >= length + count;
+    const hasRoom = isAppended && old.capacity >= length + count;
     const capacity = Math.max(old.capacity, Math.ceil((length + count) * 1.25));
     const merged = hasRoom ? old : new Columns(capacity);
     if (!hasRoom) merged.copy(old, 0, same);
-    if (isBehind) {
+    if (isAppended) {
       merged.copy(added, same, count);
     } else {
       this.moves++;
       let nextOld = same;
       let nextNew = 0;
       /** The new positions of the old events from `same` on, to keep their actions linked. */
-      const places = new Uint32Array(length - same);
+      const positions = new Uint32Array(length - same);
       for (let to = same; to < length + count; to++) {
         if (to % (eventsPerStep * 8) === 0) yield;
         const isOld = nextNew >= count || (nextOld < length && isOldFirst(nextOld, nextNew));
@@ -297,8 +297,8 @@ export class EventColumns {
           const distance = old.rootDistance[nextOld] ?? 0;
           const root = nextOld - distance;
           merged.copyOne(old, nextOld, to);
-          places[nextOld - same] = to;
-          const moved = root < same ? root : (places[root - same] ?? to);
+          positions[nextOld - same] = to;
+          const moved = root < same ? root : (positions[root - same] ?? to);
           if (distance !== 0 && to - moved <= 0xffff) merged.join(to, moved);
           nextOld++;
         } else merged.copyOne(added, nextNew++, to);
@@ -325,12 +325,12 @@ function readTimes(
   const printed = piece.times;
   let time = isFirst ? -Infinity : (times[start - 1] ?? 0);
   let isSorted = true;
-  for (let at = from, place = start; at < to; at++, place++) {
+  for (let at = from, position = start; at < to; at++, position++) {
     const own = printed[at] ?? NaN;
     if (own < time) isSorted = false;
     if (!Number.isNaN(own)) time = own;
-    times[place] = time;
-    rows[place] = first + at;
+    times[position] = time;
+    rows[position] = first + at;
   }
   return isSorted;
 }
@@ -351,15 +351,16 @@ function onlyKey(
 }
 
 function nextWanted(kinds: Uint32Array, wanted: Uint8Array, from: number, end: number): number {
-  let place = from;
-  while (place < end && wanted[kinds[place] ?? 0] === 0) place++;
-  return place;
+  let position = from;
+  while (position < end && wanted[kinds[position] ?? 0] === 0) position++;
+  return position;
 }
 
-function* picked(columns: Columns, order: Uint32Array): Steps<Columns> {
+function* pickEvents(columns: Columns, order: Uint32Array): Steps<Columns> {
   const sorted = new Columns(order.length);
   yield* inBatches(0, order.length, (from, to) => {
-    for (let place = from; place < to; place++) sorted.copyOne(columns, order[place] ?? 0, place);
+    for (let position = from; position < to; position++)
+      sorted.copyOne(columns, order[position] ?? 0, position);
   });
   return sorted;
 }

@@ -4,28 +4,32 @@ import type { EventColumns } from './eventColumns';
 import type { ExploredLog } from '../exploredLog';
 
 /** An event id that is stable across searches and reloads. It starts with the time. */
-export function idOf(logs: readonly ExploredLog[], events: EventColumns, place: number): string {
-  const { log, row } = events.eventAt(place);
-  return idAt(events.columns.times[place] ?? NaN, logs[log]?.table, row);
+export function eventIdAt(
+  logs: readonly ExploredLog[],
+  events: EventColumns,
+  position: number,
+): string {
+  const { log, row } = events.eventAt(position);
+  return formatId(events.columns.times[position] ?? NaN, logs[log]?.table, row);
 }
 
 /** The event id of a log row. An event without a time inherits the previous one's. */
-export function idOfRow(table: EventTable, row: number): string {
+export function eventIdOfRow(table: EventTable, row: number): string {
   const timed = table.timedRow(row);
-  return idAt(timed < 0 ? -Infinity : table.time(timed), table, row);
+  return formatId(timed < 0 ? -Infinity : table.time(timed), table, row);
 }
 
-function idAt(time: number, table: EventTable | undefined, row: number): string {
+function formatId(time: number, table: EventTable | undefined, row: number): string {
   return `${time} ${table?.sequence(row) ?? `row ${row}`} ${String(table?.exactSession(row) ?? '')}`;
 }
 
 /** The time in an event id, Unix µs; not finite if it has none. */
-export function timeOfId(id: string): number {
+export function timeOfEventId(id: string): number {
   return Number(id.split(' ', 1)[0]);
 }
 
 /** Looks up a log's row or, if that was left out as a duplicate, the event that it repeats. */
-export function placeOfRow(
+export function findRowPosition(
   log: number,
   row: number,
   logs: readonly ExploredLog[],
@@ -35,23 +39,27 @@ export function placeOfRow(
   if (table === undefined) return undefined;
   const { times, rows } = events.columns;
   const time = table.time(row);
-  for (let place = events.placeAt(time); place < events.length && times[place] === time; place++) {
-    if (rows[place] === row && events.eventAt(place).log === log) return place;
+  for (
+    let position = events.positionAt(time);
+    position < events.length && times[position] === time;
+    position++
+  ) {
+    if (rows[position] === row && events.eventAt(position).log === log) return position;
   }
-  return placeWith(idOfRow(table, row), logs, events);
+  return findEventById(eventIdOfRow(table, row), logs, events);
 }
 
 /** Looks up an event by its id. */
-export function placeWith(
+export function findEventById(
   id: string,
   logs: readonly ExploredLog[],
   events: EventColumns,
 ): number | undefined {
   const { times } = events.columns;
-  const time = timeOfId(id);
-  let place = lastNotAbove(events.length, (one) => times[one] ?? 0, time);
-  for (; place >= 0 && times[place] === time; place--) {
-    if (idOf(logs, events, place) === id) return place;
+  const time = timeOfEventId(id);
+  let position = lastNotAbove(events.length, (one) => times[one] ?? 0, time);
+  for (; position >= 0 && times[position] === time; position--) {
+    if (eventIdAt(logs, events, position) === id) return position;
   }
   return undefined;
 }

@@ -1,19 +1,19 @@
 import { getOrAdd } from '../../../log/maps';
-import type { Actor } from '../../../cluster/record/actors';
-import { printedActor } from '../../../log/event/who';
-import type { Command } from '../../../log/reference/opcode';
+import type { CommandSender } from '../../../cluster/record/actors';
+import { printedSenderName } from '../../../log/event/who';
+import type { ReplayCommand } from '../../../log/reference/opcode';
 import { commandOf } from '../../../cluster/record/commands';
-import { hsmOf } from '../../../cluster/record/replay/startEvents';
+import { hsmOfRow } from '../../../cluster/record/replay/startEvents';
 import type { ShapeFacts } from '../../../log/scan/shape';
 import type { TablePiece } from '../../../log/scan/tablePiece';
 import type { Vocabulary } from '../../../log/scan/vocabulary';
 import { FormerNames, type NamedTable } from '../../../log/search/formerNames';
-import { termOf } from '../../../log/search/searchTerms';
-import { anyOf } from '../../../log/search/searchText';
+import { formatTerm } from '../../../log/search/searchTerms';
+import { formatAnyOfTerm } from '../../../log/search/searchText';
 import type { TypedValue } from '../../../log/search/searchTokens';
 import { hsmTest } from '../../../log/search/valueMatching';
 import type { TextTest } from '../../../log/text/wildcard';
-import { Combinations } from './combinations';
+import { TupleInterner } from './combinations';
 import type { ExploredLog } from '../exploredLog';
 import { KindSamples } from './kindSamples';
 
@@ -23,7 +23,7 @@ import { KindSamples } from './kindSamples';
  */
 export interface EventKind {
   readonly facts: ShapeFacts;
-  readonly command: Command;
+  readonly command: ReplayCommand;
   /** The stream that it came in, if known. */
   readonly stream?: string | undefined;
   /** That stream, or else the name of its log. */
@@ -38,7 +38,7 @@ export interface EventKind {
   readonly isInferred: boolean;
   readonly isTimed: boolean;
   /** Equal for kinds that can share a line, such as those that differ only in their HSM. */
-  readonly alike: number;
+  readonly foldClass: number;
 }
 
 /** A piece of a log's table. `first` is its first row. */
@@ -53,12 +53,12 @@ export interface LogPiece {
 export class EventKinds {
   readonly all: EventKind[] = [];
   readonly samples = new KindSamples();
-  private readonly combinations = new Combinations();
+  private readonly combinations = new TupleInterner();
   private readonly kindOfCombination: number[] = [];
   private readonly byText = new Map<string, number>();
-  private readonly alike = new Map<string, number>();
+  private readonly foldClasses = new Map<string, number>();
   /** By kind and sender: the variants that `withSender` has derived. */
-  private readonly withWho: (Map<string | undefined, number[]> | undefined)[] = [];
+  private readonly senderVariants: (Map<string | undefined, number[]> | undefined)[] = [];
   /** By log. */
   private readonly logs = new Map<number, NamedTable>();
   private readonly streams = new Set<string>();
@@ -81,7 +81,7 @@ export class EventKinds {
   /** The search term for exactly one HSM. `hsm:` matches prefixes, and a whole id may begin another stream's name. */
   hsmTerm(name: string): string {
     const isPrefix = [...this.streams].some((other) => other !== name && other.startsWith(name));
-    return isPrefix ? anyOf('hsm', [name]) : termOf('hsm', name);
+    return isPrefix ? formatAnyOfTerm('hsm', [name]) : formatTerm('hsm', name);
   }
 
   /** An even id for a log and vocabulary. The next odd number is for events without a time. */
@@ -96,19 +96,19 @@ export class EventKinds {
     const { vocabulary, shapes, reboots, times, extras, extrasAt } = piece;
     const { combinations, kindOfCombination } = this;
     const source = this.source(log, vocabulary);
-    for (let at = from, place = start; at < to; at++, place++) {
+    for (let at = from, position = start; at < to; at++, position++) {
       const shape = shapes[at] ?? 0;
       const { user, target } = vocabulary.shape(shape);
       const extra = extrasAt[at] ?? 0;
-      const combination = combinations.numberOf(
+      const combination = combinations.intern(
         Number.isNaN(times[at] ?? NaN) ? source + 1 : source,
         shape,
         reboots[at] ?? 0,
-        user < 0 ? none : (extras[extra + user] ?? 0) | 0,
-        target < 0 ? none : (extras[extra + target] ?? 0) | 0,
+        user < 0 ? noName : (extras[extra + user] ?? 0) | 0,
+        target < 0 ? noName : (extras[extra + target] ?? 0) | 0,
       );
       if (combination === kindOfCombination.length) kindOfCombination.push(this.add(part, at));
-      column[place] = kindOfCombination[combination] ?? 0;
+      column[position] = kindOfCombination[combination] ?? 0;
     }
   }
 
@@ -118,10 +118,10 @@ export class EventKinds {
     const shape = piece.vocabulary.shape(piece.shapes[at] ?? 0);
     const { facts } = shape;
     const isTimed = !Number.isNaN(piece.times[at] ?? NaN);
-    const who = printedActor(table, row);
+    const who = printedSenderName(table, row);
     const isInferred = false;
     const [user, target] = [table.user(row), table.targetUser(row)];
-    const hsm = hsmOf(explored, row);
+    const hsm = hsmOfRow(explored, row);
     const stream = explored.isFetched ? explored.name : (table.stream(row) ?? explored.stream);
     this.logs.set(log, explored);
     this.streams.add(stream ?? hsm);
@@ -140,31 +140,31 @@ export class EventKinds {
       isTimed,
     };
     const { length } = this.all;
-    const number = this.numberOf(kind);
+    const number = this.intern(kind);
     if (number === length) this.samples.add(number, piece, at, shape);
     return number;
   }
 
   /** The variant of a kind with the actor and HSM that the record found. */
-  explained(number: number, { name, sure }: Actor, hsm: string): number {
+  withSender(number: number, { name, sure }: CommandSender, hsm: string): number {
     const kind = this.all[number];
     if (kind === undefined) return number;
     const isInferred = sure === 'inferred';
     if (kind.who === name && kind.isInferred === isInferred && kind.hsm === hsm) return number;
-    const byName = (this.withWho[number] ??= new Map<string | undefined, number[]>());
+    const byName = (this.senderVariants[number] ??= new Map<string | undefined, number[]>());
     const known = byName.get(name) ?? [];
     for (const one of known) {
       const other = this.all[one];
       if (other?.isInferred === isInferred && other.hsm === hsm) return one;
     }
     const { length } = this.all;
-    const found = this.numberOf({ ...kind, who: name, isInferred, hsm });
+    const found = this.intern({ ...kind, who: name, isInferred, hsm });
     if (found === length) this.samples.addLike(found, number);
     byName.set(name, [...known, found]);
     return found;
   }
 
-  private numberOf(kind: Omit<EventKind, 'alike'>): number {
+  private intern(kind: Omit<EventKind, 'foldClass'>): number {
     const { facts, stream, sourceName, hsm, user, target, who, isInferred, isTimed } = kind;
     const { opcode, commandType, userType, responseCode, responseText } = facts;
     const common = JSON.stringify([
@@ -185,11 +185,11 @@ export class EventKinds {
       facts.logType ?? null,
     ]);
     return getOrAdd(this.byText, `${own} ${common}`, () => {
-      const alike = getOrAdd(this.alike, common, () => this.alike.size);
-      return this.all.push({ ...kind, alike }) - 1;
+      const foldClass = getOrAdd(this.foldClasses, common, () => this.foldClasses.size);
+      return this.all.push({ ...kind, foldClass }) - 1;
     });
   }
 }
 
 /** Placeholder for an absent name. */
-const none = -1;
+const noName = -1;

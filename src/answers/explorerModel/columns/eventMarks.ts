@@ -5,11 +5,11 @@ import { inBatches } from '../../../log/batches';
 const wordsPerStep = 1024;
 
 /** A set of events, with a bit for each position. */
-export class EventMarks {
+export class EventSet {
   private readonly words: Int32Array;
 
   /** Marks the events in [first, end): all, or those that are marked in `source`. */
-  constructor(first: number, end: number, source?: EventMarks) {
+  constructor(first: number, end: number, source?: EventSet) {
     const words = (this.words = new Int32Array((end + 31) >> 5));
     if (first >= end) return;
     const start = first >> 5;
@@ -19,26 +19,27 @@ export class EventMarks {
       words[word] = (words[word] ?? 0) & bitsWithin(word, first, end);
   }
 
-  has(place: number): boolean {
-    return ((this.words[place >> 5] ?? 0) & (1 << (place & 31))) !== 0;
+  has(position: number): boolean {
+    return ((this.words[position >> 5] ?? 0) & (1 << (position & 31))) !== 0;
   }
 
-  delete(place: number): void {
-    this.words[place >> 5] = (this.words[place >> 5] ?? 0) & ~(1 << (place & 31));
+  delete(position: number): void {
+    this.words[position >> 5] = (this.words[position >> 5] ?? 0) & ~(1 << (position & 31));
   }
 
   /** Unmarks all but these events, or with `isNot` only these. */
-  keepPlaces(places: readonly number[], isNot: boolean): void {
+  keepPositions(positions: readonly number[], isNot: boolean): void {
     const { words } = this;
     const own = new Int32Array(words.length);
-    for (const place of places) own[place >> 5] = (own[place >> 5] ?? 0) | (1 << (place & 31));
+    for (const position of positions)
+      own[position >> 5] = (own[position >> 5] ?? 0) | (1 << (position & 31));
     for (const [word, bits] of own.entries())
       words[word] = (words[word] ?? 0) & (isNot ? ~bits : bits);
   }
 
   /** The events before `end` that are not marked. */
-  others(end: number): EventMarks {
-    const others = new EventMarks(0, end);
+  complement(end: number): EventSet {
+    const others = new EventSet(0, end);
     const [own, { words }] = [this.words, others];
     for (let word = 0; word < own.length; word++)
       words[word] = (words[word] ?? 0) & ~(own[word] ?? 0);
@@ -67,7 +68,7 @@ export class EventMarks {
   }
 
   /** A position with about `count` marks before it. */
-  placeAfter(count: number): number {
+  positionAfter(count: number): number {
     const { words } = this;
     let word = 0;
     for (let left = count | 0; left > 0 && word < words.length; word++)
@@ -76,28 +77,30 @@ export class EventMarks {
   }
 
   /** Passes the marked positions in ascending batches. They share one small buffer. */
-  visit(visitor: (places: Uint32Array) => void): Steps<void> {
+  visit(visitor: (positions: Uint32Array) => void): Steps<void> {
     const buffer = new Uint32Array(Math.min(this.words.length, wordsPerStep) << 5);
     return this.inSteps((from, to) =>
-      visitor(buffer.subarray(0, list(this.words, from, to, buffer, 0))),
+      visitor(buffer.subarray(0, listPositions(this.words, from, to, buffer, 0))),
     );
   }
 
   /** The positions of the marked events, ascending. */
-  *places(): Steps<Uint32Array> {
-    const places = new Uint32Array(this.count());
+  *positions(): Steps<Uint32Array> {
+    const positions = new Uint32Array(this.count());
     let count = 0;
-    yield* this.inSteps((from, to) => (count = list(this.words, from, to, places, count)));
-    return places;
+    yield* this.inSteps(
+      (from, to) => (count = listPositions(this.words, from, to, positions, count)),
+    );
+    return positions;
   }
 
   /** Filters positions down to the marked ones. */
-  among(places: Uint32Array): Uint32Array {
-    const marked = new Uint32Array(places.length);
+  filter(positions: Uint32Array): Uint32Array {
+    const marked = new Uint32Array(positions.length);
     let count = 0;
     for (let at = 0; at < marked.length; at++) {
-      const place = places[at] ?? 0;
-      if (this.has(place)) marked[count++] = place;
+      const position = positions[at] ?? 0;
+      if (this.has(position)) marked[count++] = position;
     }
     return marked.subarray(0, count);
   }
@@ -135,18 +138,18 @@ function bitCount(bits: number): number {
  * Appends the positions marked in the words [from, to) to `positions`.
  * @returns its new length
  */
-function list(
+function listPositions(
   words: Int32Array,
   from: number,
   to: number,
-  places: Uint32Array,
+  positions: Uint32Array,
   length: number,
 ): number {
   let count = length | 0;
   for (let word = from | 0; word < to; word++) {
     const last = (word << 5) | 31;
     for (let bits = words[word] ?? 0; bits !== 0; bits &= bits - 1)
-      places[count++] = last - Math.clz32(bits & ~(bits - 1));
+      positions[count++] = last - Math.clz32(bits & ~(bits - 1));
   }
   return count;
 }
@@ -163,8 +166,8 @@ function keepWanted(
     if (marked === 0) continue;
     const first = word << 5;
     let bits = 0;
-    for (let place = Math.min(first + 32, column.length) - 1; place >= first; place--)
-      bits = (bits << 1) | (wanted[column[place] ?? 0] ?? 0);
+    for (let position = Math.min(first + 32, column.length) - 1; position >= first; position--)
+      bits = (bits << 1) | (wanted[column[position] ?? 0] ?? 0);
     words[word] = marked & bits;
   }
 }

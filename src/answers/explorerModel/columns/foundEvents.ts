@@ -1,31 +1,31 @@
 import type { Steps } from '../../../log/slices';
-import { exactOf } from '../../../log/text/exactNumber';
+import { toExactNumber } from '../../../log/text/exactNumber';
 import type { EventColumns } from './eventColumns';
-import { EventMarks } from './eventMarks';
+import { EventSet } from './eventMarks';
 import type { ExploredLog } from '../exploredLog';
 import { inBatches } from '../../../log/batches';
-import { matchingRows, textsPerStep } from '../../../log/search/matchingRows';
-import { numberIn } from '../../../log/search/valueMatching';
+import { findMatchingRows, textsPerStep } from '../../../log/search/matchingRows';
+import { parsePastedNumber } from '../../../log/search/valueMatching';
 import type { Search, Term, TermCondition } from '../../../log/search/search';
 import { allTimes } from '../../../log/search/searchTimes';
 import { numberFields } from '../../../log/search/termPredicates';
-import { keepMatching, type TermMarks, rowMarks } from './termMarks';
+import { keepMatching, type TermMarks, markMatchingRows } from './termMarks';
 
 /** The events that match. Terms are evaluated per kind whenever possible. */
-export function* foundEvents(
+export function* findMatchingEvents(
   search: Search,
   logs: readonly ExploredLog[],
   events: EventColumns,
-): Steps<EventMarks> {
+): Steps<EventSet> {
   const { from, to } = search.time;
-  const answers = foundKinds(search, events);
-  if (!answers.includes(1)) return new EventMarks(0, 0);
-  const found = new EventMarks(events.placeAt(from), events.placeAt(to));
+  const answers = findKinds(search, events);
+  if (!answers.includes(1)) return new EventSet(0, 0);
+  const found = new EventSet(events.positionAt(from), events.positionAt(to));
   yield* found.keep(events.columns.kinds, answers);
-  for (const { wanted, isNot } of search.terms.filter((term) => !isOfKind(term))) {
-    if (wanted.kind === 'incident') found.keepPlaces(wanted.events?.places ?? [], isNot);
+  for (const { wanted, isNot } of search.terms.filter((term) => !isDecidedByKind(term))) {
+    if (wanted.kind === 'incident') found.keepPositions(wanted.events?.positions ?? [], isNot);
     else if (wanted.kind !== 'text')
-      yield* keepMatching(found, events, yield* marksOf(wanted, logs, events), isNot);
+      yield* keepMatching(found, events, yield* matchNumberTerm(wanted, logs, events), isNot);
   }
   yield* keepTexts(search, logs, events, found);
   return found;
@@ -35,19 +35,23 @@ export function* foundEvents(
  * A cache key: searches with equal fingerprints match the same events. Reads no events.
  * @param counts the number of events by kind
  */
-export function fingerprintOf(search: Search, events: EventColumns, counts: Uint32Array): string {
-  const answers = foundKinds(search, events).filter((_answer, kind) => counts[kind] !== 0);
+export function fingerprintSearch(
+  search: Search,
+  events: EventColumns,
+  counts: Uint32Array,
+): string {
+  const answers = findKinds(search, events).filter((_answer, kind) => counts[kind] !== 0);
   const others = search.terms
-    .filter((term) => !isOfKind(term))
+    .filter((term) => !isDecidedByKind(term))
     .map(({ from, to }) => search.text.slice(from, to));
   return [answers.join(''), search.time.from, search.time.to, ...others].join('\n');
 }
 
 /** Whether the kind alone decides if an event matches. */
-function isOfKind({ wanted }: Term): boolean {
+function isDecidedByKind({ wanted }: Term): boolean {
   switch (wanted.kind) {
     case 'word':
-      return numberIn(wanted.word.toLowerCase()) === undefined;
+      return parsePastedNumber(wanted.word.toLowerCase()) === undefined;
     case 'user':
     case 'by':
     case 'hsm':
@@ -68,8 +72,8 @@ function isOfKind({ wanted }: Term): boolean {
 }
 
 /** By kind, 1 if its events can match. */
-function foundKinds({ terms, time }: Search, events: EventColumns): Uint8Array {
-  const answers = kindMarks(terms.filter(isOfKind), events);
+function findKinds({ terms, time }: Search, events: EventColumns): Uint8Array {
+  const answers = matchKinds(terms.filter(isDecidedByKind), events);
   if (time.from !== -Infinity || time.to !== Infinity) {
     for (const [kind, { isTimed }] of events.kinds.all.entries()) if (!isTimed) answers[kind] = 0;
   }
@@ -81,12 +85,12 @@ function searchOf(terms: readonly Term[]): Search {
 }
 
 /** By kind, 1 if its sample matches all terms. */
-export function kindMarks(terms: readonly Term[], { kinds }: EventColumns): Uint8Array {
+export function matchKinds(terms: readonly Term[], { kinds }: EventColumns): Uint8Array {
   const marks = new Uint8Array(kinds.all.length);
   if (terms.length === 0) return marks.fill(1);
   const { table, kinds: numbers } = kinds.samples.all();
   const kindOf = (row: number) => kinds.all[numbers[row] ?? 0];
-  const rows = matchingRows(searchOf(terms), {
+  const rows = findMatchingRows(searchOf(terms), {
     table,
     streamOf: (row) => kindOf(row)?.sourceName,
     formerNames: kinds.formerNames,
@@ -99,8 +103,8 @@ export function kindMarks(terms: readonly Term[], { kinds }: EventColumns): Uint
 }
 
 /** Whether the key column is enough to find these handles. */
-function areListed(handles: readonly bigint[], { named }: EventColumns): boolean {
-  return !named.hasUnlisted && !handles.includes(0n);
+function areInKeyColumn(handles: readonly bigint[], { keyHandles }: EventColumns): boolean {
+  return !keyHandles.hasUnlisted && !handles.includes(0n);
 }
 
 function termOf(wanted: TermCondition, isNot = false): Term {
@@ -108,25 +112,26 @@ function termOf(wanted: TermCondition, isNot = false): Term {
 }
 
 /** Finds the matches of a numeric field or a bare number. */
-function* marksOf(
+function* matchNumberTerm(
   wanted: TermCondition,
   logs: readonly ExploredLog[],
   events: EventColumns,
 ): Steps<TermMarks> {
-  if (wanted.kind === 'key' && !wanted.labels && areListed(wanted.numbers, events))
-    return { keys: events.named.marksOf(wanted.numbers.map(exactOf)) };
+  if (wanted.kind === 'key' && !wanted.labels && areInKeyColumn(wanted.numbers, events))
+    return { keys: events.keyHandles.match(wanted.numbers.map(toExactNumber)) };
   const word = wanted.kind === 'word' ? wanted.word.toLowerCase() : '';
-  const number = numberIn(word);
-  if (number === undefined) return { rows: yield* rowMarks([searchOf([termOf(wanted)])], logs) };
+  const number = parsePastedNumber(word);
+  if (number === undefined)
+    return { rows: yield* markMatchingRows([searchOf([termOf(wanted)])], logs) };
   const numbers = [number];
   // Skip rows that already match by kind: nearly all have the response 0.
   const searches = numberFields
-    .filter((kind) => kind !== 'key' || !areListed(numbers, events))
+    .filter((kind) => kind !== 'key' || !areInKeyColumn(numbers, events))
     .map((kind) => searchOf([termOf({ kind, numbers }), termOf(wanted, true)]));
   return {
-    kinds: kindMarks([termOf(wanted)], events),
-    keys: events.named.marksOf([exactOf(number)]),
-    rows: yield* rowMarks(searches, logs, number),
+    kinds: matchKinds([termOf(wanted)], events),
+    keys: events.keyHandles.match([toExactNumber(number)]),
+    rows: yield* markMatchingRows(searches, logs, number),
   };
 }
 
@@ -135,19 +140,19 @@ function* keepTexts(
   { terms }: Search,
   logs: readonly ExploredLog[],
   events: EventColumns,
-  found: EventMarks,
+  found: EventSet,
 ): Steps<void> {
   const texts = terms.flatMap(({ wanted, isNot }) =>
     wanted.kind === 'text' ? { ...wanted, isNot } : [],
   );
   if (texts.length === 0) return;
-  const places = yield* found.places();
+  const positions = yield* found.positions();
   const read = (from: number, to: number): void => {
-    for (const place of places.subarray(from, to)) {
-      const { log, row } = events.eventAt(place);
+    for (const position of positions.subarray(from, to)) {
+      const { log, row } = events.eventAt(position);
       const own = logs[log]?.log.eventText(row) ?? '';
-      if (texts.some(({ text, isNot }) => own.includes(text) === isNot)) found.delete(place);
+      if (texts.some(({ text, isNot }) => own.includes(text) === isNot)) found.delete(position);
     }
   };
-  yield* inBatches(0, places.length, read, textsPerStep);
+  yield* inBatches(0, positions.length, read, textsPerStep);
 }

@@ -4,16 +4,16 @@ import type { Vocabulary } from '../../../log/scan/vocabulary';
 import { EventTable } from '../../../log/table/eventTable';
 
 /** The capacity of a piece. No event has more than 16 extras. */
-const rowsOfPiece = 256;
+const rowsPerPiece = 256;
 const maxExtras = 16;
 
-export interface Samples {
+export interface SampleTable {
   readonly table: EventTable;
   /** The kind of each row. */
   readonly kinds: readonly number[];
 }
 
-interface Part {
+interface SamplePiece {
   readonly piece: TablePiece;
   readonly kinds: Uint32Array;
   rows: number;
@@ -22,26 +22,26 @@ interface Part {
 
 /** A table with one sample event per kind, so that a search can test kinds instead of events. */
 export class KindSamples {
-  private readonly parts: Part[] = [];
-  private readonly open = new Map<Vocabulary, Part>();
+  private readonly parts: SamplePiece[] = [];
+  private readonly open = new Map<Vocabulary, SamplePiece>();
   /** By kind. */
-  private readonly places: { readonly part: Part; readonly row: number }[] = [];
+  private readonly byKind: { readonly part: SamplePiece; readonly row: number }[] = [];
 
   /** @param at the event's row in its piece */
   add(kind: number, from: TablePiece, at: number, shape: Shape): void {
     const { vocabulary } = from;
     let part = this.open.get(vocabulary);
-    if (part === undefined || part.rows === rowsOfPiece) {
+    if (part === undefined || part.rows === rowsPerPiece) {
       const form = {
-        rows: rowsOfPiece,
-        extras: rowsOfPiece * maxExtras,
+        rows: rowsPerPiece,
+        extras: rowsPerPiece * maxExtras,
         start: 0,
         line: 0,
         wide: true,
         isUnbroken: false,
       };
       const piece = new TablePiece(form, vocabulary);
-      part = { piece, kinds: new Uint32Array(rowsOfPiece), rows: 0, extras: 0 };
+      part = { piece, kinds: new Uint32Array(rowsPerPiece), rows: 0, extras: 0 };
       this.parts.push(part);
       this.open.set(vocabulary, part);
     }
@@ -55,19 +55,19 @@ export class KindSamples {
     const extras = from.extrasAt[at] ?? 0;
     piece.extras.set(from.extras.subarray(extras, extras + shape.extras), part.extras);
     part.extras += shape.extras;
-    this.places[kind] = { part, row };
+    this.byKind[kind] = { part, row };
   }
 
   /** Reuses the sample of `known` for a kind that differs only in inferred facts. */
   addLike(kind: number, known: number): void {
-    const place = this.places[known];
-    if (place === undefined) return;
-    const { piece } = place.part;
-    const shape = piece.vocabulary.shape(piece.shapes[place.row] ?? 0);
-    this.add(kind, piece, place.row, shape);
+    const sample = this.byKind[known];
+    if (sample === undefined) return;
+    const { piece } = sample.part;
+    const shape = piece.vocabulary.shape(piece.shapes[sample.row] ?? 0);
+    this.add(kind, piece, sample.row, shape);
   }
 
-  all(): Samples {
+  all(): SampleTable {
     const table = new EventTable();
     const numbers: number[] = [];
     for (const { piece, rows, kinds } of this.parts) {

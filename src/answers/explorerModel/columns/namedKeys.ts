@@ -1,7 +1,7 @@
 import type { Steps } from '../../../log/slices';
 import { getOrAdd } from '../../../log/maps';
-import type { KeyLives } from '../../../cluster/record/tables/keyLives';
-import type { KeyLife } from '../../../cluster/record/tables/keys';
+import type { KeyEntries } from '../../../cluster/record/tables/keyLives';
+import type { KeyEntry } from '../../../cluster/record/tables/keys';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import { inBatches } from '../../../log/batches';
 
@@ -9,13 +9,13 @@ import { inBatches } from '../../../log/batches';
 const keysPerStep = 8192;
 
 /** Interns the key handles that an event names (usually one, two for a key pair) as one number. 0 means none. */
-export class NamedKeys {
+export class KeyHandles {
   private readonly first: ExactNumber[] = [0];
   /** The handles of each number that stands for more than one. */
   private readonly several = new Map<number, readonly ExactNumber[]>();
   private readonly byHandle = new Map<ExactNumber, number>();
   private readonly byHandles = new Map<string, number>();
-  private lives: KeyLives | undefined;
+  private entries: KeyEntries | undefined;
   /** By number: 1 if the handle is only known to have belonged to session keys. */
   isSessionKey = new Uint8Array(0);
   /** Whether any event has a further handle that is not interned here, so that a search must read the rows. */
@@ -30,15 +30,15 @@ export class NamedKeys {
     return this.several.get(number) ?? [this.first[number] ?? 0];
   }
 
-  numberOf(handle: ExactNumber): number {
+  intern(handle: ExactNumber): number {
     return getOrAdd(this.byHandle, handle, () => this.first.push(handle) - 1);
   }
 
-  numberOfAll(handles: readonly ExactNumber[]): number {
+  internAll(handles: readonly ExactNumber[]): number {
     const [first, second] = handles;
     if (first === undefined) return 0;
-    if (second === undefined) return this.numberOf(first);
-    for (const handle of handles) this.numberOf(handle);
+    if (second === undefined) return this.intern(first);
+    for (const handle of handles) this.intern(handle);
     return getOrAdd(this.byHandles, handles.join(), () => {
       const number = this.first.push(first) - 1;
       this.several.set(number, [...handles]);
@@ -47,7 +47,7 @@ export class NamedKeys {
   }
 
   /** By number: 1 if it includes one of the handles. */
-  marksOf(handles: readonly ExactNumber[]): Uint8Array {
+  match(handles: readonly ExactNumber[]): Uint8Array {
     const marks = new Uint8Array(this.length);
     for (const number of handles.flatMap((handle) => this.byHandle.get(handle) ?? []))
       marks[number] = 1;
@@ -59,7 +59,7 @@ export class NamedKeys {
   }
 
   /** Moves the count of each key pair to its individual keys. */
-  spread(counts: Uint32Array): void {
+  splitPairCounts(counts: Uint32Array): void {
     for (const [number, handles] of this.several) {
       const count = counts[number] ?? 0;
       if (count === 0) continue;
@@ -72,33 +72,33 @@ export class NamedKeys {
   }
 
   /** Loads the record's key lifetimes. */
-  *loadLives(keys: KeyLives): Steps<void> {
+  *loadEntries(keys: KeyEntries): Steps<void> {
     const isSessionKey = new Uint8Array(this.length);
-    const ofTokens = new Uint8Array(this.length);
+    const wasTokenKey = new Uint8Array(this.length);
     const add = (from: number, to: number): void => {
       for (let index = from; index < to; index++) {
-        const life = keys.at(index);
-        const number = this.byHandle.get(life.handle);
+        const key = keys.at(index);
+        const number = this.byHandle.get(key.handle);
         if (number === undefined) continue;
-        const { kind } = life;
-        if (kind === 'token') ofTokens[number] = 1;
-        isSessionKey[number] = Number(kind === 'session' && ofTokens[number] === 0);
+        const { kind } = key;
+        if (kind === 'token') wasTokenKey[number] = 1;
+        isSessionKey[number] = Number(kind === 'session' && wasTokenKey[number] === 0);
       }
     };
     yield* inBatches(0, keys.length, add, keysPerStep);
-    this.lives = keys;
+    this.entries = keys;
     this.isSessionKey = isSessionKey;
   }
 
   /** The keys that have had a handle, oldest first. */
-  livesOf(handle: ExactNumber): readonly KeyLife[] {
-    return [...(this.lives?.withHandle(handle) ?? [])];
+  entriesOf(handle: ExactNumber): readonly KeyEntry[] {
+    return [...(this.entries?.withHandle(handle) ?? [])];
   }
 
   /** The key that had the handle at a time, Unix µs. HSMs reuse handles. */
-  lifeOf(number: number, time: number): KeyLife | undefined {
+  entryAt(number: number, time: number): KeyEntry | undefined {
     const [handle, second] = this.handles(number);
     if (handle === undefined || second !== undefined) return undefined;
-    return this.lives?.withHandleAt(handle, time);
+    return this.entries?.withHandleAt(handle, time);
   }
 }

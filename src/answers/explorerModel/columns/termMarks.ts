@@ -2,10 +2,10 @@ import { inBatches } from '../../../log/batches';
 import { getOrAdd } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
 import type { EventColumns } from './eventColumns';
-import type { EventMarks } from './eventMarks';
+import type { EventSet } from './eventMarks';
 import type { TablePiece } from '../../../log/scan/tablePiece';
 import type { Vocabulary } from '../../../log/scan/vocabulary';
-import { matchingRowsInSteps } from '../../../log/search/matchingRows';
+import { findMatchesInSteps } from '../../../log/search/matchingRows';
 import type { Search } from '../../../log/search/search';
 import type { EventTable } from '../../../log/table/eventTable';
 import { parseDecimal } from '../../../log/text/values';
@@ -21,9 +21,13 @@ export interface TermMarks {
 
 /** Unmarks the events that do not match, or with `isNot` those that do. */
 export function* keepMatching(
-  found: EventMarks,
-  { columns, kinds: { all }, named, length }: EventColumns,
-  { kinds = new Uint8Array(all.length), keys = new Uint8Array(named.length), rows = [] }: TermMarks,
+  found: EventSet,
+  { columns, kinds: { all }, keyHandles, length }: EventColumns,
+  {
+    kinds = new Uint8Array(all.length),
+    keys = new Uint8Array(keyHandles.length),
+    rows = [],
+  }: TermMarks,
   isNot: boolean,
 ): Steps<void> {
   const flip = Number(isNot);
@@ -39,7 +43,7 @@ export function* keepMatching(
 }
 
 function keepByAll(
-  found: EventMarks,
+  found: EventSet,
   { kinds: kindOf, keys: keyOf, logs: logOf, rows: rowOf }: EventColumns['columns'],
   marks: Required<TermMarks>,
   flip: number,
@@ -47,26 +51,26 @@ function keepByAll(
   to: number,
 ): void {
   const { kinds, keys, rows } = marks;
-  for (let place = from; place < to; place++) {
-    const kind = kindOf[place] ?? 0;
-    const ofLog = rows[logOf[place] ?? 0];
+  for (let position = from; position < to; position++) {
+    const kind = kindOf[position] ?? 0;
+    const ofLog = rows[logOf[position] ?? 0];
     const matches =
-      (kinds[kind] ?? 0) | (keys[keyOf[place] ?? 0] ?? 0) | (ofLog?.[rowOf[place] ?? 0] ?? 0);
-    if (matches === flip) found.delete(place);
+      (kinds[kind] ?? 0) | (keys[keyOf[position] ?? 0] ?? 0) | (ofLog?.[rowOf[position] ?? 0] ?? 0);
+    if (matches === flip) found.delete(position);
   }
 }
 
 /** By log, marks the rows that match any of the searches or have the user id; undefined if none does. */
-export function* rowMarks(
+export function* markMatchingRows(
   searches: readonly Search[],
   logs: readonly ExploredLog[],
   userId?: bigint,
 ): Steps<(Uint8Array | undefined)[]> {
   const ofLogs: (Uint8Array | undefined)[] = [];
   for (const { table } of logs) {
-    let marks = userId === undefined ? undefined : yield* userIdMarks(table, userId);
+    let marks = userId === undefined ? undefined : yield* markUserIdRows(table, userId);
     for (const search of searches) {
-      const rows = yield* matchingRowsInSteps(search, { table, skipsNumberFields: true });
+      const rows = yield* findMatchesInSteps(search, { table, skipsNumberFields: true });
       if (rows.length > 0) markAll((marks ??= new Uint8Array(table.length)), rows);
     }
     ofLogs.push(marks);
@@ -78,7 +82,7 @@ function markAll(marks: Uint8Array, rows: Uint32Array): void {
   for (let at = rows.length - 1; at >= 0; at--) marks[rows[at] ?? 0] = 1;
 }
 
-function* userIdMarks(table: EventTable, id: bigint): Steps<Uint8Array | undefined> {
+function* markUserIdRows(table: EventTable, id: bigint): Steps<Uint8Array | undefined> {
   const numbersOfId = new Map<Vocabulary, readonly number[]>();
   let marks: Uint8Array | undefined;
   let first = 0;

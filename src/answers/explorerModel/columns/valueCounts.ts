@@ -1,10 +1,10 @@
 import type { Steps } from '../../../log/slices';
 import { categoryOf } from '../../../log/event/category';
 import { OutcomeCode } from '../../../log/event/outcome';
-import { outcomeWord } from '../../../log/search/searchText';
+import { outcomeValue } from '../../../log/search/searchText';
 import type { EventColumns } from './eventColumns';
 import type { EventKind } from './eventKinds';
-import { EventMarks } from './eventMarks';
+import { EventSet } from './eventMarks';
 import { inBatches } from '../../../log/batches';
 import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
 
@@ -26,16 +26,16 @@ type KindsAndKeys = Pick<KindCounts, 'kinds' | 'keys'>;
 export function* countKinds(events: EventColumns): Steps<KindCounts> {
   const counts = yield* countBy(events, (sums) =>
     inBatches(0, events.length, (from, to) => {
-      addUp(sums.kinds, events.columns.kinds, from, to);
-      addUp(sums.keys, events.columns.keys, from, to);
+      tallyColumn(sums.kinds, events.columns.kinds, from, to);
+      tallyColumn(sums.keys, events.columns.keys, from, to);
     }),
   );
   const hasFailed = Uint8Array.from(events.kinds.all, ({ facts }) =>
     Number(facts.ended === OutcomeCode.failure),
   );
-  const failed = new EventMarks(0, events.length);
+  const failed = new EventSet(0, events.length);
   yield* failed.keep(events.columns.kinds, hasFailed);
-  return { ...counts, failures: yield* failed.places() };
+  return { ...counts, failures: yield* failed.positions() };
 }
 
 interface CountedEvents {
@@ -48,17 +48,17 @@ interface CountedEvents {
 /** Counts the matching events, or subtracts the others if those are fewer. */
 export function* countFound(
   { events, counts: all, record }: CountedEvents,
-  found: EventMarks,
+  found: EventSet,
 ): Steps<KindCounts> {
   // The replay changes the kinds of events, and `all` is only recounted at its end.
   const subtracts = record !== undefined && found.count() > events.length / 2;
-  const counted = subtracts ? found.others(events.length) : found;
+  const counted = subtracts ? found.complement(events.length) : found;
   const counts = yield* countBy(events, (sums) =>
-    counted.visit((places) => addUpAt(sums, events.columns, places)),
+    counted.visit((positions) => tallyPositions(sums, events.columns, positions)),
   );
   const of = (field: keyof KindsAndKeys): Uint32Array =>
     subtracts ? counts[field].map((count, at) => (all[field][at] ?? 0) - count) : counts[field];
-  return { kinds: of('kinds'), keys: of('keys'), failures: found.among(all.failures) };
+  return { kinds: of('kinds'), keys: of('keys'), failures: found.filter(all.failures) };
 }
 
 function* countBy(
@@ -66,26 +66,35 @@ function* countBy(
   add: (sums: KindsAndKeys) => Steps<void>,
 ): Steps<KindsAndKeys> {
   const kinds = new Uint32Array(events.kinds.all.length);
-  const keys = new Uint32Array(events.named.length);
+  const keys = new Uint32Array(events.keyHandles.length);
   yield* add({ kinds, keys });
-  events.named.spread(keys);
+  events.keyHandles.splitPairCounts(keys);
   return { kinds, keys };
 }
 
-export function addUp(sums: Uint32Array, column: Uint32Array, from: number, to: number): void {
-  for (let place = from; place < to; place++) {
-    const number = column[place] ?? 0;
+export function tallyColumn(
+  sums: Uint32Array,
+  column: Uint32Array,
+  from: number,
+  to: number,
+): void {
+  for (let position = from; position < to; position++) {
+    const number = column[position] ?? 0;
     sums[number] = (sums[number] ?? 0) + 1;
   }
 }
 
-function addUpAt({ kinds, keys }: KindsAndKeys, columns: KindsAndKeys, places: Uint32Array): void {
+function tallyPositions(
+  { kinds, keys }: KindsAndKeys,
+  columns: KindsAndKeys,
+  positions: Uint32Array,
+): void {
   const { kinds: kindOf, keys: keyOf } = columns;
-  const { length } = places;
+  const { length } = positions;
   for (let at = 0; at < length; at++) {
-    const place = places[at] ?? 0;
-    const kind = kindOf[place] ?? 0;
-    const key = keyOf[place] ?? 0;
+    const position = positions[at] ?? 0;
+    const kind = kindOf[position] ?? 0;
+    const key = keyOf[position] ?? 0;
     kinds[kind] = (kinds[kind] ?? 0) + 1;
     keys[key] = (keys[key] ?? 0) + 1;
   }
@@ -97,7 +106,7 @@ function valuesIn(
 ): Iterable<string | undefined> {
   switch (field) {
     case 'is':
-      return [outcomeWord(facts.ended)];
+      return [outcomeValue(facts.ended)];
     case 'by':
       return [who];
     case 'user':
@@ -117,15 +126,15 @@ export interface CountedValues {
   readonly all: number;
 }
 
-export function countsOf(
-  { kinds, named }: EventColumns,
+export function countFieldValues(
+  { kinds, keyHandles }: EventColumns,
   counts: KindCounts,
   field: CountedField,
 ): CountedValues {
   if (field === 'key') {
-    const { numbers, all } = mostFrequent(counts.keys);
+    const { numbers, all } = findMostFrequent(counts.keys);
     const values = numbers.map((number) => {
-      const [handle = 0] = named.handles(number);
+      const [handle = 0] = keyHandles.handles(number);
       return [String(handle), counts.keys[number] ?? 0] as const;
     });
     return { values, all };
@@ -143,7 +152,7 @@ export function countsOf(
 }
 
 /** The most frequent key numbers, and how many occur at all. Skips 0, which means no key. */
-export function mostFrequent(counts: Uint32Array): {
+export function findMostFrequent(counts: Uint32Array): {
   readonly numbers: number[];
   readonly all: number;
 } {

@@ -1,47 +1,47 @@
 /** What the Findings view says above its incidents. */
 import * as l10n from '@vscode/l10n';
-import { levelCounts } from '../../../cluster/findings/rules/ruleWords';
+import { formatLevelCounts } from '../../../cluster/findings/rules/ruleWords';
 import type { Verdict } from '../../../cluster/findings/verdict';
 import { printable } from '../../../log/text/printable';
-import { ReadAction, remark, warning } from '../../reading/readableLogs';
+import { ReadAction, plainNote, warningNote } from '../../reading/readableLogs';
 import { whyNoRecord } from '../../questions/audit';
-import type { Explored, ExplorerState } from '../explored';
+import type { ExplorerFacts, ExplorerState } from '../explored';
 import { searchAction } from '../overview/emptyState';
-import type { OpenIncident } from '../overview/openIncidents';
-import type { Action, Note } from '../shown';
+import type { LocatedIncident } from '../overview/openIncidents';
+import type { PageAction, PageNote } from '../shown';
 
 /** Opens the rules file. */
 export const openRulesAction = 'openRules';
 const maxUntested = 3;
 
-function openRules(): Action {
+function openRules(): PageAction {
   return { id: openRulesAction, label: l10n.t('Open the rules file') };
 }
 
 /** Says why there is no verdict, so that an empty view is never taken for a clean one. */
 export function whyNoVerdict(
-  { events, clients, state, record, logs }: Explored,
+  { events, clients, state, record, logs }: ExplorerFacts,
   refusal?: string,
-): Note | undefined {
+): PageNote | undefined {
   const isEmpty = events.length > 0 && record?.first === Infinity && !state.isReading;
   const why = refusal ?? (isEmpty ? whyNoRecord(logs) : undefined);
-  if (why !== undefined) return warning(l10n.t('Nothing was tested. {0}', why));
+  if (why !== undefined) return warningNote(l10n.t('Nothing was tested. {0}', why));
   if (events.length > 0) return undefined;
   if (clients.rows.length > 0 && !state.isReading)
-    return remark(
+    return plainNote(
       clients.rows.failures.length > 0
         ? l10n.t('These are the failures in the client logs. The rules need the audit log.')
         : l10n.t('The client logs have no failures. The rules need the audit log.'),
     );
-  return remark(
+  return plainNote(
     state.isReading
       ? l10n.t('Reading the logs…')
       : l10n.t('Nothing was tested, because there are no audit events.'),
   );
 }
 
-export function waitingNote({ state }: Explored): Note {
-  return remark(
+export function waitingNote({ state }: ExplorerFacts): PageNote {
+  return plainNote(
     state.isReading
       ? l10n.t('Reading the logs. The rules are checked after that…')
       : l10n.t('Checking the rules…'),
@@ -49,35 +49,45 @@ export function waitingNote({ state }: Explored): Note {
 }
 
 /** @param fault why the rules file could not be used */
-export function rulesFaultNote(fault: string): Note {
+export function rulesFaultNote(fault: string): PageNote {
   const text = l10n.t(
     'Only the built-in rules apply, without your exceptions and reviews. {0}',
     printable(fault, 512),
   );
-  return { ...warning(text, openRules()), isOnFindings: true };
+  return { ...warningNote(text, openRules()), isOnFindings: true };
 }
 
 /** The verdict's own notes. The first one of a partial verdict offers the rest of the logs. */
-export function limitNotes({ isPart, notes }: Verdict, { state }: Explored): readonly Note[] {
+export function verdictLimitNotes(
+  { isPart, notes }: Verdict,
+  { state }: ExplorerFacts,
+): readonly PageNote[] {
   const [first = '', ...others] = notes;
-  if (!isPart) return notes.map((note) => remark(note));
+  if (!isPart) return notes.map((note) => plainNote(note));
   const meaning = l10n.t('An unusual export, for example, would not be listed.');
-  return [warning(`${first} ${meaning}`, offerRest(state)), ...others.map((note) => remark(note))];
+  return [
+    warningNote(`${first} ${meaning}`, offerRest(state)),
+    ...others.map((note) => plainNote(note)),
+  ];
 }
 
 /** The action that reads the rest of the logs, if that is possible now. */
-export function offerRest({ canFetch, isReading, unread = [] }: ExplorerState): Action | undefined {
+export function offerRest({
+  canFetch,
+  isReading,
+  unread = [],
+}: ExplorerState): PageAction | undefined {
   const canRead = canFetch && !isReading && unread.length > 0;
   return canRead ? { id: ReadAction.rest, label: l10n.t('Read the rest') } : undefined;
 }
 
 /** Points out mistakes in the team's rules. The section on what was not tested has all of them. */
-export function untestedNotes({ notTested }: Verdict): readonly Note[] {
+export function untestedNotes({ notTested }: Verdict): readonly PageNote[] {
   return notTested
     .filter(({ cause }) => cause === 'rule')
     .slice(0, maxUntested)
     .map(({ rule, reason }) =>
-      warning(
+      warningNote(
         l10n.t('Your rule {0} was not tested. {1}', printable(rule.id, 64), reason),
         openRules(),
       ),
@@ -85,13 +95,16 @@ export function untestedNotes({ notTested }: Verdict): readonly Note[] {
 }
 
 /** Counts the open incidents that the search hides, and offers them. */
-export function hiddenNotes(shown: readonly OpenIncident[], { incidents }: Explored): Note[] {
+export function hiddenNotes(
+  shown: readonly LocatedIncident[],
+  { incidents }: ExplorerFacts,
+): PageNote[] {
   const kept = new Set(shown);
   const hidden = incidents.filter((one) => !kept.has(one)).map(({ incident }) => incident);
   if (hidden.length === 0) return [];
   const text =
     hidden.length === 1
-      ? l10n.t('The search hides an open incident: {0}.', levelCounts(hidden))
-      : l10n.t('The search hides open incidents: {0}.', levelCounts(hidden));
-  return [remark(text, searchAction('', l10n.t('Clear the search')))];
+      ? l10n.t('The search hides an open incident: {0}.', formatLevelCounts(hidden))
+      : l10n.t('The search hides open incidents: {0}.', formatLevelCounts(hidden));
+  return [plainNote(text, searchAction('', l10n.t('Clear the search')))];
 }

@@ -1,29 +1,40 @@
 import * as l10n from '@vscode/l10n';
 import { formatAssumptions } from '../../../cluster/findings/detect/assumptions/assumptions';
-import { inGroups } from '../../../cluster/findings/incidentGroups';
+import { groupIncidents } from '../../../cluster/findings/incidentGroups';
 import { ruleText } from '../../../cluster/findings/rules/ruleWords';
-import { latestChanges, silentRules, type Verdict } from '../../../cluster/findings/verdict';
+import { summariseChanges, listPassedRules, type Verdict } from '../../../cluster/findings/verdict';
 import type { DescribedFinding } from '../../../cluster/findings/words/describedFinding';
 import { isEmptySearch, searchedIncident } from '../../../log/search/search';
 import type { Steps } from '../../../log/slices';
-import { clientFindings } from '../client/clientFindings';
-import type { Clock } from '../clock';
-import type { Explored } from '../explored';
-import { incidentWith } from '../incidentSearch';
-import { touches, type OpenIncident } from '../overview/openIncidents';
-import type { Selection } from '../selection';
+import { listClientFindings } from '../client/clientFindings';
+import type { TimeFormatter } from '../clock';
+import type { ExplorerFacts } from '../explored';
+import { findIncidentById } from '../incidentSearch';
+import { matchesFinding, type LocatedIncident } from '../overview/openIncidents';
+import type { SearchSelection } from '../selection';
 import {
   hiddenNotes,
-  limitNotes,
+  verdictLimitNotes,
   rulesFaultNote,
   untestedNotes,
   waitingNote,
   whyNoVerdict,
 } from './findingNotes';
-import { failureStory, incidentStory } from './incidentStory';
+import { buildFailureView, buildIncidentView } from './incidentStory';
 import { LocatedVerdict } from './locatedVerdict';
-import { assumptionRow, changeRow, routineRow, untestedRows } from './quietSections';
-import type { Listed, ListLengths, ListName, ShownFindings, ShownVerdict } from './shownFindings';
+import {
+  buildAssumptionRow,
+  buildChangeRow,
+  buildRoutineRow,
+  buildUntestedRows,
+} from './quietSections';
+import type {
+  TruncatedList,
+  ListLengths,
+  FindingsListName,
+  FindingsViewModel,
+  VerdictView,
+} from './shownFindings';
 
 /** How many items a list has at first, and how many each request adds. */
 const pageLength = 50;
@@ -40,24 +51,24 @@ export interface FindingsRequest {
 export class FindingsModel {
   private located: LocatedVerdict | undefined;
 
-  *show(
-    explored: Explored,
-    { search, ofFindings: selection }: Pick<Selection, 'search' | 'ofFindings'>,
+  *buildView(
+    explored: ExplorerFacts,
+    { search, findingsFilter: selection }: Pick<SearchSelection, 'search' | 'findingsFilter'>,
     { lengths = {}, rulesFault, refusal }: FindingsRequest = {},
-  ): Steps<ShownFindings> {
-    const { verdict, clock } = explored;
+  ): Steps<FindingsViewModel> {
+    const { verdict, format } = explored;
     const faults = rulesFault === undefined ? [] : [rulesFaultNote(rulesFault)];
     const obstacle = whyNoVerdict(explored, refusal);
-    const count = counter(clock);
-    const listed = lister(lengths, clock);
-    const failed = clientFindings(explored, selection.clientRows, selection.search.text);
-    const groupsOf = (open: readonly OpenIncident[], judged?: Verdict) =>
-      inGroups([...open.map(({ incident }) => incident), ...failed], judged, (end) =>
-        clock.dated(end),
+    const count = createCounter(format);
+    const listed = createLister(lengths, format);
+    const failed = listClientFindings(explored, selection.clientRows, selection.search.text);
+    const groupsOf = (open: readonly LocatedIncident[], judged?: Verdict) =>
+      groupIncidents([...open.map(({ incident }) => incident), ...failed], judged, (end) =>
+        format.dayAndTime(end),
       ).map(({ members: _members, ...heading }) => heading);
-    const failures = listed('failures', failed, (one) => failureStory(one, clock));
+    const failures = listed('failures', failed, (one) => buildFailureView(one, format));
     const id = searchedIncident(search);
-    const chosen = incidentWith(id, explored);
+    const chosen = findIncidentById(id, explored);
     const common = { failures, chosen: chosen?.incident.id ?? id };
     if (verdict === undefined || obstacle !== undefined) {
       const notes = [...faults, obstacle ?? waitingNote(explored)];
@@ -67,37 +78,39 @@ export class FindingsModel {
     if (this.located?.explored.incidents !== explored.incidents)
       this.located = new LocatedVerdict(verdict, explored);
     const { located } = this;
-    const { open, reviewed, changes, excepted, routine } = yield* located.searched(selection);
-    const stories = (name: ListName, all: readonly OpenIncident[]) =>
-      listed(name, all, (one) => incidentStory(one, verdict, clock), chosen);
-    const lookedFor = silentRules(verdict).map(({ title }) => ruleText(title));
+    const { open, reviewed, changes, excepted, routine } = yield* located.filter(selection);
+    const stories = (name: FindingsListName, all: readonly LocatedIncident[]) =>
+      listed(name, all, (one) => buildIncidentView(one, verdict, format), chosen);
+    const lookedFor = listPassedRules(verdict).map(({ title }) => ruleText(title));
     return {
       ...common,
       groups: groupsOf(open, verdict),
       notes: [
         ...faults,
         ...untestedNotes(verdict),
-        ...limitNotes(verdict, explored),
+        ...verdictLimitNotes(verdict, explored),
         ...hiddenNotes(open, explored),
       ],
       verdict: {
-        allClear: open.length > 0 ? undefined : allClear(verdict, explored, selection),
+        allClear: open.length > 0 ? undefined : describeAllClear(verdict, explored, selection),
         incidents: stories('incidents', open),
         reviewed: stories('reviewed', reviewed),
         changes:
           lengths.changes === undefined
-            ? latestList(changes, clock)
-            : listed('changes', changes, (one) => changeRow(one, 1, clock)),
-        excepted: listed('excepted', excepted, (one) => changeRow(one, 1, clock)),
-        routine: listed('routine', routine, (one) => routineRow(one, verdict.facts.record, clock)),
+            ? listLatestChanges(changes, format)
+            : listed('changes', changes, (one) => buildChangeRow(one, 1, format)),
+        excepted: listed('excepted', excepted, (one) => buildChangeRow(one, 1, format)),
+        routine: listed('routine', routine, (one) =>
+          buildRoutineRow(one, verdict.facts.record, format),
+        ),
         notTested: {
           total: count.rules(verdict.notTested.length),
-          items: untestedRows(verdict.notTested),
+          items: buildUntestedRows(verdict.notTested),
           more: undefined,
         },
         lookedFor: { total: count.rules(lookedFor.length), items: lookedFor, more: undefined },
         assumptions: formatAssumptions(verdict.assumptions),
-        assumed: verdict.assumptions.map(assumptionRow),
+        assumed: verdict.assumptions.map(buildAssumptionRow),
       },
     };
   }
@@ -107,34 +120,34 @@ export class FindingsModel {
  * Counts the unreviewed incidents and the client failures that the search finds. Undefined without
  * such failures until the rules are checked.
  */
-export function findingsBadge(
-  explored: Explored,
-  { ofFindings: { search, found, clientRows } }: Pick<Selection, 'ofFindings'>,
+export function buildFindingsBadge(
+  explored: ExplorerFacts,
+  { findingsFilter: { search, found, clientRows } }: Pick<SearchSelection, 'findingsFilter'>,
 ): { readonly count: string; readonly label: string; readonly isAlert: boolean } | undefined {
-  const { verdict, incidents, events, record, clock } = explored;
+  const { verdict, incidents, events, record, format } = explored;
   const isJudged = verdict !== undefined && events.length > 0 && record?.first !== Infinity;
-  const failures = clientFindings(explored, clientRows, search.text);
+  const failures = listClientFindings(explored, clientRows, search.text);
   if (!isJudged && failures.length === 0) return undefined;
-  const { length } = incidents.filter((one) => touches(search, found, one));
-  const count = counter(clock);
+  const { length } = incidents.filter((one) => matchesFinding(search, found, one));
+  const count = createCounter(format);
   const all = count.incidents(incidents.length);
   const toReview =
     length === incidents.length
       ? l10n.t('{0} to review', all)
-      : l10n.t('{0} of {1} to review', clock.count(length), all);
+      : l10n.t('{0} of {1} to review', format.count(length), all);
   const parts = [
     isJudged ? toReview : [],
     failures.length > 0 ? count.failures(failures.length) : [],
   ];
   return {
-    count: clock.count(length + failures.length),
+    count: format.count(length + failures.length),
     label: parts.flat().join(', '),
     isAlert: length > 0 || failures.some(({ level }) => level !== 'low'),
   };
 }
 
-function counter(clock: Clock) {
-  const counted = (one: string, many: string) => (count: number) => clock.counted(count, one, many);
+function createCounter(format: TimeFormatter) {
+  const counted = (one: string, many: string) => (count: number) => format.plural(count, one, many);
   return {
     incidents: counted('1 incident', '{0} incidents'),
     failures: counted('1 client failure', '{0} client failures'),
@@ -146,48 +159,57 @@ function counter(clock: Clock) {
 }
 
 /** Returns a function that cuts a list to its requested length, but always includes the `chosen` item. */
-function lister(lengths: ListLengths, clock: Clock) {
-  return <Item, Shown>(
-    name: ListName,
+function createLister(lengths: ListLengths, format: TimeFormatter) {
+  return <Item, View>(
+    name: FindingsListName,
     all: readonly Item[],
-    show: (item: Item) => Shown,
+    show: (item: Item) => View,
     chosen?: Item,
-  ): Listed<Shown> => {
+  ): TruncatedList<View> => {
     const asked = lengths[name] ?? (name === 'excepted' ? 5 : pageLength);
     const length = Math.max(asked, all.findIndex((one) => one === chosen) + 1);
-    const total = counter(clock)[name === 'reviewed' ? 'incidents' : name](all.length);
+    const total = createCounter(format)[name === 'reviewed' ? 'incidents' : name](all.length);
     return {
       total,
       items: all.slice(0, length).map(show),
-      more: moreOf(all.length, length, clock),
+      more: moreLink(all.length, length, format),
     };
   };
 }
 
-function moreOf(total: number, length: number, clock: Clock): Listed<unknown>['more'] {
+function moreLink(
+  total: number,
+  length: number,
+  format: TimeFormatter,
+): TruncatedList<unknown>['more'] {
   const rest = total - length;
   if (rest <= 0) return undefined;
   const label =
     rest <= pageLength
       ? l10n.t('Show all')
-      : l10n.t('Show {0} more of {1}', pageLength, clock.count(rest));
+      : l10n.t('Show {0} more of {1}', pageLength, format.count(rest));
   return { label, length: length + pageLength };
 }
 
 /** The initial list of minor changes: the latest of each rule, as in `audit`. */
-function latestList(changes: readonly DescribedFinding[], clock: Clock): ShownVerdict['changes'] {
-  const items = latestChanges(changes).map(({ latest, count }) => changeRow(latest, count, clock));
+function listLatestChanges(
+  changes: readonly DescribedFinding[],
+  format: TimeFormatter,
+): VerdictView['changes'] {
+  const items = summariseChanges(changes).map(({ latest, count }) =>
+    buildChangeRow(latest, count, format),
+  );
   const label =
     changes.length <= pageLength ? l10n.t('Show all') : l10n.t('Show the latest {0}', pageLength);
   const more = items.length < changes.length ? { label, length: pageLength } : undefined;
-  return { total: counter(clock).changes(changes.length), items, more };
+  return { total: createCounter(format).changes(changes.length), items, more };
 }
 
-function allClear(
+function describeAllClear(
   { rules, notTested, isPart, facts: { record } }: Verdict,
-  { incidents, clock }: Explored,
-  { search, found }: Selection['ofFindings'],
-): ShownVerdict['allClear'] {
+  { incidents, format }: ExplorerFacts,
+  { search, found }: SearchSelection['findingsFilter'],
+): VerdictView['allClear'] {
   const title =
     !isEmptySearch(search) && found.count() === 0 && incidents.length === 0
       ? l10n.t('No event matches the search')
@@ -196,7 +218,7 @@ function allClear(
         : isPart
           ? l10n.t('No open incidents in the loaded part')
           : l10n.t('No open incidents');
-  const [all, span] = [rules.rules.length, clock.span(record.first, record.last)];
+  const [all, span] = [rules.rules.length, format.span(record.first, record.last)];
   const tested = all - new Set(notTested.map(({ rule }) => rule.id)).size;
   return {
     title,

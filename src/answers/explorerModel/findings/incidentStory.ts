@@ -3,42 +3,42 @@ import { formatLevel } from '../../../cluster/findings/rules/ruleWords';
 import { distinct } from '../../../cluster/findings/series';
 import type { Verdict } from '../../../cluster/findings/verdict';
 import type { Incident } from '../../../cluster/findings/words/incident';
-import { incidentChart } from '../../../cluster/findings/words/incidentChart';
-import { formatReview, frameOf } from '../../../cluster/findings/words/incidentFrame';
-import { exceptableFindings } from '../../../cluster/findings/words/proposedExceptions';
+import { buildIncidentChart } from '../../../cluster/findings/words/incidentChart';
+import { formatReview, buildIncidentFooter } from '../../../cluster/findings/words/incidentFrame';
+import { listExceptable } from '../../../cluster/findings/words/proposedExceptions';
 import { capitalised } from '../../../log/text/printable';
 import type { ClientFinding } from '../client/clientFindings';
-import type { Clock } from '../clock';
-import { type OpenIncident, showEventsLabel } from '../overview/openIncidents';
-import { linker } from './linkedSentence';
-import type { ShownChart, ShownIncident, ShownStep } from './shownFindings';
+import type { TimeFormatter } from '../clock';
+import { type LocatedIncident, showEventsLabel } from '../overview/openIncidents';
+import { createLinker } from './linkedSentence';
+import type { IncidentChartView, IncidentView, StepView } from './shownFindings';
 
 /** Builds an incident's card, with the same text as `audit`. */
-export function incidentStory(
-  located: OpenIncident,
+export function buildIncidentView(
+  located: LocatedIncident,
   verdict: Verdict,
-  clock: Clock,
-): ShownIncident {
+  format: TimeFormatter,
+): IncidentView {
   const { incident, events, search } = located;
   const { id, level, headline, review, group } = incident;
-  const linked = linker(incident);
-  const { remarks, explanations } = frameOf(incident);
+  const addLinks = createLinker(incident);
+  const { remarks, explanations } = buildIncidentFooter(incident);
   return {
     ...{ id, level, headline, group, remarks, isOfVerdict: true },
     levelName: capitalised(formatLevel(level)),
     reason: review && formatReview(review),
     reopened: incident.lapsedReview && l10n.t('Reopened: {0}', incident.news.join('; ')),
-    canBeNormal: review === undefined && exceptableFindings(incident).length > 0,
-    when: formatWhen(incident, clock),
-    steps: stepsOf(incident, linked, clock),
-    chart: chartOf(incident, verdict, clock),
-    explanations: explanations.map(({ label, text }) => ({ label, words: linked(text) })),
-    events: events.length === 0 ? undefined : { search, label: showEventsLabel(located, clock) },
+    canBeNormal: review === undefined && listExceptable(incident).length > 0,
+    when: formatWhen(incident, format),
+    steps: buildSteps(incident, addLinks, format),
+    chart: buildChart(incident, verdict, format),
+    explanations: explanations.map(({ label, text }) => ({ label, words: addLinks(text) })),
+    events: events.length === 0 ? undefined : { search, label: showEventsLabel(located, format) },
   };
 }
 
 /** Builds the same card for a failure in a client log. */
-export function failureStory(finding: ClientFinding, clock: Clock): ShownIncident {
+export function buildFailureView(finding: ClientFinding, format: TimeFormatter): IncidentView {
   const { id, level, headline, isOngoing, since, sentence, meaning, search, link } = finding;
   const explanations = [
     [l10n.t('What to do'), finding.advice],
@@ -48,10 +48,10 @@ export function failureStory(finding: ClientFinding, clock: Clock): ShownInciden
     ...{ id, level, headline, group: finding.group, isOfVerdict: false },
     ...{ reason: undefined, chart: undefined, remarks: [] },
     levelName: capitalised(formatLevel(level)),
-    when: Number.isFinite(since) ? formatWhen({ time: since, last: since, isOngoing }, clock) : '',
+    when: Number.isFinite(since) ? formatWhen({ time: since, last: since, isOngoing }, format) : '',
     steps: [
       {
-        ...{ time: clock.time(since), day: '', fullTime: clock.full(since), isInferred: false },
+        ...{ time: format.time(since), day: '', fullTime: format.full(since), isInferred: false },
         words: [{ text: sentence }],
         why: meaning === '' ? [] : [{ text: meaning }],
       },
@@ -65,37 +65,41 @@ export function failureStory(finding: ClientFinding, clock: Clock): ShownInciden
 
 function formatWhen(
   { time, last, isOngoing }: Pick<Incident, 'time' | 'last' | 'isOngoing'>,
-  clock: Clock,
+  format: TimeFormatter,
 ): string {
-  if (isOngoing) return l10n.t('Since {0}', clock.moment(time));
-  const span = clock.span(time, last);
+  if (isOngoing) return l10n.t('Since {0}', format.moment(time));
+  const span = format.span(time, last);
   // Among other dates, a time alone does not read as today.
-  const isToday = clock.dayStart(time) === clock.dayStart(clock.now() * 1000);
+  const isToday = format.dayStart(time) === format.dayStart(format.now() * 1000);
   return isToday ? l10n.t('Today {0}', span) : capitalised(span);
 }
 
-function stepsOf(
+function buildSteps(
   { steps }: Incident,
-  linked: ReturnType<typeof linker>,
-  clock: Clock,
-): readonly ShownStep[] {
-  const days = steps.map(({ time }) => clock.date(time));
+  addLinks: ReturnType<typeof createLinker>,
+  format: TimeFormatter,
+): readonly StepView[] {
+  const days = steps.map(({ time }) => format.date(time));
   const isOneDay = distinct(days).length === 1;
   return steps.map(({ time, sentence, why = '', sure }, index) => ({
-    time: clock.time(time),
+    time: format.time(time),
     day: isOneDay || days[index] === days[index - 1] ? '' : (days[index] ?? ''),
-    fullTime: clock.full(time),
-    words: linked(sentence, sure === 'inferred'),
+    fullTime: format.full(time),
+    words: addLinks(sentence, sure === 'inferred'),
     isInferred: sure === 'inferred',
-    why: linked(why),
+    why: addLinks(why),
   }));
 }
 
-function chartOf(incident: Incident, verdict: Verdict, clock: Clock): ShownChart | undefined {
-  const chart = incidentChart(incident, verdict);
+function buildChart(
+  incident: Incident,
+  verdict: Verdict,
+  format: TimeFormatter,
+): IncidentChartView | undefined {
+  const chart = buildIncidentChart(incident, verdict);
   if (chart === undefined) return undefined;
-  const { from, to, isHourly, ...shown } = chart;
+  const { from, to, isHourly, ...rest } = chart;
   const end = (time: number): string =>
-    isHourly ? clock.shortMoment(time) : clock.shortDate(time);
-  return { ...shown, ends: [end(from), end(to)] };
+    isHourly ? format.shortMoment(time) : format.shortDate(time);
+  return { ...rest, ends: [end(from), end(to)] };
 }

@@ -1,7 +1,7 @@
 import { formatName } from '../../../cluster/findings/phrases';
 import type { DescribedFinding } from '../../../cluster/findings/words/describedFinding';
-import { termOf } from '../../../log/search/searchTerms';
-import type { Part, Words } from '../shown';
+import { formatTerm } from '../../../log/search/searchTerms';
+import type { RichTextPart, RichText } from '../shown';
 
 const quotedName = String.raw`"(?:[^"\\]|\\.)*"`;
 /** Matches a name as `formatName` writes it: quoted, or plain without any trailing punctuation. */
@@ -28,23 +28,28 @@ interface LinkedName {
  * Returns a function that turns the users, keys and HSMs in a finding's sentences into links. The
  * text stays as `audit` prints it.
  */
-export function linker({ users, keys, hsms }: Pick<DescribedFinding, 'users' | 'keys' | 'hsms'>) {
+export function createLinker({
+  users,
+  keys,
+  hsms,
+}: Pick<DescribedFinding, 'users' | 'keys' | 'hsms'>) {
   const named = new Map<string, LinkedName>([
     ...hsms.map((name) => [formatName(name), { field: 'hsm', name }] as const),
     ...keys.map((name) => [name, { field: 'key', name }] as const),
     ...users.map((name) => [formatName(name), { field: 'user', name }] as const),
   ]);
-  return (sentence: string, isInferred = false): Words => {
-    const parts: Part[] = [];
+  return (sentence: string, isInferred = false): RichText => {
+    const parts: RichTextPart[] = [];
     let rest = sentence;
     // From the end, so that a key takes its label even if a user has the same name.
     for (const { 0: word, index } of [...sentence.matchAll(namePattern)].reverse()) {
       const linked = named.get(word);
       const end = index + word.length;
-      const start = linked && end <= rest.length ? startOf(linked, sentence, index) : undefined;
+      const start =
+        linked && end <= rest.length ? findLinkStart(linked, sentence, index) : undefined;
       if (linked === undefined || start === undefined) continue;
       const isSender = isInferred && start === 0 && linked.field === 'user';
-      const link = { text: rest.slice(start, end), term: termOf(linked.field, linked.name) };
+      const link = { text: rest.slice(start, end), term: formatTerm(linked.field, linked.name) };
       parts.push({ text: rest.slice(end) }, isSender ? { ...link, look: 'inferred' } : link);
       rest = rest.slice(0, start);
     }
@@ -53,7 +58,11 @@ export function linker({ users, keys, hsms }: Pick<DescribedFinding, 'users' | '
 }
 
 /** Where the link for the word at `index` begins; undefined if the word only looks like the name. */
-function startOf({ field, name }: LinkedName, sentence: string, index: number): number | undefined {
+function findLinkStart(
+  { field, name }: LinkedName,
+  sentence: string,
+  index: number,
+): number | undefined {
   const before = sentence.slice(Math.max(0, index - contextLength), index);
   if (field !== 'key') return beforeNoun.test(before) ? undefined : index;
   const phrase = beforeHandle.exec(before);

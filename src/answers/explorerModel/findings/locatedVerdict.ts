@@ -2,19 +2,19 @@ import type { Routine } from '../../../cluster/findings/activity/routine';
 import { visitInSteps } from '../../../cluster/findings/series';
 import type { Verdict } from '../../../cluster/findings/verdict';
 import type { DescribedFinding } from '../../../cluster/findings/words/describedFinding';
-import { logOf, rowOf, type Place } from '../../../cluster/record/recordLog';
+import { logOf, rowOf, type EventRef } from '../../../cluster/record/recordLog';
 import { inBatches } from '../../../log/batches';
 import { isEmptySearch } from '../../../log/search/search';
 import type { Steps } from '../../../log/slices';
-import { placeOfRow } from '../columns/eventIds';
-import type { Explored } from '../explored';
-import { touches, type OpenIncident } from '../overview/openIncidents';
-import type { Selection } from '../selection';
+import { findRowPosition } from '../columns/eventIds';
+import type { ExplorerFacts } from '../explored';
+import { matchesFinding, type LocatedIncident } from '../overview/openIncidents';
+import type { SearchSelection } from '../selection';
 
 /** The parts of a verdict that a search touches, in the verdict's order. */
 export interface SearchedVerdict {
-  readonly open: readonly OpenIncident[];
-  readonly reviewed: readonly OpenIncident[];
+  readonly open: readonly LocatedIncident[];
+  readonly reviewed: readonly LocatedIncident[];
   readonly changes: readonly DescribedFinding[];
   readonly excepted: readonly DescribedFinding[];
   readonly routine: readonly Routine[];
@@ -25,14 +25,14 @@ const eventsPerStep = 2048;
 
 /** Narrows a verdict to a search as `audit --where` does. Looks up each finding's events once for all searches. */
 export class LocatedVerdict {
-  private readonly places = new Map<DescribedFinding | Routine, readonly number[]>();
+  private readonly positions = new Map<DescribedFinding | Routine, readonly number[]>();
 
   constructor(
     private readonly verdict: Verdict,
-    readonly explored: Pick<Explored, 'logs' | 'events' | 'incidents' | 'reviewed'>,
+    readonly explored: Pick<ExplorerFacts, 'logs' | 'events' | 'incidents' | 'reviewed'>,
   ) {}
 
-  *searched({ search, found }: Pick<Selection, 'search' | 'found'>): Steps<SearchedVerdict> {
+  *filter({ search, found }: Pick<SearchSelection, 'search' | 'found'>): Steps<SearchedVerdict> {
     const { verdict, explored } = this;
     const whole = {
       open: explored.incidents,
@@ -45,16 +45,17 @@ export class LocatedVerdict {
     const needsEvents = search.terms.length > 0;
     if (needsEvents) {
       const locate = (finding: DescribedFinding): void => {
-        if (!this.places.has(finding)) this.places.set(finding, this.placesOf(finding.allEvents));
+        if (!this.positions.has(finding))
+          this.positions.set(finding, this.findPositions(finding.allEvents));
       };
       yield* visitInSteps([...whole.changes, ...whole.excepted], locate, 256);
     }
     for (const routine of whole.routine) yield* this.locateRoutine(routine);
-    const isTouched = (one: OpenIncident): boolean => touches(search, found, one);
+    const isTouched = (one: LocatedIncident): boolean => matchesFinding(search, found, one);
     const isFound = (finding: DescribedFinding): boolean =>
-      touches(search, found, {
+      matchesFinding(search, found, {
         incident: finding,
-        places: this.places.get(finding) ?? [],
+        positions: this.positions.get(finding) ?? [],
         from: finding.time,
         to: finding.last,
       });
@@ -64,25 +65,25 @@ export class LocatedVerdict {
       changes: whole.changes.filter(isFound),
       excepted: whole.excepted.filter(isFound),
       routine: whole.routine.filter((one) =>
-        this.places.get(one)?.some((place) => found.has(place)),
+        this.positions.get(one)?.some((position) => found.has(position)),
       ),
     };
   }
 
   /** Converts the record's event references to positions in the explorer's columns. */
-  private placesOf(events: Iterable<Place>): readonly number[] {
+  private findPositions(events: Iterable<EventRef>): readonly number[] {
     const { logs, events: columns } = this.explored;
     return [...events].flatMap(
-      (event) => placeOfRow(logOf(event), rowOf(event), logs, columns) ?? [],
+      (event) => findRowPosition(logOf(event), rowOf(event), logs, columns) ?? [],
     );
   }
 
   private *locateRoutine(routine: Routine): Steps<void> {
-    if (this.places.has(routine)) return;
-    const places: number[] = [];
+    if (this.positions.has(routine)) return;
+    const positions: number[] = [];
     const locate = (first: number, end: number): void =>
-      void places.push(...this.placesOf(routine.events.subarray(first, end)));
+      void positions.push(...this.findPositions(routine.events.subarray(first, end)));
     yield* inBatches(0, routine.events.length, locate, eventsPerStep);
-    this.places.set(routine, places);
+    this.positions.set(routine, positions);
   }
 }

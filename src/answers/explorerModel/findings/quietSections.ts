@@ -1,38 +1,42 @@
 /** The rows of the sections below the incidents. */
 import * as l10n from '@vscode/l10n';
-import { groupedBy } from '../../../log/maps';
+import { groupBy } from '../../../log/maps';
 import { capitalised } from '../../../log/text/printable';
 import type { Routine } from '../../../cluster/findings/activity/routine';
 import {
-  formatCounts,
+  formatHeldCount,
   type Assumption,
 } from '../../../cluster/findings/detect/assumptions/assumptions';
 import type { NotTested } from '../../../cluster/findings/detect/needs';
 import { ruleText } from '../../../cluster/findings/rules/ruleWords';
 import { dayOf } from '../../../cluster/findings/series';
 import type { DescribedFinding } from '../../../cluster/findings/words/describedFinding';
-import { termOf } from '../../../log/search/searchTerms';
+import { formatTerm } from '../../../log/search/searchTerms';
 import { timeTerms } from '../../../log/search/searchText';
-import type { Clock } from '../clock';
-import { linker } from './linkedSentence';
-import type { ShownChange, ShownRoutine, ShownUntested } from './shownFindings';
+import type { TimeFormatter } from '../clock';
+import { createLinker } from './linkedSentence';
+import type { ChangeView, RoutineView, UntestedView } from './shownFindings';
 
 /** The most bars in a routine's chart. */
 const maxBars = 120;
 
 /** @param count how many changes of its rule it stands for */
-export function changeRow(finding: DescribedFinding, count: number, clock: Clock): ShownChange {
+export function buildChangeRow(
+  finding: DescribedFinding,
+  count: number,
+  format: TimeFormatter,
+): ChangeView {
   const { time, last, sentence, sure, exception, events } = finding;
   const remark =
     exception === undefined
-      ? count > 1 && l10n.t('({0} more like it)', clock.count(count - 1))
+      ? count > 1 && l10n.t('({0} more like it)', format.count(count - 1))
       : l10n.t('Reason: {0}', ruleText(exception.reason));
   return {
-    day: clock.date(time),
-    fullTime: clock.full(time),
+    day: format.date(time),
+    fullTime: format.full(time),
     search: events.length === 0 ? undefined : timeTerms(time, last).join(' '),
     words: [
-      ...linker(finding)(sentence, sure === 'inferred'),
+      ...createLinker(finding)(sentence, sure === 'inferred'),
       ...(remark === false ? [] : [{ text: ` ${remark}`, look: 'quiet' } as const]),
     ],
     isInferred: sure === 'inferred',
@@ -40,11 +44,11 @@ export function changeRow(finding: DescribedFinding, count: number, clock: Clock
 }
 
 /** @param log the times of the log's first and last event, Unix µs, so that all charts share an axis */
-export function routineRow(
+export function buildRoutineRow(
   { user, who, what, howOften, count, first, last, perDay }: Routine,
   log: { readonly first: number; readonly last: number },
-  clock: Clock,
-): ShownRoutine {
+  format: TimeFormatter,
+): RoutineView {
   const start = dayOf(Math.min(log.first, first));
   const days = dayOf(Math.max(log.last, last)) - start + 1;
   const daysPerBar = Math.ceil(days / maxBars);
@@ -54,24 +58,24 @@ export function routineRow(
     bars[bar] = (bars[bar] ?? 0) + one.count;
   }
   return {
-    who: [{ text: who, ...(user !== undefined && { term: termOf('user', user) }) }],
+    who: [{ text: who, ...(user !== undefined && { term: formatTerm('user', user) }) }],
     what: capitalised(what),
     howOften: capitalised(howOften),
     // A narrow column breaks between the dates, not within one.
-    when: clock.span(first, last).replace(/(?<!–) /g, '\u00a0'),
+    when: format.span(first, last).replace(/(?<!–) /g, '\u00a0'),
     perDay: bars,
     perDayText: l10n.t(
       '{0} times on {1} days, at most {2} a day, last on {3}',
-      clock.count(count),
-      clock.count(perDay.length),
-      clock.count(perDay.reduce((most, one) => Math.max(most, one.count), 0)),
-      clock.date(last),
+      format.count(count),
+      format.count(perDay.length),
+      format.count(perDay.reduce((most, one) => Math.max(most, one.count), 0)),
+      format.date(last),
     ),
   };
 }
 
-export function untestedRows(notTested: readonly NotTested[]): readonly ShownUntested[] {
-  const byReason = groupedBy(notTested, ({ reason }) => reason);
+export function buildUntestedRows(notTested: readonly NotTested[]): readonly UntestedView[] {
+  const byReason = groupBy(notTested, ({ reason }) => reason);
   return Array.from(byReason, ([reason, own]) => ({
     titles: own.map(({ rule }) => ruleText(rule.title)),
     reason,
@@ -79,9 +83,9 @@ export function untestedRows(notTested: readonly NotTested[]): readonly ShownUnt
   }));
 }
 
-export function assumptionRow(assumption: Assumption): ShownUntested {
+export function buildAssumptionRow(assumption: Assumption): UntestedView {
   const { claim, result, occasions } = assumption;
-  const counts = formatCounts(assumption);
+  const counts = formatHeldCount(assumption);
   const reasons = {
     holds: l10n.t('Holds for {0}.', counts),
     fails: l10n.t('Fails: it holds for only {0}.', counts),

@@ -1,15 +1,21 @@
 /** The view model of the Findings view. All text is untrusted, and there are no run-time imports. */
-import type { Group, Level } from '../../../cluster/findings/rules/rule';
-import type { Note, Words } from '../shown';
+import type { UrgencyGroup, Level } from '../../../cluster/findings/rules/rule';
+import type { PageNote, RichText } from '../shown';
 
 /** The lists that can be long. */
-export type ListName = 'incidents' | 'failures' | 'reviewed' | 'changes' | 'excepted' | 'routine';
+export type FindingsListName =
+  | 'incidents'
+  | 'failures'
+  | 'reviewed'
+  | 'changes'
+  | 'excepted'
+  | 'routine';
 
 /** How many items the user has asked for, where that is more than a list shows at first. */
-export type ListLengths = Readonly<Partial<Record<ListName, number>>>;
+export type ListLengths = Readonly<Partial<Record<FindingsListName, number>>>;
 
 /** The beginning of a list. */
-export interface Listed<Item> {
+export interface TruncatedList<Item> {
   /** The size of the whole list: `11 low findings`. */
   readonly total: string;
   readonly items: readonly Item[];
@@ -17,19 +23,19 @@ export interface Listed<Item> {
   readonly more: { readonly label: string; readonly length: number } | undefined;
 }
 
-export interface ShownStep {
+export interface StepView {
   /** `18:31:24`, and the day if the incident spans several and this step begins one. */
   readonly time: string;
   readonly day: string;
   readonly fullTime: string;
-  readonly words: Words;
+  readonly words: RichText;
   readonly isInferred: boolean;
   /** Why it stands out; may be empty. */
-  readonly why: Words;
+  readonly why: RichText;
 }
 
 /** An `IncidentChart`, with the labels for both ends of its axis. */
-export interface ShownChart {
+export interface IncidentChartView {
   readonly title: string;
   readonly scale: string;
   readonly bars: readonly number[];
@@ -39,7 +45,7 @@ export interface ShownChart {
 }
 
 /** An incident, or a failure in a client log. */
-export interface ShownIncident {
+export interface IncidentView {
   readonly id: string;
   readonly level: Level;
   /** `High` */
@@ -52,13 +58,13 @@ export interface ShownIncident {
   readonly canBeNormal?: boolean;
   /** `12 April, 03:12 – 03:20` */
   readonly when: string;
-  readonly group: Group;
-  readonly steps: readonly ShownStep[];
-  readonly chart: ShownChart | undefined;
+  readonly group: UrgencyGroup;
+  readonly steps: readonly StepView[];
+  readonly chart: IncidentChartView | undefined;
   /** What the steps leave out, or what could change them. */
   readonly remarks: readonly string[];
   /** What to do, and what else could explain it. */
-  readonly explanations: readonly { readonly label: string; readonly words: Words }[];
+  readonly explanations: readonly { readonly label: string; readonly words: RichText }[];
   /** The search that shows its events, and `Show 81 events`; undefined if it has none. */
   readonly events: { readonly search: string; readonly label: string } | undefined;
   /** False for a client failure, which can be neither reviewed nor linked to. */
@@ -66,17 +72,17 @@ export interface ShownIncident {
 }
 
 /** A finding that belongs to no incident. */
-export interface ShownChange {
+export interface ChangeView {
   readonly day: string;
   readonly fullTime: string;
   /** The search that shows its events; undefined if it has none. */
   readonly search: string | undefined;
-  readonly words: Words;
+  readonly words: RichText;
   readonly isInferred: boolean;
 }
 
-export interface ShownRoutine {
-  readonly who: Words;
+export interface RoutineView {
+  readonly who: RichText;
   readonly what: string;
   readonly howOften: string;
   readonly when: string;
@@ -87,39 +93,39 @@ export interface ShownRoutine {
 }
 
 /** Rules that could not be tested for the same reason, or an assumption and whether it holds. */
-export interface ShownUntested {
+export interface UntestedView {
   readonly titles: readonly string[];
   readonly reason: string;
   /** Whether the user can do something about it. */
   readonly isWarning: boolean;
 }
 
-export interface ShownVerdict {
+export interface VerdictView {
   /** Stands in for the incidents if none is open. */
   readonly allClear: { readonly title: string; readonly text: string } | undefined;
   /** In rank order. */
-  readonly incidents: Listed<ShownIncident>;
-  readonly reviewed: Listed<ShownIncident>;
-  readonly changes: Listed<ShownChange>;
+  readonly incidents: TruncatedList<IncidentView>;
+  readonly reviewed: TruncatedList<IncidentView>;
+  readonly changes: TruncatedList<ChangeView>;
   /** Findings that the rules file excepts. */
-  readonly excepted: Listed<ShownChange>;
-  readonly routine: Listed<ShownRoutine>;
-  readonly notTested: Listed<ShownUntested>;
+  readonly excepted: TruncatedList<ChangeView>;
+  readonly routine: TruncatedList<RoutineView>;
+  readonly notTested: TruncatedList<UntestedView>;
   /** The titles of the rules that found nothing. */
-  readonly lookedFor: Listed<string>;
+  readonly lookedFor: TruncatedList<string>;
   /** One sentence on how far the log confirms the audit's assumptions. */
   readonly assumptions: string;
-  readonly assumed: readonly ShownUntested[];
+  readonly assumed: readonly UntestedView[];
 }
 
-export interface ShownFindings {
+export interface FindingsViewModel {
   /** What limits the verdict, or why there is none. */
-  readonly notes: readonly Note[];
-  readonly verdict: ShownVerdict | undefined;
+  readonly notes: readonly PageNote[];
+  readonly verdict: VerdictView | undefined;
   /** The headings of the open incidents and the failures. A note stands in for an empty list. */
-  readonly groups: readonly { group: Group; title: string; note?: string }[];
+  readonly groups: readonly { group: UrgencyGroup; title: string; note?: string }[];
   /** What failed in the client logs. It needs no verdict. */
-  readonly failures: Listed<ShownIncident>;
+  readonly failures: TruncatedList<IncidentView>;
   /** The id of the incident that the search is for. */
   readonly chosen: string | undefined;
 }

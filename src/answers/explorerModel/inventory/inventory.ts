@@ -1,29 +1,29 @@
 /** What the Users and Keys views have in common: items, their columns and their groups. */
 import * as l10n from '@vscode/l10n';
-import type { History } from '../../../cluster/findings/activity/history';
+import type { ActivityHistory } from '../../../cluster/findings/activity/history';
 import type { RecordFacts } from '../../../cluster/findings/activity/recordFacts';
 import { formatLevel } from '../../../cluster/findings/rules/ruleWords';
 import type { Verdict } from '../../../cluster/findings/verdict';
 import type { DescribedFinding } from '../../../cluster/findings/words/describedFinding';
-import type { Inventory as State } from '../../../cluster/names/inventory';
+import type { ClusterInventory as State } from '../../../cluster/names/inventory';
 import {
   type InventoryColumns,
   type InventoryCell,
-  inventoryCell,
+  buildInventoryCell,
 } from '../../../cluster/names/inventoryColumns';
 import { addTo } from '../../../log/maps';
-import type { Clock } from '../clock';
-import type { Part, Words } from '../shown';
-import type { Cell, IncidentLevel, ShownColumn, ShownGroup } from './shownInventory';
+import type { TimeFormatter } from '../clock';
+import type { RichTextPart, RichText } from '../shown';
+import type { CellView, IncidentLevel, ColumnView, GroupView } from './shownInventory';
 
 /** A cluster at one time. */
 export interface InventoryFacts {
   readonly state: State;
   readonly facts: RecordFacts;
-  readonly history: History;
+  readonly history: ActivityHistory;
   /** Undefined until the rules have been checked. */
   readonly verdict: Verdict | undefined;
-  readonly clock: Clock;
+  readonly format: TimeFormatter;
 }
 
 /** What a search can find an item by. Untrusted. */
@@ -38,7 +38,7 @@ export interface Searchable {
 }
 
 /** A finding of an open incident. */
-export interface Involvement {
+export interface IncidentLink {
   readonly level: IncidentLevel;
   /** The incident's index in the verdict. */
   readonly rank: number;
@@ -46,44 +46,49 @@ export interface Involvement {
   readonly finding: DescribedFinding;
 }
 
-export interface Item extends Searchable {
-  readonly involvement: Involvement | undefined;
+export interface InventoryItem extends Searchable {
+  readonly involvement: IncidentLink | undefined;
 }
 
-export interface Column<Own> extends ShownColumn {
+export interface ItemColumn<Own> extends ColumnView {
   /** Null sorts last. */
   order(item: Own): string | number | boolean | null;
-  cell(item: Own): Cell;
+  cell(item: Own): CellView;
 }
 
-export interface Group extends Omit<ShownGroup, 'title' | 'summary' | 'items' | 'search'> {
-  readonly members: readonly Member[];
+export interface SummaryGroup extends Omit<GroupView, 'title' | 'summary' | 'items' | 'search'> {
+  readonly members: readonly SummaryMember[];
   /** Builds the group's heading from the members that match the search. */
-  describe(members: readonly Member[]): Pick<ShownGroup, 'title' | 'search'> & { summary?: string };
+  describe(
+    members: readonly SummaryMember[],
+  ): Pick<GroupView, 'title' | 'search'> & { summary?: string };
 }
 
-export interface Member extends Searchable {
+export interface SummaryMember extends Searchable {
   readonly count: number;
-  words(): Words;
+  describe(): RichText;
 }
 
 /** The table of users or keys. It must not read the record later, because the next replay consumes that. */
-export interface Inventory<Own extends Item = Item> {
+export interface InventoryContent<Own extends InventoryItem = InventoryItem> {
   /** In their default order. */
   readonly items: readonly Own[];
-  readonly columns: readonly Column<Own>[];
-  readonly groups: readonly Group[];
+  readonly columns: readonly ItemColumn<Own>[];
+  readonly groups: readonly SummaryGroup[];
 }
 
-export const none: Cell = { words: [quiet('–')] };
+export const dashCell: CellView = { words: [quietText('–')] };
 
-export function quiet(text: string): Part {
+export function quietText(text: string): RichTextPart {
   return { text, look: 'quiet' };
 }
 
-function cellOf({ value, text, look, why }: InventoryCell, time: (usecs: number) => Cell): Cell {
+function cellOf(
+  { value, text, look, why }: InventoryCell,
+  time: (usecs: number) => CellView,
+): CellView {
   if (text === undefined)
-    return value === null ? { words: [quiet(l10n.t('Unknown'))] } : time(Number(value));
+    return value === null ? { words: [quietText(l10n.t('Unknown'))] } : time(Number(value));
   return {
     words: [{ text, ...(look !== undefined && look !== 'warning' && { look }) }],
     ...(look === 'warning' && { tone: look }),
@@ -91,16 +96,16 @@ function cellOf({ value, text, look, why }: InventoryCell, time: (usecs: number)
   };
 }
 
-export function searchable(...texts: readonly (string | null | undefined)[]): string {
+export function toSearchText(...texts: readonly (string | null | undefined)[]): string {
   return texts.join('\n').toLowerCase();
 }
 
 /** The findings of open incidents up to the time, by the users or keys that they name. Highest first. */
-export function involvements(
+export function indexIncidentLinks(
   { verdict, state }: InventoryFacts,
   of: 'users' | 'keys',
-): ReadonlyMap<string, readonly Involvement[]> {
-  const all = new Map<string, Involvement[]>();
+): ReadonlyMap<string, readonly IncidentLink[]> {
+  const all = new Map<string, IncidentLink[]>();
   for (const [rank, { level, headline, findings, review }] of verdict?.incidents.entries() ?? []) {
     if (review !== undefined || level === 'low' || level === 'informational') continue;
     const label = l10n.t('In an incident ({0}): {1}', formatLevel(level), headline);
@@ -114,14 +119,14 @@ export function involvements(
 }
 
 /** The first involvement of a user or key, skipping those of a deleted one with the same name or handle. */
-export function involvementSince(
-  all: readonly Involvement[] | undefined,
-  made: number | null,
-): Involvement | undefined {
-  return all?.find(({ finding }) => finding.last >= (made ?? -Infinity));
+export function findIncidentLink(
+  all: readonly IncidentLink[] | undefined,
+  created: number | null,
+): IncidentLink | undefined {
+  return all?.find(({ finding }) => finding.last >= (created ?? -Infinity));
 }
 
-export interface Layout<Own> extends Omit<ShownColumn, 'id' | 'title'> {
+export interface ItemColumnLayout<Own> extends Omit<ColumnView, 'id' | 'title'> {
   /** By default the key of the column. Tabs store it with their sorting. */
   readonly id?: string;
   /** Whether the column is left out if all its cells are empty. */
@@ -129,32 +134,32 @@ export interface Layout<Own> extends Omit<ShownColumn, 'id' | 'title'> {
   /** Whether a row without a value gets a dash, not “Unknown”. */
   readonly hasDash?: boolean;
   /** What this view adds to a cell. */
-  more?(item: Own, content: InventoryCell): Partial<Cell> | false;
+  more?(item: Own, content: InventoryCell): Partial<CellView> | false;
 }
 
 /** Returns a function that lays out one of the columns of users or keys, or leaves it out. */
-export function columnMaker<Row, Own extends { readonly state: Row }>(
+export function createColumnFactory<Row, Own extends { readonly state: Row }>(
   all: InventoryColumns<Row>,
   items: readonly Own[],
-  { clock, facts }: InventoryFacts,
-): (key: keyof Row & string, layout: Layout<Own>) => Column<Own> | false {
-  const whyNotMade = facts.isWhole
+  { format, facts }: InventoryFacts,
+): (key: keyof Row & string, layout: ItemColumnLayout<Own>) => ItemColumn<Own> | false {
+  const whyNoCreation = facts.showsAllUsers
     ? l10n.t('The log never created it.')
     : l10n.t('It is older than the loaded events, or its creation is in a gap.');
   return (key, layout) => {
-    const read = ({ state }: Own): InventoryCell => inventoryCell(all, key, state);
+    const read = ({ state }: Own): InventoryCell => buildInventoryCell(all, key, state);
     if (layout.isOptional === true && items.every((item) => read(item).text === undefined))
       return false;
-    const time = (usecs: number): Cell => ({
-      words: [{ text: key === 'made' ? clock.shortDate(usecs) : clock.shortMoment(usecs) }],
-      title: clock.full(usecs),
+    const time = (usecs: number): CellView => ({
+      words: [{ text: key === 'made' ? format.shortDate(usecs) : format.shortMoment(usecs) }],
+      title: format.full(usecs),
     });
-    const cell = (item: Own): Cell => {
+    const cell = (item: Own): CellView => {
       const content = read(item);
       const isEmpty = content.value === null;
       return {
-        ...(isEmpty && layout.hasDash === true ? none : cellOf(content, time)),
-        ...(isEmpty && key === 'made' && { title: whyNotMade }),
+        ...(isEmpty && layout.hasDash === true ? dashCell : cellOf(content, time)),
+        ...(isEmpty && key === 'made' && { title: whyNoCreation }),
         ...layout.more?.(item, content),
       };
     };

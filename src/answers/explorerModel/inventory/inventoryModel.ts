@@ -1,31 +1,42 @@
 import * as l10n from '@vscode/l10n';
-import { readHistory } from '../../../cluster/findings/activity/history';
+import { readActivityHistory } from '../../../cluster/findings/activity/history';
 import { RecordFacts } from '../../../cluster/findings/activity/recordFacts';
-import { inventoryOf, isLasting } from '../../../cluster/names/inventory';
-import { type NamedState, namedStateAt } from '../../../cluster/names/namedState';
+import { buildInventory, mayBePersistent } from '../../../cluster/names/inventory';
+import { type NamedState, buildNamedState } from '../../../cluster/names/namedState';
 import type { NamedListing } from '../../../log/listings/listing';
 import { type Search, withoutTime } from '../../../log/search/search';
 import { searchOfTime } from '../../../log/search/searchText';
 import type { Steps } from '../../../log/slices';
 import type { LogSet } from '../../logSet';
-import { remark, warning } from '../../reading/readableLogs';
+import { plainNote, warningNote } from '../../reading/readableLogs';
 import { whyNoRecord } from '../../questions/audit';
-import type { Explored } from '../explored';
+import type { ExplorerFacts } from '../explored';
 import type { ExplorerModel } from '../explorerModel';
 import { searchAction } from '../overview/emptyState';
-import type { Note } from '../shown';
-import { type Group, type Inventory, type InventoryFacts, type Item, quiet } from './inventory';
-import { limitNotes, ListingAction, type ListingNotes, listingNotes } from './inventoryNotes';
-import { asksForEvents, eventTest, nameTest, type ItemTest } from './inventorySearch';
-import { keyInventory } from './keyInventory';
+import type { PageNote } from '../shown';
+import {
+  type SummaryGroup,
+  type InventoryContent,
+  type InventoryFacts,
+  type InventoryItem,
+  quietText,
+} from './inventory';
+import {
+  inventoryLimitNotes,
+  ListingAction,
+  type ListingNotes,
+  describeInventoryListings,
+} from './inventoryNotes';
+import { hasEventTerms, createEventTest, createNameTest, type ItemTest } from './inventorySearch';
+import { buildKeyInventory } from './keyInventory';
 import type {
   InventoryKind,
   InventoryLine,
-  ShownGroup,
-  ShownInventory,
+  GroupView,
+  InventoryViewModel,
   Sorting,
 } from './shownInventory';
-import { userInventory } from './userInventory';
+import { buildUserInventory } from './userInventory';
 
 /** A group lists this many members. The search finds the others. */
 const maxMembers = 50;
@@ -44,16 +55,16 @@ class Cached<Value> {
     return this.known?.from.every((one, at) => one === from[at]) === true;
   }
 
-  *of(from: readonly unknown[], compute: () => Steps<Value>): Steps<Value> {
+  *get(from: readonly unknown[], compute: () => Steps<Value>): Steps<Value> {
     if (this.known === undefined || !this.isFor(from))
       this.known = { from, value: yield* compute() };
     return this.known.value;
   }
 }
 
-interface Built extends ListingNotes {
-  readonly inventory: Inventory;
-  readonly notes: readonly Note[];
+interface BuiltInventory extends ListingNotes {
+  readonly inventory: InventoryContent;
+  readonly notes: readonly PageNote[];
 }
 
 /**
@@ -63,13 +74,17 @@ interface Built extends ListingNotes {
 export class InventoryModel {
   private readonly state = new Cached<NamedState>();
   private readonly activity = new Cached<Pick<InventoryFacts, 'facts' | 'history' | 'state'>>();
-  private readonly built = new Cached<Built>();
-  private readonly ofEvents = new Cached<ItemTest>();
+  private readonly built = new Cached<BuiltInventory>();
+  private readonly eventFilter = new Cached<ItemTest>();
   private sorted:
-    | { readonly from: Built; readonly by: string; readonly items: readonly Item[] }
+    | {
+        readonly from: BuiltInventory;
+        readonly by: string;
+        readonly items: readonly InventoryItem[];
+      }
     | undefined;
-  private shown: readonly (Item | string)[] = [];
-  private columns: Inventory['columns'] = [];
+  private visible: readonly (InventoryItem | string)[] = [];
+  private columns: InventoryContent['columns'] = [];
   private version = 0;
 
   constructor(
@@ -82,7 +97,7 @@ export class InventoryModel {
     const { found, search } = this.source.selection;
     return (
       this.built.isFor(this.inputs) &&
-      (!asksForEvents(search, this.source.facts) || this.ofEvents.isFor([found]))
+      (!hasEventTerms(search, this.source.facts) || this.eventFilter.isFor([found]))
     );
   }
 
@@ -98,7 +113,7 @@ export class InventoryModel {
       logSet,
       selection.search.time.to,
       facts.verdict,
-      facts.clock,
+      facts.format,
       JSON.stringify(facts.state.unread),
       facts.state.isReading,
     ];
@@ -116,17 +131,17 @@ export class InventoryModel {
   *count(): Steps<string | undefined> {
     const { set } = this;
     if (set === undefined) return undefined;
-    const { users, keys } = yield* this.stateIn(set);
-    return this.source.facts.clock.count(
-      this.kind === 'users' ? users.length : keys.filter(isLasting).length,
+    const { users, keys } = yield* this.computeState(set);
+    return this.source.facts.format.count(
+      this.kind === 'users' ? users.length : keys.filter(mayBePersistent).length,
     );
   }
 
-  private stateIn(set: LogSet): Steps<NamedState> {
+  private computeState(set: LogSet): Steps<NamedState> {
     const { to } = this.source.selection.search.time;
-    return this.state.of([set, to], function* () {
+    return this.state.get([set, to], function* () {
       const record = yield* set.record();
-      return namedStateAt(record, to === Infinity ? record.last : to - 1);
+      return buildNamedState(record, to === Infinity ? record.last : to - 1);
     });
   }
 
@@ -135,48 +150,58 @@ export class InventoryModel {
     const { set, kind, inputs } = this;
     const { facts: explored, selection } = this.source;
     if (set === undefined) return;
-    const state = yield* this.stateIn(set);
+    const state = yield* this.computeState(set);
     const isPart = set.isPart || (explored.state.unread ?? []).length > 0;
-    const activity = yield* this.activity.of([state, isPart], function* () {
+    const activity = yield* this.activity.get([state, isPart], function* () {
       const facts = yield* RecordFacts.read(yield* set.record(), -Infinity, state.at + 1, isPart);
-      return { facts, history: yield* readHistory(facts), state: yield* inventoryOf(facts, state) };
+      return {
+        facts,
+        history: yield* readActivityHistory(facts),
+        state: yield* buildInventory(facts, state),
+      };
     });
-    yield* this.built.of(inputs, function* () {
-      const known = { ...activity, verdict: explored.verdict, clock: explored.clock };
-      const inventory = yield* (kind === 'users' ? userInventory : keyInventory)(known);
-      const listings = listingNotes(kind, known, added);
+    yield* this.built.get(inputs, function* () {
+      const known = { ...activity, verdict: explored.verdict, format: explored.format };
+      const inventory = yield* (kind === 'users' ? buildUserInventory : buildKeyInventory)(known);
+      const listings = describeInventoryListings(kind, known, added);
       const hasListing = state.listings.some((listing) => listing[kind] > 0);
-      return { inventory, ...listings, notes: limitNotes(kind, known, explored, hasListing) };
+      return {
+        inventory,
+        ...listings,
+        notes: inventoryLimitNotes(kind, known, explored, hasListing),
+      };
     });
-    if (asksForEvents(selection.search, explored))
-      yield* this.ofEvents.of([selection.found], () => eventTest(explored, selection.found, kind));
+    if (hasEventTerms(selection.search, explored))
+      yield* this.eventFilter.get([selection.found], () =>
+        createEventTest(explored, selection.found, kind),
+      );
   }
 
   /** Searches and sorts what was last built. */
-  show(sorting: Sorting | undefined): ShownInventory {
+  buildView(sorting: Sorting | undefined): InventoryViewModel {
     const { kind, source } = this;
     const { facts, selection } = source;
     const { search } = selection;
     const reason = whyNoState(facts, source.logSet);
     const built = reason === undefined ? this.built.value : undefined;
     const { items = [], columns = [], groups = [] } = built?.inventory ?? {};
-    const isNamed = nameTest(search, facts);
-    const isInEvents = asksForEvents(search, facts) ? this.ofEvents.value : undefined;
+    const isNamed = createNameTest(search, facts);
+    const isInEvents = hasEventTerms(search, facts) ? this.eventFilter.value : undefined;
     const test: ItemTest = (item) => isNamed(item) && isInEvents?.(item) !== false;
-    const found = built === undefined ? [] : this.inOrder(built, sorting).filter(test);
-    const shownGroups = groups.flatMap((group) => shownGroup(group, test, facts));
-    const waiting = remark(l10n.t('Reading the logs…'));
+    const found = built === undefined ? [] : this.sort(built, sorting).filter(test);
+    const groupViews = groups.flatMap((group) => buildGroupView(group, test, facts));
+    const waiting = plainNote(l10n.t('Reading the logs…'));
     const { to } = search.time;
     this.columns = columns;
-    this.shown = withHeadings(found, kind);
+    this.visible = withHeadings(found, kind);
     return {
       version: ++this.version,
-      lines: this.shown.length,
-      count: built === undefined ? '' : countText(kind, found.length, items.length, facts),
+      lines: this.visible.length,
+      count: built === undefined ? '' : formatCount(kind, found.length, items.length, facts),
       asOf:
         to === Infinity
           ? undefined
-          : `${facts.clock.shortDate(to - 1)} ${facts.clock.time(to - 1)}`,
+          : `${facts.format.shortDate(to - 1)} ${facts.format.time(to - 1)}`,
       columns: columns.map(({ id, title, width, grow, drop, startsDown }) => ({
         id,
         title,
@@ -197,13 +222,13 @@ export class InventoryModel {
         found.length > 0
           ? undefined
           : (reason ?? (built ? nothingFound(kind, search, items.length) : waiting)),
-      groups: shownGroups,
+      groups: groupViews,
     };
   }
 
   /** Up to `count` lines of the last `show`, starting at the zero-based `first`. */
   lines(first: number, count: number): readonly InventoryLine[] {
-    return this.shown.slice(first, first + count).map((item) => {
+    return this.visible.slice(first, first + count).map((item) => {
       if (typeof item === 'string') return { kind: 'heading', text: item };
       const { term, involvement } = item;
       const incident = involvement && { level: involvement.level, label: involvement.label };
@@ -214,20 +239,23 @@ export class InventoryModel {
 
   /** The line of a row by its `search`; undefined if it is not shown. */
   lineOf(search: string | undefined): number | undefined {
-    const line = this.shown.findIndex((item) => typeof item !== 'string' && item.term === search);
+    const line = this.visible.findIndex((item) => typeof item !== 'string' && item.term === search);
     return line < 0 ? undefined : line;
   }
 
-  private inOrder(built: Built, sorting: Sorting | undefined): readonly Item[] {
+  private sort(built: BuiltInventory, sorting: Sorting | undefined): readonly InventoryItem[] {
     const by = JSON.stringify(sorting ?? null);
     if (this.sorted?.from !== built || this.sorted.by !== by)
-      this.sorted = { from: built, by, items: sortedItems(built.inventory, sorting) };
+      this.sorted = { from: built, by, items: sortItems(built.inventory, sorting) };
     return this.sorted.items;
   }
 }
 
 /** Sorts by a column, or by default by incident. Either way, users and keys in incidents come first. */
-function sortedItems({ items, columns }: Inventory, sorting: Sorting | undefined): readonly Item[] {
+function sortItems(
+  { items, columns }: InventoryContent,
+  sorting: Sorting | undefined,
+): readonly InventoryItem[] {
   const column = columns.find(({ id }) => id === sorting?.column);
   const { compare } = new Intl.Collator('en', { numeric: true });
   const sign = sorting?.isDown === true ? -1 : 1;
@@ -247,7 +275,10 @@ function sortedItems({ items, columns }: Inventory, sorting: Sorting | undefined
     .map(({ item }) => item);
 }
 
-function withHeadings(items: readonly Item[], kind: InventoryKind): readonly (Item | string)[] {
+function withHeadings(
+  items: readonly InventoryItem[],
+  kind: InventoryKind,
+): readonly (InventoryItem | string)[] {
   const others = items.findIndex(({ involvement }) => involvement === undefined);
   // Users need no headings, because each row names its incident.
   if (others <= 0 || kind === 'users') return items;
@@ -256,49 +287,58 @@ function withHeadings(items: readonly Item[], kind: InventoryKind): readonly (It
   return [inIncidents, ...items.slice(0, others), otherKeys, ...items.slice(others)];
 }
 
-function shownGroup(group: Group, test: ItemTest, { clock }: Explored): readonly ShownGroup[] {
+function buildGroupView(
+  group: SummaryGroup,
+  test: ItemTest,
+  { format }: ExplorerFacts,
+): readonly GroupView[] {
   const members = group.members.filter(test);
   if (members.length === 0) return [];
-  const items = members.slice(0, maxMembers).map((member) => member.words());
+  const items = members.slice(0, maxMembers).map((member) => member.describe());
   const more = members.length - items.length;
   if (more > 0)
-    items.push([quiet(l10n.t('{0} more. Search for one to see it.', clock.count(more)))]);
+    items.push([quietText(l10n.t('{0} more. Search for one to see it.', format.count(more)))]);
   const { id, isCompact = false } = group;
   return [{ id, isCompact, items, summary: '', ...group.describe(members) }];
 }
 
 /** `6 keys`, `2 of 6 keys` */
-function countText(kind: InventoryKind, found: number, all: number, { clock }: Explored): string {
-  const count = clock.share(found, all);
+function formatCount(
+  kind: InventoryKind,
+  found: number,
+  all: number,
+  { format }: ExplorerFacts,
+): string {
+  const count = format.share(found, all);
   if (kind === 'keys') return all === 1 ? l10n.t('{0} key', count) : l10n.t('{0} keys', count);
   return all === 1 ? l10n.t('{0} user', count) : l10n.t('{0} users', count);
 }
 
 /** Says why no users or keys are known. Undefined during a replay, so the last table stays until the next is built. */
 function whyNoState(
-  { record, state, events, logs }: Explored,
+  { record, state, events, logs }: ExplorerFacts,
   set: LogSet | undefined,
-): Note | undefined {
-  if (set?.refusal !== undefined) return warning(set.refusal);
+): PageNote | undefined {
+  if (set?.refusal !== undefined) return warningNote(set.refusal);
   if (state.isReading) return undefined;
   if (events.length === 0)
-    return remark(l10n.t('There are no audit events, so no users or keys are known.'));
-  return record?.first === Infinity ? warning(whyNoRecord(logs)) : undefined;
+    return plainNote(l10n.t('There are no audit events, so no users or keys are known.'));
+  return record?.first === Infinity ? warningNote(whyNoRecord(logs)) : undefined;
 }
 
-function nothingFound(kind: InventoryKind, search: Search, all: number): Note {
+function nothingFound(kind: InventoryKind, search: Search, all: number): PageNote {
   if (all > 0) {
     const text =
       kind === 'keys'
         ? l10n.t('No persistent key matches the search.')
         : l10n.t('No user matches the search.');
     const time = searchOfTime(search.time);
-    return remark(text, searchAction(time, l10n.t('Clear the search')));
+    return plainNote(text, searchAction(time, l10n.t('Clear the search')));
   }
   const text =
     kind === 'keys'
       ? l10n.t('The log shows no persistent key at this time.')
       : l10n.t('The log shows no user at this time.');
   const now = searchAction(withoutTime(search), l10n.t('Go to the end of the log'));
-  return remark(text, search.time.to === Infinity ? undefined : now);
+  return plainNote(text, search.time.to === Infinity ? undefined : now);
 }

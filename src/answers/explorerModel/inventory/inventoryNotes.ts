@@ -5,26 +5,26 @@ import { offerRest } from '../findings/findingNotes';
 import { oneHsmReason } from '../../../cluster/findings/detect/needs';
 import { formatLostUsers } from '../../../cluster/findings/phrases';
 import type { ComparedListing } from '../../../cluster/names/comparedListings';
-import { listCommand } from '../../../cluster/names/listingNotes';
+import { keyListCommand } from '../../../cluster/names/listingNotes';
 import { userKey } from '../../../log/event/who';
 import type { NamedListing } from '../../../log/listings/listing';
 import { printable } from '../../../log/text/printable';
-import { remark, warning } from '../../reading/readableLogs';
-import type { Explored } from '../explored';
-import type { Note, Part } from '../shown';
+import { plainNote, warningNote } from '../../reading/readableLogs';
+import type { ExplorerFacts } from '../explored';
+import type { PageNote, RichTextPart } from '../shown';
 import type { InventoryFacts } from './inventory';
-import type { InventoryKind, ShownInventory } from './shownInventory';
+import type { InventoryKind, InventoryViewModel } from './shownInventory';
 
 /** The ids of actions. For `menu` and `time`, the listing's path is appended. */
 export const ListingAction = { add: 'addListing', menu: 'listing ', time: 'listingTime ' } as const;
 
-export type ListingNotes = Pick<ShownInventory, 'listings' | 'command'>;
+export type ListingNotes = Pick<InventoryViewModel, 'listings' | 'command'>;
 
 /**
  * Names the listings of a view and says how well they match the log, or asks for one.
  * @param added those that the user has added, including any that could not be read
  */
-export function listingNotes(
+export function describeInventoryListings(
   kind: InventoryKind,
   known: InventoryFacts,
   added: readonly NamedListing[],
@@ -40,9 +40,9 @@ export function listingNotes(
     )
     .flatMap(({ file, keyStoreCalls }) => {
       if (keyStoreCalls === undefined)
-        return { words: around(l10n.t('{0} is not used.'), file), isWarning: true };
+        return { words: fillFileName(l10n.t('{0} is not used.'), file), isWarning: true };
       // Files from CloudTrail are compared together, as one listing.
-      const words = around(l10n.t('Calls of AWS KMS from {0}.'), file);
+      const words = fillFileName(l10n.t('Calls of AWS KMS from {0}.'), file);
       return kind === 'keys' ? { words, isWarning: false } : [];
     });
   const named = own.flatMap((listing) => {
@@ -50,15 +50,15 @@ export function listingNotes(
     const sentenceOf = (wanted: string): readonly string[] =>
       about.flatMap((note) => (note.kind === wanted ? note.sentence : []));
     const [unmatched] = sentenceOf('unmatched');
-    const fit = unmatched ?? sentenceOf('matched')[0] ?? usersFit(listing, known);
+    const fit = unmatched ?? sentenceOf('matched')[0] ?? describeUserMatch(listing, known);
     return [
       sourceNote(listing, fit, unmatched !== undefined, kind, known),
       ...[...sentenceOf('contradicted'), ...sentenceOf('partial')].map((sentence) =>
-        warning(`${nameOf(listing.file)}: ${sentence}`),
+        warningNote(`${nameOf(listing.file)}: ${sentence}`),
       ),
     ];
   });
-  const command = kind === 'keys' ? listCommand() : 'cloudhsm-cli user list';
+  const command = kind === 'keys' ? keyListCommand() : 'cloudhsm-cli user list';
   if (own.length > 0) {
     const isPartial = kind === 'keys' && notes.some((note) => note.kind === 'partial');
     return { listings: [...others, ...named], command: isPartial ? command : undefined };
@@ -69,7 +69,7 @@ export function listingNotes(
           'The log has no labels or key types. Save the output of this command as each crypto user:',
         )
       : l10n.t('The log does not show MFA, locks or older users. Save the output of this command:');
-  return { listings: [...others, remark(invitation)], command };
+  return { listings: [...others, plainNote(invitation)], command };
 }
 
 function nameOf(file: string): string {
@@ -77,7 +77,7 @@ function nameOf(file: string): string {
 }
 
 /** Replaces `{0}` with a file's name, which is a link unless the file is the sample's. */
-function around(sentence: string, file: string): readonly Part[] {
+function fillFileName(sentence: string, file: string): readonly RichTextPart[] {
   const at = sentence.indexOf('{0}');
   const action = isAbsolute(file) && { action: ListingAction.menu + file };
   return [
@@ -92,40 +92,41 @@ function sourceNote(
   fit: string,
   isWarning: boolean,
   kind: InventoryKind,
-  { clock }: InventoryFacts,
-): Note {
+  { format }: InventoryFacts,
+): PageNote {
   const source = kind === 'users' ? l10n.t('MFA and locks from {0}') : l10n.t('Labels from {0}');
   const isAssumed = time.source === 'assumed';
   // The middle of a UTC day is on the same date in nearly every time zone.
-  const when = time.from === time.at ? clock.dated(time.at) : clock.date((time.from + time.at) / 2);
+  const when =
+    time.from === time.at ? format.dayAndTime(time.at) : format.date((time.from + time.at) / 2);
   const rest = isAssumed
     ? l10n.t(': {0} Its time is assumed to be the end of the log.', fit)
     : l10n.t(' of {0}: {1}', when, fit);
   const action = { id: ListingAction.time + file, label: l10n.t('Set its time…') };
   return {
-    words: [...around(isWarning ? '{0}' : source, file), { text: rest }],
+    words: [...fillFileName(isWarning ? '{0}' : source, file), { text: rest }],
     isWarning,
     ...(isAssumed && isAbsolute(file) && { action }),
   };
 }
 
-function usersFit({ users }: ComparedListing, { state, clock }: InventoryFacts): string {
+function describeUserMatch({ users }: ComparedListing, { state, format }: InventoryFacts): string {
   const listed = new Set(users.map(({ name }) => userKey(name)));
   const { length } = state.users.filter(({ name }) => listed.has(userKey(name)));
   return l10n.t(
     'it has {0} of these {1} users.',
-    clock.count(length),
-    clock.count(state.users.length),
+    format.count(length),
+    format.count(state.users.length),
   );
 }
 
 /** What the table may lack, and how to get the rest. */
-export function limitNotes(
+export function inventoryLimitNotes(
   kind: InventoryKind,
-  { facts, state: { at, lostUsers }, clock }: InventoryFacts,
-  { state }: Explored,
+  { facts, state: { at, lostUsers }, format }: InventoryFacts,
+  { state }: ExplorerFacts,
   hasListing: boolean,
-): readonly Note[] {
+): readonly PageNote[] {
   if (facts.isPart) {
     const text =
       kind === 'keys'
@@ -135,31 +136,31 @@ export function limitNotes(
         : l10n.t(
             'Only part of the log is loaded. Users who were created or deleted in the rest may be missing or out of date.',
           );
-    return [warning(text, offerRest(state))];
+    return [warningNote(text, offerRest(state))];
   }
   if (facts.record.isMixed)
     return [
-      warning(
+      warningNote(
         l10n.t(
           'A log mixes HSMs without naming them, so creators and HSMs are mostly unknown. Explore the log of each HSM as a separate file.',
         ),
       ),
     ];
-  const notes: Note[] = [];
-  if (kind === 'users' && lostUsers.length > 0) notes.push(warning(formatLostUsers(lostUsers)));
+  const notes: PageNote[] = [];
+  if (kind === 'users' && lostUsers.length > 0) notes.push(warningNote(formatLostUsers(lostUsers)));
   if (facts.lacksOtherHsms(at)) {
     const text = oneHsmReason();
     notes.push(
-      warning(text, state.canFetch ? undefined : { id: 'addLogs', label: l10n.t('Add logs…') }),
+      warningNote(text, state.canFetch ? undefined : { id: 'addLogs', label: l10n.t('Add logs…') }),
     );
   }
   if (!facts.record.isFromStart && !hasListing) {
-    const first = clock.date(facts.first);
+    const first = format.date(facts.first);
     const older =
       kind === 'keys'
         ? l10n.t('Older keys are here only if an event names them.')
         : l10n.t('Older users are here only if an event names them.');
-    notes.push(remark(l10n.t('The log begins on {0}. {1}', first, older)));
+    notes.push(plainNote(l10n.t('The log begins on {0}. {1}', first, older)));
   }
   return notes;
 }

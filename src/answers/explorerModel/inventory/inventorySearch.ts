@@ -2,20 +2,20 @@
 import { userKey } from '../../../log/event/who';
 import type { Search, TermCondition } from '../../../log/search/search';
 import {
-  exactNumberOf,
+  parseTypedNumber,
   fragmentTest,
   userTest,
   wordValue,
 } from '../../../log/search/valueMatching';
 import type { Steps } from '../../../log/slices';
-import type { EventMarks } from '../columns/eventMarks';
-import type { Explored } from '../explored';
+import type { EventSet } from '../columns/eventMarks';
+import type { ExplorerFacts } from '../explored';
 import type { Searchable } from './inventory';
 
 export type ItemTest = (item: Searchable) => boolean;
 
 /** Tests the terms that match an item's own names and text, so they also find an item that is in no event. */
-export function nameTest({ terms }: Search, explored: Explored): ItemTest {
+export function createNameTest({ terms }: Search, explored: ExplorerFacts): ItemTest {
   const tests = terms.flatMap(({ isNot, wanted }) => {
     const test = conditionTest(wanted, explored);
     return test === undefined ? [] : (item: Searchable) => test(item) !== isNot;
@@ -24,15 +24,15 @@ export function nameTest({ terms }: Search, explored: Explored): ItemTest {
 }
 
 /** Whether a search has terms that only events can match, such as `is:failed`. */
-export function asksForEvents({ terms }: Search, explored: Explored): boolean {
+export function hasEventTerms({ terms }: Search, explored: ExplorerFacts): boolean {
   return terms.some(({ wanted }) => conditionTest(wanted, explored) === undefined);
 }
 
-function conditionTest(wanted: TermCondition, { events }: Explored): ItemTest | undefined {
+function conditionTest(wanted: TermCondition, { events }: ExplorerFacts): ItemTest | undefined {
   switch (wanted.kind) {
     case 'word': {
       const test = fragmentTest(wordValue(wanted.word));
-      const handle = exactNumberOf(wanted.word)?.toString();
+      const handle = parseTypedNumber(wanted.word)?.toString();
       return ({ text, keys }) =>
         test(text) || (handle !== undefined && keys.some((key) => key.handle === handle));
     }
@@ -61,26 +61,26 @@ function conditionTest(wanted: TermCondition, { events }: Explored): ItemTest | 
 }
 
 /** Tests whether one of the found events names a user, or a key. */
-export function* eventTest(
-  { events, logs }: Explored,
-  found: EventMarks,
+export function* createEventTest(
+  { events, logs }: ExplorerFacts,
+  found: EventSet,
   by: 'users' | 'keys',
 ): Steps<ItemTest> {
   const { kinds, keys } = events.columns;
   const column = by === 'users' ? kinds : keys;
   const seen = new Set<number>();
   const named = new Set<string>();
-  yield* found.visit((places) => {
-    for (const place of places) {
-      const value = column[place] ?? 0;
+  yield* found.visit((positions) => {
+    for (const position of positions) {
+      const value = column[position] ?? 0;
       if (seen.has(value)) continue;
       seen.add(value);
       if (by === 'keys') {
-        const { log, row } = events.eventAt(place);
+        const { log, row } = events.eventAt(position);
         logs[log]?.table.visitKeys(row, (key) => named.add(String(key)));
         continue;
       }
-      const { who, user, target } = events.kinds.all[kinds[place] ?? 0] ?? {};
+      const { who, user, target } = events.kinds.all[kinds[position] ?? 0] ?? {};
       for (const name of [who, user, target]) if (name !== undefined) named.add(userKey(name));
     }
   });

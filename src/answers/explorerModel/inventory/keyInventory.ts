@@ -2,75 +2,75 @@
 import * as l10n from '@vscode/l10n';
 import { formatName } from '../../../cluster/findings/phrases';
 import { eachInSteps, visitInSteps } from '../../../cluster/findings/series';
-import { type InventoryKey, isLasting } from '../../../cluster/names/inventory';
-import { keyColumns, inventoryCell } from '../../../cluster/names/inventoryColumns';
-import { creationOf } from '../../../cluster/record/actors';
-import { exists } from '../../../cluster/record/tables/presence';
-import { shownLabel } from '../../../log/listings/keyLabel';
-import { termOf } from '../../../log/search/searchTerms';
+import { type InventoryKey, mayBePersistent } from '../../../cluster/names/inventory';
+import { keyColumns, buildInventoryCell } from '../../../cluster/names/inventoryColumns';
+import { describeCreation } from '../../../cluster/record/actors';
+import { existsAt } from '../../../cluster/record/tables/presence';
+import { formatKeyLabel } from '../../../log/listings/keyLabel';
+import { formatTerm } from '../../../log/search/searchTerms';
 import type { Steps } from '../../../log/slices';
 import { printable } from '../../../log/text/printable';
 import {
-  type Column,
-  columnMaker,
-  type Group,
-  type Inventory,
+  type ItemColumn,
+  createColumnFactory,
+  type SummaryGroup,
+  type InventoryContent,
   type InventoryFacts,
-  involvements,
-  involvementSince,
-  type Item,
-  type Member,
-  quiet,
-  searchable,
+  indexIncidentLinks,
+  findIncidentLink,
+  type InventoryItem,
+  type SummaryMember,
+  quietText,
+  toSearchText,
 } from './inventory';
-import { sessionKeys } from './sessionKeys';
-import type { Cell } from './shownInventory';
+import { groupSessionKeys } from './sessionKeys';
+import type { CellView } from './shownInventory';
 
-export interface KeyItem extends Item {
+export interface KeyItem extends InventoryItem {
   readonly state: InventoryKey;
   /** The level of the incident that its last export belongs to, if any. */
-  readonly exportLevel: Cell['tone'];
+  readonly exportLevel: CellView['tone'];
 }
 
 /** Lists the persistent keys. Deleted keys and session keys are summed up below the table. */
-export function* keyInventory(known: InventoryFacts): Steps<Inventory<KeyItem>> {
-  const involved = involvements(known, 'keys');
+export function* buildKeyInventory(known: InventoryFacts): Steps<InventoryContent<KeyItem>> {
+  const involved = indexIncidentLinks(known, 'keys');
   const items: KeyItem[] = [];
-  yield* visitInSteps(known.state.keys.filter(isLasting), (key) => {
+  yield* visitInSteps(known.state.keys.filter(mayBePersistent), (key) => {
     const { handle, label, owner, madeBy, made, sharedWith, type, origin, lastExport } = key;
     const users = [owner ?? [], madeBy ?? [], key.inferredSharedWith ?? sharedWith ?? []].flat();
     const isExport = ({ finding }: { finding: { time: number; last: number } }): boolean =>
       lastExport !== null && finding.time <= lastExport && lastExport <= finding.last;
     items.push({
       term: `key:${handle}`,
-      text: searchable(label, label && shownLabel(label), handle, type, origin, ...users),
+      text: toSearchText(label, label && formatKeyLabel(label), handle, type, origin, ...users),
       users,
       keys: [key],
       hsms: key.on,
-      involvement: involvementSince(involved.get(handle), made),
+      involvement: findIncidentLink(involved.get(handle), made),
       state: key,
       exportLevel: involved.get(handle)?.find(isExport)?.level,
     });
   });
   items.sort((one, other) => (other.state.made ?? 0) - (one.state.made ?? 0));
-  const groups = [yield* deletedKeys(known), sessionKeys(known)];
-  return { items, columns: shownColumns(items, known), groups };
+  const groups = [yield* groupDeletedKeys(known), groupSessionKeys(known)];
+  return { items, columns: buildColumns(items, known), groups };
 }
 
-function shownColumns(
+function buildColumns(
   items: readonly KeyItem[],
   known: InventoryFacts,
-): readonly Column<KeyItem>[] {
+): readonly ItemColumn<KeyItem>[] {
   const all = keyColumns();
-  const column = columnMaker<InventoryKey, KeyItem>(all, items, known);
+  const column = createColumnFactory<InventoryKey, KeyItem>(all, items, known);
   const hasLabels = items.some(({ state }) => state.label !== null);
-  const name: Column<KeyItem> = {
+  const name: ItemColumn<KeyItem> = {
     id: 'key',
     title: hasLabels ? l10n.t('Label and handle') : all.handle.title,
     width: 184,
     grow: hasLabels ? 4 : 1,
     order: ({ state }) => (hasLabels ? state.label : Number(state.handle)),
-    cell: ({ state }) => nameCell(state, inventoryCell(all, 'label', state).text, hasLabels),
+    cell: ({ state }) => nameCell(state, buildInventoryCell(all, 'label', state).text, hasLabels),
   };
   return [
     name,
@@ -94,7 +94,7 @@ function shownColumns(
   ].filter((one) => one !== false);
 }
 
-function nameCell(key: InventoryKey, text: string | undefined, hasLabels: boolean): Cell {
+function nameCell(key: InventoryKey, text: string | undefined, hasLabels: boolean): CellView {
   const { handle, label, labelInferred, kind, match } = key;
   if (label !== null && text !== undefined) {
     const isSure = match === 'owner';
@@ -104,46 +104,46 @@ function nameCell(key: InventoryKey, text: string | undefined, hasLabels: boolea
         ? l10n.t('CloudTrail has a call of AWS KMS at the time of this key’s creation or deletion.')
         : l10n.t('The listed key has this handle. Nothing else ties the two.');
     return {
-      words: [{ text, ...(!isSure && { look: 'inferred' }) }, quiet(` ${handle}`)],
+      words: [{ text, ...(!isSure && { look: 'inferred' }) }, quietText(` ${handle}`)],
       title: `${why} ${l10n.t('Its label: {0}', printable(label))}`,
     };
   }
   if (kind === null)
-    return { words: [{ text: handle }, quiet(` ${l10n.t('may be a session key')}`)] };
+    return { words: [{ text: handle }, quietText(` ${l10n.t('may be a session key')}`)] };
   if (!hasLabels) return { words: [{ text: handle }] };
   const why = match === null ? l10n.t('not in the list') : l10n.t('no label');
-  return { words: [{ text: handle }, quiet(` ${why}`)] };
+  return { words: [{ text: handle }, quietText(` ${why}`)] };
 }
 
-function* deletedKeys({ facts, state: { at }, clock }: InventoryFacts): Steps<Group> {
+function* groupDeletedKeys({ facts, state: { at }, format }: InventoryFacts): Steps<SummaryGroup> {
   const { record, lastingKeys } = facts;
-  const members: (Member & { readonly time: number })[] = [];
+  const members: (SummaryMember & { readonly time: number })[] = [];
   yield* eachInSteps(lastingKeys.length, (index) => {
     const key = lastingKeys.at(index);
     const { ended } = key;
-    if (ended === undefined || ended.time > at || key.wentUnseen) return;
-    if (exists(key, record.hsms, at)) return;
+    if (ended === undefined || ended.time > at || key.endedUnlogged) return;
+    if (existsAt(key, record.hsms, at)) return;
     const { time } = ended;
     const label = record.names.keyOf(key, time)?.label;
     const handle = String(key.handle);
-    const by = record.actor(ended.event).name;
-    const users = [by ?? [], creationOf(record, key.made).madeBy ?? []].flat();
-    const term = termOf('key', handle);
+    const by = record.senderOf(ended.event).name;
+    const users = [by ?? [], describeCreation(record, key.created).madeBy ?? []].flat();
+    const term = formatTerm('key', handle);
     const sentence = (): string =>
       by === undefined
-        ? l10n.t('Deleted on {0}.', clock.date(time))
-        : l10n.t('Deleted on {0} by {1}.', clock.date(time), formatName(by));
+        ? l10n.t('Deleted on {0}.', format.date(time))
+        : l10n.t('Deleted on {0} by {1}.', format.date(time), formatName(by));
     members.push({
       term,
-      text: searchable(label, handle, ...users),
+      text: toSearchText(label, handle, ...users),
       users,
       keys: [{ handle, label: label ?? null }],
       hsms: [],
       count: 1,
       time,
-      words: () => [
+      describe: () => [
         { text: record.names.text(key.handle, time), search: term },
-        quiet(` ${sentence()}`),
+        quietText(` ${sentence()}`),
       ],
     });
   });
@@ -151,7 +151,7 @@ function* deletedKeys({ facts, state: { at }, clock }: InventoryFacts): Steps<Gr
     id: 'deleted',
     members: members.sort((one, other) => other.time - one.time),
     describe: ({ length }) => ({
-      title: clock.counted(length, '1 deleted key', '{0} deleted keys'),
+      title: format.plural(length, '1 deleted key', '{0} deleted keys'),
     }),
   };
 }

@@ -1,42 +1,51 @@
 import * as l10n from '@vscode/l10n';
 import { formatName, formatTimes } from '../../../cluster/findings/phrases';
-import { groupedBy } from '../../../log/maps';
-import { anyOf } from '../../../log/search/searchText';
-import { termOf } from '../../../log/search/searchTerms';
-import { type Group, type InventoryFacts, type Member, quiet, searchable } from './inventory';
+import { groupBy } from '../../../log/maps';
+import { formatAnyOfTerm } from '../../../log/search/searchText';
+import { formatTerm } from '../../../log/search/searchTerms';
+import {
+  type SummaryGroup,
+  type InventoryFacts,
+  type SummaryMember,
+  quietText,
+  toSearchText,
+} from './inventory';
 
 /** The summary names this many users. */
 const maxNamed = 3;
 
 /** All session keys up to the time as one row, which unfolds to one line for each user. */
-export function sessionKeys({ history, state, clock }: InventoryFacts): Group {
+export function groupSessionKeys({ history, state, format }: InventoryFacts): SummaryGroup {
   const activities = history.activities.filter(({ object }) => object === 'session keys');
-  const open = groupedBy(
+  const open = groupBy(
     state.keys.filter(({ kind }) => kind === 'session'),
     ({ madeBy }) => madeBy ?? undefined,
   );
-  const summaries = new Map<Member, string>();
-  for (const [user, own] of groupedBy(activities, (activity) => activity.user)) {
+  const summaries = new Map<SummaryMember, string>();
+  for (const [user, own] of groupBy(activities, (activity) => activity.user)) {
     const total = (...verbs: readonly string[]): number =>
       own.reduce((sum, { verb, count }) => sum + (verbs.includes(verb) ? count : 0), 0);
     const keys = open.get(user) ?? [];
     const counts = [total('create'), total('import'), total('export'), keys.length];
     const name = user === undefined ? l10n.t('unknown users') : formatName(user);
-    const term = user === undefined ? '' : termOf('user', user);
+    const term = user === undefined ? '' : formatTerm('user', user);
     const sentence = l10n.t(
       'Created: {0}. Imported: {1}. Exports: {2}. Still there: {3}.',
-      ...counts.map((count) => clock.count(count)),
+      ...counts.map((count) => format.count(count)),
     );
-    const member: Member = {
+    const member: SummaryMember = {
       term,
-      text: searchable(user, 'session keys', ...keys.map(({ handle }) => handle)),
+      text: toSearchText(user, 'session keys', ...keys.map(({ handle }) => handle)),
       users: user === undefined ? [] : [user],
       keys,
       hsms: [],
       count: total('create', 'import'),
-      words: () => [{ text: name, ...(term !== '' && { search: term }) }, quiet(` ${sentence}`)],
+      describe: () => [
+        { text: name, ...(term !== '' && { search: term }) },
+        quietText(` ${sentence}`),
+      ],
     };
-    const summary = l10n.t('{0} by {1}', clock.count(member.count), name);
+    const summary = l10n.t('{0} by {1}', format.count(member.count), name);
     const exports = total('export');
     summaries.set(
       member,
@@ -54,12 +63,12 @@ export function sessionKeys({ history, state, clock }: InventoryFacts): Group {
       const users = members.flatMap((member) => member.users);
       const parts = members.slice(0, maxNamed).map((one) => summaries.get(one) ?? '');
       if (members.length > maxNamed) parts.push('…');
-      parts.push(left === 0 ? l10n.t('All gone') : l10n.t('{0} still there', clock.count(left)));
+      parts.push(left === 0 ? l10n.t('All gone') : l10n.t('{0} still there', format.count(left)));
       const isNamed = users.length === members.length && users.length <= maxNamed;
       return {
-        title: clock.counted(total, '1 session key', '{0} session keys'),
+        title: format.plural(total, '1 session key', '{0} session keys'),
         summary: parts.join(' · '),
-        search: `${isNamed ? `${anyOf('by', users)} ` : ''}what:key`,
+        search: `${isNamed ? `${formatAnyOfTerm('by', users)} ` : ''}what:key`,
       };
     },
   };

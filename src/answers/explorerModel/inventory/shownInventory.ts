@@ -1,13 +1,13 @@
 /** What the Users and Keys views are sent. All text is untrusted, and there are no run-time imports. */
-import type { Action, Note, Words } from '../shown';
+import type { PageAction, PageNote, RichText } from '../shown';
 
 export type InventoryKind = 'users' | 'keys';
 export type IncidentLevel = 'critical' | 'high' | 'medium';
 
-export interface Cell {
-  readonly words: Words;
+export interface CellView {
+  readonly words: RichText;
   /** A second line, in tables that have room for one. */
-  readonly below?: Words;
+  readonly below?: RichText;
   /** Colours the last line. A warning also gets a sign. */
   readonly tone?: IncidentLevel | 'warning';
   /** Explains the cell. */
@@ -21,12 +21,12 @@ export interface InventoryRow {
   /** Its highest open incident. */
   readonly incident?: { readonly level: IncidentLevel; readonly label: string };
   /** One for each column. */
-  readonly cells: readonly Cell[];
+  readonly cells: readonly CellView[];
 }
 
 export type InventoryLine = InventoryRow | { readonly kind: 'heading'; readonly text: string };
 
-export interface ShownColumn {
+export interface ColumnView {
   readonly id: string;
   readonly title: string;
   /** The minimum width in CSS pixels, and the column's share of any extra room. */
@@ -44,18 +44,18 @@ export interface Sorting {
 }
 
 /** What is summed up below the table, such as the session keys. */
-export interface ShownGroup {
+export interface GroupView {
   readonly id: string;
   readonly title: string;
   readonly summary: string;
-  readonly items: readonly Words[];
+  readonly items: readonly RichText[];
   /** Whether the items are short enough to share a line. */
   readonly isCompact?: boolean;
   /** The search that shows its events. */
   readonly search?: string;
 }
 
-export interface ShownInventory {
+export interface InventoryViewModel {
   /** Grows whenever a line may have changed. */
   readonly version: number;
   readonly lines: number;
@@ -63,15 +63,15 @@ export interface ShownInventory {
   readonly count: string;
   /** The chosen time; undefined for the end of the log. */
   readonly asOf: string | undefined;
-  readonly columns: readonly ShownColumn[];
+  readonly columns: readonly ColumnView[];
   readonly sorting: Sorting | undefined;
-  readonly notes: readonly Note[];
+  readonly notes: readonly PageNote[];
   /** Notes that name the listings in use, or ask for one. */
-  readonly listings: readonly Note[];
+  readonly listings: readonly PageNote[];
   /** The command that prints a listing, if one is missing or partial. */
   readonly command: string | undefined;
-  readonly add: Action;
+  readonly add: PageAction;
   /** Why there are no lines. */
-  readonly empty: Note | undefined;
-  readonly groups: readonly ShownGroup[];
+  readonly empty: PageNote | undefined;
+  readonly groups: readonly GroupView[];
 }

@@ -1,40 +1,55 @@
 /** What the Users view sums up below its table. */
 import * as l10n from '@vscode/l10n';
 import { formatName } from '../../../cluster/findings/phrases';
-import { timesOf } from '../../../cluster/findings/series';
-import { roleOf } from '../../../cluster/record/clusterState';
+import { itemTimes } from '../../../cluster/findings/series';
+import { roleOfUserType } from '../../../cluster/record/clusterState';
 import { userKey } from '../../../log/event/who';
 import { termName } from '../../../log/reference/terms';
-import { termOf } from '../../../log/search/searchTerms';
+import { formatTerm } from '../../../log/search/searchTerms';
 import { capitalised, printable } from '../../../log/text/printable';
-import { type Group, type InventoryFacts, type Member, quiet, searchable } from './inventory';
+import {
+  type SummaryGroup,
+  type InventoryFacts,
+  type SummaryMember,
+  quietText,
+  toSearchText,
+} from './inventory';
 
-export function userGroups(known: InventoryFacts): readonly Group[] {
-  return [deletedUsers(known), unknownNames(known), openLogins(known), hsms(known)];
-}
-
-function member(name: string, sentence: () => string, count = 1): Member {
-  const term = termOf('user', name);
-  const words: Member['words'] = () => [
-    { text: formatName(name), search: term },
-    quiet(sentence()),
+export function buildUserGroups(known: InventoryFacts): readonly SummaryGroup[] {
+  return [
+    groupDeletedUsers(known),
+    groupUnknownNames(known),
+    groupOpenLogins(known),
+    groupHsms(known),
   ];
-  return { term, text: searchable(name), users: [name], keys: [], hsms: [], count, words };
 }
 
-function deletedUsers({ facts: { record }, state, clock }: InventoryFacts): Group {
-  const living = new Map(state.users.map(({ name, made }) => [name, made]));
-  const members = record.users.toReversed().flatMap(({ name, type, made, ended }) => {
-    if (ended === undefined || ended.time > state.at || living.get(name) === (made?.time ?? null))
+function member(name: string, sentence: () => string, count = 1): SummaryMember {
+  const term = formatTerm('user', name);
+  const describe: SummaryMember['describe'] = () => [
+    { text: formatName(name), search: term },
+    quietText(sentence()),
+  ];
+  return { term, text: toSearchText(name), users: [name], keys: [], hsms: [], count, describe };
+}
+
+function groupDeletedUsers({ facts: { record }, state, format }: InventoryFacts): SummaryGroup {
+  const current = new Map(state.users.map(({ name, made }) => [name, made]));
+  const members = record.users.toReversed().flatMap(({ name, type, created, ended }) => {
+    if (
+      ended === undefined ||
+      ended.time > state.at ||
+      current.get(name) === (created?.time ?? null)
+    )
       return [];
-    const role = roleOf(type);
-    const by = record.actor(ended.event).name;
+    const role = roleOfUserType(type);
+    const by = record.senderOf(ended.event).name;
     const sentences = () => [
       role === null ? [] : `${printable(capitalised(termName(role)), 64)}.`,
-      made === undefined ? [] : l10n.t('Created on {0}.', clock.date(made.time)),
+      created === undefined ? [] : l10n.t('Created on {0}.', format.date(created.time)),
       by === undefined
-        ? l10n.t('Deleted on {0}.', clock.date(ended.time))
-        : l10n.t('Deleted on {0} by {1}.', clock.date(ended.time), formatName(by)),
+        ? l10n.t('Deleted on {0}.', format.date(ended.time))
+        : l10n.t('Deleted on {0} by {1}.', format.date(ended.time), formatName(by)),
     ];
     return member(name, () => ` ${sentences().flat().join(' ')}`);
   });
@@ -42,18 +57,20 @@ function deletedUsers({ facts: { record }, state, clock }: InventoryFacts): Grou
     id: 'deleted',
     members,
     describe: ({ length }) => ({
-      title: clock.counted(length, '1 deleted user', '{0} deleted users'),
+      title: format.plural(length, '1 deleted user', '{0} deleted users'),
     }),
   };
 }
 
-function unknownNames({ facts, state, clock }: InventoryFacts): Group {
-  const older = facts.record.users.filter(({ made }) => (made?.time ?? -Infinity) <= state.at);
+function groupUnknownNames({ facts, state, format }: InventoryFacts): SummaryGroup {
+  const older = facts.record.users.filter(
+    ({ created }) => (created?.time ?? -Infinity) <= state.at,
+  );
   const users = new Set([...older, ...state.users].map(({ name }) => userKey(name)));
-  const spans = new Map<Member, readonly number[]>();
+  const spans = new Map<SummaryMember, readonly number[]>();
   for (const [name, refusals] of facts.refusedLogins.byUser) {
-    const times = timesOf(refusals);
-    const count = (): string => (times.length === 1 ? '' : ` ${clock.count(times.length)}×`);
+    const times = itemTimes(refusals);
+    const count = (): string => (times.length === 1 ? '' : ` ${format.count(times.length)}×`);
     if (!users.has(userKey(name))) spans.set(member(name, count, times.length), times);
   }
   return {
@@ -66,48 +83,50 @@ function unknownNames({ facts, state, clock }: InventoryFacts): Group {
       for (const times of members.map((one) => spans.get(one) ?? []))
         [first, last] = [Math.min(first, times[0] ?? first), Math.max(last, times.at(-1) ?? last)];
       return {
-        title: clock.counted(
+        title: format.plural(
           members.length,
           '1 unknown name tried to log in',
           '{0} unknown names tried to log in',
         ),
-        summary: last - first < 60e6 ? clock.moment(first) : clock.span(first, last),
+        summary: last - first < 60e6 ? format.moment(first) : format.span(first, last),
         search: 'opcode:CN_LOGIN is:failed',
       };
     },
   };
 }
 
-function openLogins({ state, clock }: InventoryFacts): Group {
+function groupOpenLogins({ state, format }: InventoryFacts): SummaryGroup {
   const members = state.logins.map(({ user, since, hsm }) => {
     const where = printable(hsm, 64);
     const sentence = (): string =>
       since === null
         ? l10n.t('On {0}', where)
-        : l10n.t('On {0} since {1}', where, clock.moment(since));
+        : l10n.t('On {0} since {1}', where, format.moment(since));
     return { ...member(user, () => ` ${sentence()}`), hsms: [hsm] };
   });
   return {
     id: 'logins',
     members,
-    describe: ({ length }) => ({ title: clock.counted(length, '1 open login', '{0} open logins') }),
+    describe: ({ length }) => ({ title: format.plural(length, '1 open login', '{0} open logins') }),
   };
 }
 
-function hsms({ state, clock }: InventoryFacts): Group {
-  const members = state.hsms.flatMap(({ name, first, ended }): Member[] => {
+function groupHsms({ state, format }: InventoryFacts): SummaryGroup {
+  const members = state.hsms.flatMap(({ name, first, ended }): SummaryMember[] => {
     if (ended !== null) return [];
-    const term = termOf('hsm', name);
-    const since = first === null ? '' : l10n.t('Events since {0}', clock.date(first));
-    const words: Member['words'] = () => [
+    const term = formatTerm('hsm', name);
+    const since = first === null ? '' : l10n.t('Events since {0}', format.date(first));
+    const describe: SummaryMember['describe'] = () => [
       { text: printable(name, 64), search: term },
-      quiet(` ${since}`),
+      quietText(` ${since}`),
     ];
-    return [{ term, text: searchable(name), users: [], keys: [], hsms: [name], count: 1, words }];
+    return [
+      { term, text: toSearchText(name), users: [], keys: [], hsms: [name], count: 1, describe },
+    ];
   });
   return {
     id: 'hsms',
     members,
-    describe: ({ length }) => ({ title: clock.counted(length, '1 HSM', '{0} HSMs') }),
+    describe: ({ length }) => ({ title: format.plural(length, '1 HSM', '{0} HSMs') }),
   };
 }

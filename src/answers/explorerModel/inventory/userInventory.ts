@@ -2,30 +2,30 @@
 import * as l10n from '@vscode/l10n';
 import { formatName, formatTimes } from '../../../cluster/findings/phrases';
 import { visitInSteps } from '../../../cluster/findings/series';
-import { type InventoryUser, isLasting } from '../../../cluster/names/inventory';
+import { type InventoryUser, mayBePersistent } from '../../../cluster/names/inventory';
 import { userColumns } from '../../../cluster/names/inventoryColumns';
 import { userKey } from '../../../log/event/who';
-import { groupedBy } from '../../../log/maps';
+import { groupBy } from '../../../log/maps';
 import { termName } from '../../../log/reference/terms';
-import { termOf } from '../../../log/search/searchTerms';
+import { formatTerm } from '../../../log/search/searchTerms';
 import type { Steps } from '../../../log/slices';
 import { capitalised } from '../../../log/text/printable';
 import {
-  type Column,
-  columnMaker,
-  type Inventory,
+  type ItemColumn,
+  createColumnFactory,
+  type InventoryContent,
   type InventoryFacts,
-  involvements,
-  involvementSince,
-  type Item,
-  none,
-  quiet,
-  searchable,
+  indexIncidentLinks,
+  findIncidentLink,
+  type InventoryItem,
+  dashCell,
+  quietText,
+  toSearchText,
 } from './inventory';
-import type { Cell } from './shownInventory';
-import { userGroups } from './userGroups';
+import type { CellView } from './shownInventory';
+import { buildUserGroups } from './userGroups';
 
-export interface UserItem extends Item {
+export interface UserItem extends InventoryItem {
   readonly state: InventoryUser;
   /** How many keys it owns. */
   readonly owned: number;
@@ -36,12 +36,12 @@ export interface UserItem extends Item {
 
 const applianceUser = 'appliance user';
 
-export function* userInventory(known: InventoryFacts): Steps<Inventory<UserItem>> {
+export function* buildUserInventory(known: InventoryFacts): Steps<InventoryContent<UserItem>> {
   const { state, facts } = known;
-  const involved = involvements(known, 'users');
-  const keys = state.keys.filter(isLasting);
-  const owned = groupedBy(keys, (key) => userKey(key.owner ?? key.inferredOwner ?? ''));
-  const usual = usualWork(known);
+  const involved = indexIncidentLinks(known, 'users');
+  const keys = state.keys.filter(mayBePersistent);
+  const owned = groupBy(keys, (key) => userKey(key.owner ?? key.inferredOwner ?? ''));
+  const usual = describeUsualWork(known);
   const items: UserItem[] = [];
   yield* visitInSteps(state.users, (user) => {
     const { name, made, lastLogin } = user;
@@ -49,12 +49,12 @@ export function* userInventory(known: InventoryFacts): Steps<Inventory<UserItem>
     const since = lastLogin ?? made ?? -Infinity;
     const refusals = facts.refusedLogins.byUser.get(facts.record.userName(name)) ?? [];
     items.push({
-      term: termOf('user', name),
-      text: searchable(name, user.role, user.role && termName(user.role)),
+      term: formatTerm('user', name),
+      text: toSearchText(name, user.role, user.role && termName(user.role)),
       users: [name],
       keys: own,
       hsms: user.on,
-      involvement: involvementSince(involved.get(name), made),
+      involvement: findIncidentLink(involved.get(name), made),
       state: user,
       owned: own.length,
       refused: refusals.filter(({ time }) => time > since).length,
@@ -62,13 +62,17 @@ export function* userInventory(known: InventoryFacts): Steps<Inventory<UserItem>
     });
   });
   items.sort((one, other) => (other.state.lastLogin ?? 0) - (one.state.lastLogin ?? 0));
-  return { items, columns: shownColumns(items, known), groups: userGroups(known) };
+  return { items, columns: buildColumns(items, known), groups: buildUserGroups(known) };
 }
 
 /** A user's routine, or else how often they logged in. */
-function usualWork({ verdict, history, state }: InventoryFacts): (user: InventoryUser) => string {
+function describeUsualWork({
+  verdict,
+  history,
+  state,
+}: InventoryFacts): (user: InventoryUser) => string {
   const begun = verdict?.routine.filter(({ first }) => first <= state.at) ?? [];
-  const routines = groupedBy(begun, ({ user }) => user);
+  const routines = groupBy(begun, ({ user }) => user);
   return ({ name, role }) => {
     if (role === applianceUser) return l10n.t('Used by AWS to keep the HSMs in sync');
     const own = routines.get(name) ?? [];
@@ -81,13 +85,13 @@ function usualWork({ verdict, history, state }: InventoryFacts): (user: Inventor
   };
 }
 
-function shownColumns(
+function buildColumns(
   items: readonly UserItem[],
   known: InventoryFacts,
-): readonly Column<UserItem>[] {
-  const { clock } = known;
-  const column = columnMaker<InventoryUser, UserItem>(userColumns(), items, known);
-  const usual: Column<UserItem> = {
+): readonly ItemColumn<UserItem>[] {
+  const { format } = known;
+  const column = createColumnFactory<InventoryUser, UserItem>(userColumns(), items, known);
+  const usual: ItemColumn<UserItem> = {
     id: 'usual',
     title: l10n.t('What it usually does'),
     width: 150,
@@ -101,8 +105,11 @@ function shownColumns(
       width: 116,
       grow: 1,
       more: ({ owned }, { text = '' }) => {
-        const keys = clock.counted(owned, '1 key', '{0} keys');
-        return { words: [{ text, look: 'strong' }], ...(owned > 0 && { below: [quiet(keys)] }) };
+        const keys = format.plural(owned, '1 key', '{0} keys');
+        return {
+          words: [{ text, look: 'strong' }],
+          ...(owned > 0 && { below: [quietText(keys)] }),
+        };
       },
     }),
     column('role', { width: 94, grow: 0.5 }),
@@ -113,7 +120,7 @@ function shownColumns(
       startsDown: true,
       hasDash: true,
       more: ({ refused, state }) =>
-        refused > 0 && { below: [quiet(refusedText(clock.count(refused), state.lastLogin))] },
+        refused > 0 && { below: [quietText(refusedText(format.count(refused), state.lastLogin))] },
     }),
     usual,
     column('mfa', { width: 38, isOptional: true, hasDash: true, more: mfaCell }),
@@ -128,26 +135,26 @@ function shownColumns(
   ].filter((one) => one !== false);
 }
 
-function creatorBelow({ state: { madeBy, sure } }: UserItem): Partial<Cell> | false {
+function creatorBelow({ state: { madeBy, sure } }: UserItem): Partial<CellView> | false {
   if (madeBy === null) return false;
   const look = sure === 'inferred' && ({ look: 'inferred' } as const);
-  return { below: [quiet(`${l10n.t('by')} `), { text: formatName(madeBy), ...look }] };
+  return { below: [quietText(`${l10n.t('by')} `), { text: formatName(madeBy), ...look }] };
 }
 
-function mfaCell({ state: { mfa, role } }: UserItem): Cell {
-  if (mfa === null || role === applianceUser) return none;
-  return { words: [mfa ? { text: l10n.t('On') } : quiet(l10n.t('Off'))] };
+function mfaCell({ state: { mfa, role } }: UserItem): CellView {
+  if (mfa === null || role === applianceUser) return dashCell;
+  return { words: [mfa ? { text: l10n.t('On') } : quietText(l10n.t('Off'))] };
 }
 
 function refusedText(count: string, lastLogin: number | null): string {
   return lastLogin === null ? l10n.t('{0} refused', count) : l10n.t('{0} refused since', count);
 }
 
-function usualCell({ usual, involvement, state }: UserItem, { clock }: InventoryFacts): Cell {
+function usualCell({ usual, involvement, state }: UserItem, { format }: InventoryFacts): CellView {
   if (involvement === undefined) return { words: [{ text: usual }] };
   const { finding, level } = involvement;
-  const { who, did = finding.headline } = finding.wording;
-  const headline = who === formatName(state.name) ? did : finding.headline;
-  const below = [{ text: `${clock.shortDate(finding.time)}: ${headline}` }];
+  const { who, action = finding.headline } = finding.wording;
+  const headline = who === formatName(state.name) ? action : finding.headline;
+  const below = [{ text: `${format.shortDate(finding.time)}: ${headline}` }];
   return { words: [{ text: usual }], below, tone: level };
 }

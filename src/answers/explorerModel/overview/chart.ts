@@ -2,39 +2,39 @@ import * as l10n from '@vscode/l10n';
 import { firstAtLeast } from '../../../log/ordering/binarySearch';
 import type { Steps } from '../../../log/slices';
 import { countClientRows } from '../client/clientSelection';
-import type { EventMarks } from '../columns/eventMarks';
-import { type Explored, timeEnds } from '../explored';
-import type { SearchedTime } from '../../../log/search/searchTimes';
-import type { Selection } from '../selection';
-import type { Chart } from '../shown';
-import { timeTicks } from '../timeTicks';
+import type { EventSet } from '../columns/eventMarks';
+import { type ExplorerFacts, findTimeEnds } from '../explored';
+import type { UsecsRange } from '../../../log/search/searchTimes';
+import type { SearchSelection } from '../selection';
+import type { EventChart } from '../shown';
+import { chooseTimeTicks } from '../timeTicks';
 import { isDate } from '../zoneDays';
 
-const bars = 120;
+const barCount = 120;
 /** About a millisecond of work if events are spread evenly. */
 const barsPerStep = 8;
 
 /** The chart's time range, Unix ms; undefined if no event has a time. */
-export function chartSpan(
-  explored: Explored,
-  selection: Selection,
-  { from, to }: SearchedTime,
+export function findChartRange(
+  explored: ExplorerFacts,
+  selection: SearchSelection,
+  { from, to }: UsecsRange,
 ): { readonly from: number; readonly to: number } | undefined {
-  const [first, last] = chartedEnds(explored, selection) ?? [];
+  const [first, last] = findChartEnds(explored, selection) ?? [];
   if (first === undefined || last === undefined) return undefined;
   const start = Math.floor(Math.max(first, from) / 1000);
   const end = Math.ceil(Math.min(last, to) / 1000) + 1;
-  return { from: start, to: Math.max(end, start + bars) };
+  return { from: start, to: Math.max(end, start + barCount) };
 }
 
 /** The first and last time of the searched HSMs. Others may be years older, and would squeeze them into one bar. */
-function chartedEnds(
-  explored: Explored,
-  { hsms, clientRows: { foundEver } }: Selection,
+function findChartEnds(
+  explored: ExplorerFacts,
+  { hsms, clientRows: { foundAnyTime } }: SearchSelection,
 ): readonly [number, number] | undefined {
-  if (hsms === undefined) return timeEnds(explored);
+  if (hsms === undefined) return findTimeEnds(explored);
   const { times } = explored.clients.rows;
-  const isCharted = (time: number, row: number): boolean => foundEver[row] === 1 && isDate(time);
+  const isCharted = (time: number, row: number): boolean => foundAnyTime[row] === 1 && isDate(time);
   const [first, last] = hsms.ends;
   return [
     Math.min(first, times.find(isCharted) ?? first),
@@ -43,21 +43,21 @@ function chartedEnds(
 }
 
 /** Counts the matching events and client rows per bar. */
-export function* barsOf(
-  { events: all, clients, counts, clock }: Explored,
-  found: EventMarks,
+export function* buildBars(
+  { events: all, clients, counts, format }: ExplorerFacts,
+  found: EventSet,
   foundClientRows: Uint8Array,
   { from, to }: { readonly from: number; readonly to: number },
-): Steps<Pick<Chart, 'from' | 'to' | 'events' | 'failed' | 'labels' | 'ticks'>> {
-  const timeOf = (bar: number): number => from + ((to - from) * bar) / bars;
-  const placeAt = (ms: number): number => all.placeAt(ms * 1000);
+): Steps<Pick<EventChart, 'from' | 'to' | 'events' | 'failed' | 'labels' | 'ticks'>> {
+  const timeOf = (bar: number): number => from + ((to - from) * bar) / barCount;
+  const positionAt = (ms: number): number => all.positionAt(ms * 1000);
   const events: number[] = [];
   const failed: number[] = [];
   const labels: string[] = [];
-  const failedPlaces = found.among(counts.failures);
-  let next = placeAt(from);
-  for (let bar = 0; bar < bars; bar++) {
-    const end = placeAt(timeOf(bar + 1));
+  const failedPositions = found.filter(counts.failures);
+  let next = positionAt(from);
+  for (let bar = 0; bar < barCount; bar++) {
+    const end = positionAt(timeOf(bar + 1));
     const [rows, failedRows] = countClientRows(
       clients.rows,
       foundClientRows,
@@ -66,7 +66,7 @@ export function* barsOf(
     );
     const count = found.count(next, end) + rows;
     const failures =
-      firstAtLeast(failedPlaces, end) - firstAtLeast(failedPlaces, next) + failedRows;
+      firstAtLeast(failedPositions, end) - firstAtLeast(failedPositions, next) + failedRows;
     next = end;
     if (bar % barsPerStep === 0) yield;
     events.push(count);
@@ -74,11 +74,11 @@ export function* barsOf(
     labels.push(
       l10n.t(
         '{0}: {1} events, {2} failed',
-        clock.moment(timeOf(bar) * 1000),
-        clock.count(count),
-        clock.count(failures),
+        format.moment(timeOf(bar) * 1000),
+        format.count(count),
+        format.count(failures),
       ),
     );
   }
-  return { from, to, events, failed, labels, ticks: timeTicks(from, to, clock) };
+  return { from, to, events, failed, labels, ticks: chooseTimeTicks(from, to, format) };
 }

@@ -2,65 +2,70 @@ import * as l10n from '@vscode/l10n';
 import type { NotTested } from '../../../cluster/findings/detect/needs';
 import type { Verdict } from '../../../cluster/findings/verdict';
 import { printable } from '../../../log/text/printable';
-import { remark, warning } from '../../reading/readableLogs';
-import { clockNotes } from '../client/clientFindings';
-import type { Clock } from '../clock';
+import { plainNote, warningNote } from '../../reading/readableLogs';
+import { clientClockNotes } from '../client/clientFindings';
+import type { TimeFormatter } from '../clock';
 import { spanSeveralClusters } from '../exploredLog';
-import { fetchAgain, type MissingEvents, missingWithin, showGap } from '../missingEvents';
-import type { SearchedTime } from '../../../log/search/searchTimes';
-import type { Coverage, Note } from '../shown';
-import { type Explored, unreadFor } from '../explored';
-import type { Selection } from '../selection';
+import { fetchGapsAction, type MissingEvents, filterGaps, showGapAction } from '../missingEvents';
+import type { UsecsRange } from '../../../log/search/searchTimes';
+import type { Coverage, PageNote } from '../shown';
+import { type ExplorerFacts, unreadTimesOfSearch } from '../explored';
+import type { SearchSelection } from '../selection';
 
 /** A date or a time of day that names no zone. */
 const timeWithoutZone =
   /\b(?:since|until):(?:today|yesterday|[\d-]{10}|(?:[\d-]{10}T)?\d+:[\d:.]+)(?!\S)/i;
 
 /** Describes which events are shown and which are missing. */
-export function coverageOf(
-  explored: Explored,
-  { search, counts, clientRows, hsms }: Selection,
+export function describeCoverage(
+  explored: ExplorerFacts,
+  { search, counts, clientRows, hsms }: SearchSelection,
 ): Coverage {
-  const { events, clients, logs, record, verdict, missing, state: reading, clock } = explored;
+  const { events, clients, logs, record, verdict, missing, state: reading, format } = explored;
   const all = events.length;
-  const shown = counts.kinds.reduce((sum, count) => sum + count, 0);
-  const shownClientRows = clientRows.counts.reduce((sum, count) => sum + count, 0);
-  const notes: Note[] = [];
+  const eventCount = counts.kinds.reduce((sum, count) => sum + count, 0);
+  const clientRowCount = clientRows.counts.reduce((sum, count) => sum + count, 0);
+  const notes: PageNote[] = [];
   const addBrief = (text: string): void => {
-    notes.push({ ...remark(text), isBrief: true });
+    notes.push({ ...plainNote(text), isBrief: true });
   };
   if (all > 0) addBrief(formatSpan(explored, hsms, search.time));
   if (all > 0 && !reading.isReading) {
     if (record === undefined) addBrief(l10n.t('Looking for missing events…'));
     else if (!record.isMixed)
       notes.push({
-        ...missingNote(missingWithin(missing, search), unreadFor(explored, search), hsms, explored),
+        ...missingNote(
+          filterGaps(missing, search),
+          unreadTimesOfSearch(explored, search),
+          hsms,
+          explored,
+        ),
         isBrief: true,
       });
     const isJudging = record !== undefined && verdict === undefined && !spanSeveralClusters(logs);
     if (isJudging) addBrief(l10n.t('Checking the rules…'));
   }
-  if (all > 0 && verdict !== undefined) notes.push(...verdictNotes(verdict, clock));
+  if (all > 0 && verdict !== undefined) notes.push(...verdictNotes(verdict, format));
   if (record?.isMixed === true) {
     notes.push(
-      warning(l10n.t('Missing events cannot be counted: a log mixes HSMs without naming them')),
+      warningNote(l10n.t('Missing events cannot be counted: a log mixes HSMs without naming them')),
     );
   }
   if (events.repeats > 0) {
-    notes.push(remark(l10n.t('Duplicates left out: {0}', clock.count(events.repeats))));
+    notes.push(plainNote(l10n.t('Duplicates left out: {0}', format.count(events.repeats))));
   }
   if (spanSeveralClusters(logs)) {
     const text = l10n.t(
       'These logs are from several clusters. Explore one to see its findings, keys and users',
     );
-    notes.push(warning(text));
+    notes.push(warningNote(text));
   }
-  if (clock.zone !== undefined && timeWithoutZone.test(search.text))
-    notes.push(remark(l10n.t('The times in the search are UTC. The rows show local time.')));
-  notes.push(...clockNotes(clients));
+  if (format.zone !== undefined && timeWithoutZone.test(search.text))
+    notes.push(plainNote(l10n.t('The times in the search are UTC. The rows show local time.')));
+  notes.push(...clientClockNotes(clients));
   return {
-    count: formatCount(explored, shown, shownClientRows),
-    shown: shown + shownClientRows,
+    count: formatCount(explored, eventCount, clientRowCount),
+    shown: eventCount + clientRowCount,
     notes,
     readTo: reading.readTo,
     isReading: reading.isReading,
@@ -68,15 +73,15 @@ export function coverageOf(
 }
 
 /** Says why the banners may lack an incident. */
-function verdictNotes({ isPart, notTested }: Verdict, clock: Clock): readonly Note[] {
-  const note = (text: string, rules: readonly NotTested[]): Note => ({
-    ...warning(text),
+function verdictNotes({ isPart, notTested }: Verdict, format: TimeFormatter): readonly PageNote[] {
+  const note = (text: string, rules: readonly NotTested[]): PageNote => ({
+    ...warningNote(text),
     isOnFindings: true,
     title: rules.map(({ rule, reason }) => `${printable(rule.id, 64)}: ${reason}`).join('\n'),
   });
   const own = notTested.filter(({ rule }) => rule.method === undefined);
   const [first] = own;
-  const notes: Note[] = [];
+  const notes: PageNote[] = [];
   if (isPart)
     notes.push(
       note(l10n.t('Incidents may be missing: only part of the logs is loaded'), notTested),
@@ -88,7 +93,7 @@ function verdictNotes({ isPart, notTested }: Verdict, clock: Clock): readonly No
       ? l10n.t('Your rule {0} was not tested. {1}', id, first.reason)
       : l10n.t(
           '{0} of your rules were not tested. The first is {1}. {2}',
-          clock.count(own.length),
+          format.count(own.length),
           id,
           first.reason,
         );
@@ -97,14 +102,14 @@ function verdictNotes({ isPart, notTested }: Verdict, clock: Clock): readonly No
 
 /** `79 of 96 events, 412 client lines` */
 function formatCount(
-  { events: audit, clients, clock }: Explored,
-  shown: number,
-  shownClientRows: number,
+  { events: audit, clients, format }: ExplorerFacts,
+  eventCount: number,
+  clientRowCount: number,
 ): string {
   const all = audit.length;
   const { rows } = clients;
-  const events = clock.share(shown, all);
-  const lines = clock.share(shownClientRows, rows.length);
+  const events = format.share(eventCount, all);
+  const lines = format.share(clientRowCount, rows.length);
   const ofAudit = all === 1 ? l10n.t('{0} event', events) : l10n.t('{0} events', events);
   if (rows.length === 0) return ofAudit;
   const ofClients =
@@ -114,36 +119,39 @@ function formatCount(
 
 /** `All 3 HSMs (1 deleted), 2 March – 17 April` */
 function formatSpan(
-  explored: Explored,
-  searched: Selection['hsms'],
-  { from, to }: SearchedTime,
+  explored: ExplorerFacts,
+  searched: SearchSelection['hsms'],
+  { from, to }: UsecsRange,
 ): string {
-  const { events, clock } = explored;
+  const { events, format } = explored;
   const { times } = events.columns;
   const [start = NaN, end = NaN] = searched?.ends ?? [times[0], times[events.length - 1]];
   const [first, last] = [Math.max(start, from), Math.min(end, to - 1)];
   const which = formatHsms(explored, searched);
   if (!Number.isFinite(last)) return l10n.t('{0}, without times', which);
-  return first > last ? which : l10n.t('{0}, {1}', which, clock.span(first, last));
+  return first > last ? which : l10n.t('{0}, {1}', which, format.span(first, last));
 }
 
-function formatHsms({ events, record, clock }: Explored, searched: Selection['hsms']): string {
-  const isShown = (hsm: string): boolean => searched?.names.has(hsm) !== false;
+function formatHsms(
+  { events, record, format }: ExplorerFacts,
+  searched: SearchSelection['hsms'],
+): string {
+  const isSearched = (hsm: string): boolean => searched?.names.has(hsm) !== false;
   const all = new Set(
     events.kinds.all.flatMap(({ facts, hsm }) => (facts.isCertificate ? [] : hsm)),
   );
-  const hsms = [...all].filter(isShown);
-  const replayed = record?.hsms.filter(({ name }) => isShown(name)) ?? [];
+  const hsms = [...all].filter(isSearched);
+  const replayed = record?.hsms.filter(({ name }) => isSearched(name)) ?? [];
   const deleted = replayed.filter(({ ended }) => ended !== undefined).length;
-  let which = l10n.t('All {0} HSMs', clock.count(hsms.length));
+  let which = l10n.t('All {0} HSMs', format.count(hsms.length));
   if (replayed.length > 1 && replayed.some(({ name }) => record?.isGuessed(name)))
-    which = l10n.t('Probably {0} HSMs', clock.count(replayed.length));
+    which = l10n.t('Probably {0} HSMs', format.count(replayed.length));
   else if (hsms.length === 0) return l10n.t('Certificate storage');
   else if (hsms.length === 1) return printable(hsms[0] ?? '', 64);
-  else if (hsms.length < all.size) which = l10n.t('{0} HSMs', clock.count(hsms.length));
+  else if (hsms.length < all.size) which = l10n.t('{0} HSMs', format.count(hsms.length));
   else if (hsms.length === 2) which = l10n.t('Both HSMs');
   // The sidebar counts only the HSMs that the cluster has now.
-  return deleted === 0 ? which : l10n.t('{0} ({1} deleted)', which, clock.count(deleted));
+  return deleted === 0 ? which : l10n.t('{0} ({1} deleted)', which, format.count(deleted));
 }
 
 /** One click fetches at most this many gaps, the newest ones. */
@@ -151,33 +159,33 @@ const maxFetched = 200;
 
 function missingNote(
   missing: readonly MissingEvents[],
-  unread: readonly SearchedTime[],
-  searched: Selection['hsms'],
-  { events, logs, record, verdict, state: { canFetch }, clock }: Explored,
-): Note {
+  unread: readonly UsecsRange[],
+  searched: SearchSelection['hsms'],
+  { events, logs, record, verdict, state: { canFetch }, format }: ExplorerFacts,
+): PageNote {
   const count = missing.reduce((sum, one) => sum + one.count, 0);
   if (count === 0) {
     if (logs.some(({ input }) => input !== undefined && input.unread.length > 0))
-      return warning(l10n.t('Not everything could be read'));
+      return warningNote(l10n.t('Not everything could be read'));
     const isGuessed = !searched || [...searched.names].some((hsm) => record?.isGuessed(hsm));
     if (isGuessed && record?.mayBeExcerpt === true) return excerptNote();
     if (verdict?.facts.faults.some(({ kind }) => kind !== 'copied-group'))
-      return warning(l10n.t('Not everything could be audited'));
+      return warningNote(l10n.t('Not everything could be audited'));
     // Certificate storage events have no sequence numbers.
     if (events.kinds.all.every(({ facts }) => facts.isCertificate))
-      return remark(l10n.t('Missing events cannot be counted'));
+      return plainNote(l10n.t('Missing events cannot be counted'));
     const isWhole = unread.length === 0 && logs.every((log) => log.missing === undefined);
     const text = isWhole ? l10n.t('None missing') : l10n.t('None missing in what was read');
-    return remark(text);
+    return plainNote(text);
   }
-  const words = [{ text: l10n.t('{0} missing', clock.count(count)), action: showGap }];
+  const words = [{ text: l10n.t('{0} missing', format.count(count)), action: showGapAction }];
   const note = { words, isWarning: true, title: l10n.t('Go to the gap') };
-  return canFetch ? { ...note, action: fetchAgain(...missing.slice(-maxFetched)) } : note;
+  return canFetch ? { ...note, action: fetchGapsAction(...missing.slice(-maxFetched)) } : note;
 }
 
-function excerptNote(): Note {
+function excerptNote(): PageNote {
   const title = l10n.t(
     'The log skips sequence numbers, and its HSMs are guessed from session handles. To find missing events, open the log stream of each HSM.',
   );
-  return { ...remark(l10n.t('May be an excerpt')), title };
+  return { ...plainNote(l10n.t('May be an excerpt')), title };
 }

@@ -6,18 +6,18 @@ import {
   searchedIncident,
   withoutTime,
 } from '../../../log/search/search';
-import { correctionOf, type KnownValue, shownCorrection } from '../../../log/search/suggestions';
-import { type Explored, timeEnds } from '../explored';
-import type { Action, Overview } from '../shown';
-import { meantSearch } from '../../../log/search/meantSearch';
+import { findCorrection, type KnownValue, formatCorrection } from '../../../log/search/suggestions';
+import { type ExplorerFacts, findTimeEnds } from '../explored';
+import type { PageAction, Overview } from '../shown';
+import { suggestColonSyntax } from '../../../log/search/meantSearch';
 
 /** The message for an empty table. Offers a spelling correction or a wider time range. */
-export function emptyState(
-  explored: Explored,
+export function buildEmptyState(
+  explored: ExplorerFacts,
   search: Search,
   values: readonly KnownValue[],
 ): Overview['empty'] {
-  const { events, verdict, clock, state } = explored;
+  const { events, verdict, format, state } = explored;
   const { rows } = explored.clients;
   if (events.length + rows.length === 0) {
     return { words: [{ text: l10n.t('No audit events found.') }], actions: [] };
@@ -26,15 +26,15 @@ export function emptyState(
     return { words: [{ text: l10n.t('Matching the key list with the log…') }], actions: [] };
   if (searchedIncident(search) !== undefined && verdict === undefined && events.length > 0)
     return { words: [{ text: l10n.t('Checking the rules…') }], actions: [] };
-  const withColons = meantSearch(search.text);
+  const withColons = suggestColonSyntax(search.text);
   if (withColons !== undefined) {
     const text = l10n.t('No event matches. To search a field, write a colon instead of “=”.');
     return { words: [{ text }], actions: [searchAction(withColons, printable(withColons, 64))] };
   }
-  const correction = correctionOf(search, values);
+  const correction = findCorrection(search, values);
   if (correction !== undefined) {
     const { typed, search: meant } = correction;
-    const name = shownCorrection(correction);
+    const name = formatCorrection(correction);
     return {
       words: [
         { text: `${l10n.t('No event contains {0}.', printable(typed, 64))} ` },
@@ -44,13 +44,13 @@ export function emptyState(
     };
   }
   const { from, to } = search.time;
-  const before = events.placeAt(from) + rows.placeAt(from);
-  const after = events.length - events.placeAt(to) + rows.length - rows.placeAt(to);
+  const before = events.positionAt(from) + rows.positionAt(from);
+  const after = events.length - events.positionAt(to) + rows.length - rows.positionAt(to);
   if (before + after === 0) return { words: [{ text: l10n.t('No event matches.') }], actions: [] };
-  const [, end = Infinity] = timeEnds(explored) ?? [];
+  const [, end = Infinity] = findTimeEnds(explored) ?? [];
   const hasEnded = end < from && !state.isReading && !state.unread?.some((part) => part.to > end);
   const text = hasEnded
-    ? l10n.t('No event matches in this time range. The log ends {0}.', clock.at(end))
+    ? l10n.t('No event matches in this time range. The log ends {0}.', format.at(end))
     : l10n.t('No event matches in this time range.');
   return {
     words: [{ text }],
@@ -58,12 +58,12 @@ export function emptyState(
   };
 }
 
-/** An action that runs another search. `searchOfAction` parses its id. */
-export function searchAction(search: string, label: string): Action {
+/** An action that runs another search. `parseSearchAction` parses its id. */
+export function searchAction(search: string, label: string): PageAction {
   return { id: `search ${search}`, label };
 }
 
 /** The search in an action id; undefined for other actions. */
-export function searchOfAction(id: string): string | undefined {
+export function parseSearchAction(id: string): string | undefined {
   return id.startsWith('search ') ? id.slice('search '.length) : undefined;
 }

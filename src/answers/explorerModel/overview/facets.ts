@@ -1,15 +1,15 @@
 import * as l10n from '@vscode/l10n';
 import { shortHsm } from '../../../log/event/hsmId';
 import { capitalised, printable } from '../../../log/text/printable';
-import { stateOf, termOf } from '../../../log/search/searchTerms';
+import { findTermState, formatTerm } from '../../../log/search/searchTerms';
 import type { Facet } from '../shown';
 import type { CountedValues } from '../columns/valueCounts';
-import { shownLabel } from '../../../log/listings/keyLabel';
+import { formatKeyLabel } from '../../../log/listings/keyLabel';
 import type { Search } from '../../../log/search/search';
 import { hasWildcard } from '../../../log/search/searchTokens';
-import { exactOf } from '../../../log/text/exactNumber';
+import { toExactNumber } from '../../../log/text/exactNumber';
 import { labelOfHandle } from '../columns/keyLabels';
-import type { Explored } from '../explored';
+import type { ExplorerFacts } from '../explored';
 
 /** In display order. */
 export const facetFields = ['is', 'by', 'what', 'hsm', 'key'] as const;
@@ -26,11 +26,11 @@ const titles: Readonly<Record<FacetField, () => string>> = {
 };
 
 /** Lists the values named in the search first, then the most frequent. Undefined if there are none. */
-export function facetOf(
+export function buildFacet(
   field: FacetField,
   { values, all }: CountedValues,
   search: Search,
-  explored: Explored,
+  explored: ExplorerFacts,
 ): Facet | undefined {
   if (all === 0) return undefined;
   const searched = labelTerms(search);
@@ -40,8 +40,8 @@ export function facetOf(
       field !== 'key' || index < maxValues || search.text.includes(value) || searched.has(value),
   );
   const stated = candidates.map(([value, count]) => {
-    const term = (field === 'key' ? searched.get(value) : undefined) ?? termOf(field, value);
-    return { value, count, term, state: stateOf(search.text, term) };
+    const term = (field === 'key' ? searched.get(value) : undefined) ?? formatTerm(field, value);
+    return { value, count, term, state: findTermState(search.text, term) };
   });
   const chosen = stated.filter(({ state }) => state !== 'none');
   const others = stated.filter(({ state }) => state === 'none');
@@ -51,7 +51,7 @@ export function facetOf(
     title: titles[field](),
     values: [...chosen, ...others].slice(0, maxValues).map(({ value, count, term, state }) => ({
       label: field === 'key' ? keyText(value, explored) : labelOf(field, value),
-      count: explored.clock.count(count),
+      count: explored.format.count(count),
       term: field === 'hsm' ? explored.events.kinds.hsmTerm(value) : term,
       state,
       ...(field === 'is' && value === 'failed' && { isFailed: true }),
@@ -61,9 +61,9 @@ export function facetOf(
 }
 
 /** Formats a key with its handle before its label, because the narrow column cuts off the end. */
-function keyText(handle: string, explored: Explored): string {
-  const label = labelOfHandle(explored, exactOf(BigInt(handle)));
-  return label === undefined ? handle : `${handle} ${shownLabel(label)}`;
+function keyText(handle: string, explored: ExplorerFacts): string {
+  const label = labelOfHandle(explored, toExactNumber(BigInt(handle)));
+  return label === undefined ? handle : `${handle} ${formatKeyLabel(label)}`;
 }
 
 /** By handle, the term of a search that names the key by its label alone. */
@@ -81,7 +81,7 @@ function labelTerms({ terms }: Search): ReadonlyMap<string, string> {
 }
 
 /** Adds further counts to those of a field. */
-export function withValues(counted: CountedValues, more: CountedValues): CountedValues {
+export function mergeValueCounts(counted: CountedValues, more: CountedValues): CountedValues {
   const sums = new Map(counted.values);
   for (const [value, count] of more.values) sums.set(value, (sums.get(value) ?? 0) + count);
   return {

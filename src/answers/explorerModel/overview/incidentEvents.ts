@@ -1,9 +1,9 @@
 import { distinct, visitInSteps } from '../../../cluster/findings/series';
 import type { Incident } from '../../../cluster/findings/words/incident';
-import { logOf, rowOf, type Place } from '../../../cluster/record/recordLog';
+import { logOf, rowOf, type EventRef } from '../../../cluster/record/recordLog';
 import type { Steps } from '../../../log/slices';
 import type { EventColumns } from '../columns/eventColumns';
-import { placeOfRow } from '../columns/eventIds';
+import { findRowPosition } from '../columns/eventIds';
 import type { ExploredLog } from '../exploredLog';
 
 /** The explorer's logs, and their events in time order. */
@@ -15,7 +15,7 @@ export interface MergedLogs {
 /** Where an incident is among the explorer's events. */
 export interface IncidentEvents {
   /** The positions of its commands and its evidence, which may include a login of days before. */
-  readonly places: readonly number[];
+  readonly positions: readonly number[];
   /** The positions of its own events and their copies on other HSMs, without earlier evidence. */
   readonly events: readonly number[];
   /** The time of its first step, Unix µs. */
@@ -25,46 +25,47 @@ export interface IncidentEvents {
 /** About a millisecond of work. */
 const eventsPerStep = 1024;
 
-export function* incidentEvents(
+export function* locateIncidentEvents(
   { steps, findings, time }: Incident,
   { logs, events }: MergedLogs,
 ): Steps<IncidentEvents> {
   const { times } = events.columns;
-  const placeOf = (event: Place | undefined): number | undefined =>
-    event === undefined ? undefined : placeOfRow(logOf(event), rowOf(event), logs, events);
+  const positionOf = (event: EventRef | undefined): number | undefined =>
+    event === undefined ? undefined : findRowPosition(logOf(event), rowOf(event), logs, events);
   // A finding about state is dated at the end of the log, long after its event.
   const from = steps
-    .flatMap(({ event }) => times[placeOf(event) ?? -1] ?? [])
+    .flatMap(({ event }) => times[positionOf(event) ?? -1] ?? [])
     .reduce((least, own) => (own > -Infinity ? Math.min(least, own) : least), time);
-  const places: number[] = [];
+  const positions: number[] = [];
   const own = new Set<number>();
   /** The events on either side of a gap or a silence, whose copies say nothing about it. */
   const edges = new Set<number>();
   for (const finding of findings) {
     const kept = finding.plain.joins === 'hsm' ? edges : own;
-    const cite = (event: Place | undefined): void => {
-      const place = placeOf(event);
-      if (place === undefined) return;
-      places.push(place);
+    const cite = (event: EventRef | undefined): void => {
+      const position = positionOf(event);
+      if (position === undefined) return;
+      positions.push(position);
       // Keep earlier evidence only for a finding about a silence or a state, which has no other events.
-      if (finding.isState || !(events.timeAt(place) < from)) kept.add(place);
+      if (finding.isState || !(events.timeAt(position) < from)) kept.add(position);
     };
     yield* visitInSteps(finding.allEvents, cite, eventsPerStep);
   }
   yield* addCopies(own, events);
-  return { places, events: distinct([...own, ...edges]), from };
+  return { positions, events: distinct([...own, ...edges]), from };
 }
 
 /** Adds the other events of each event's action, except for the connections that precede a login. */
 function* addCopies(own: Set<number>, events: EventColumns): Steps<void> {
   const { rootDistance, longestAction } = events.columns;
-  const rootOf = (place: number): number => place - (rootDistance[place] ?? 0);
+  const rootOf = (position: number): number => position - (rootDistance[position] ?? 0);
   const roots = new Set(Uint32Array.from(own, rootOf).sort());
-  let place = 0;
+  let position = 0;
   const scanFrom = (root: number): void => {
     const end = Math.min(events.length, root + longestAction + 1);
-    for (place = Math.max(place, root); place < end; place++) {
-      if (roots.has(rootOf(place)) && events.kindAt(place)?.command !== 'connect') own.add(place);
+    for (position = Math.max(position, root); position < end; position++) {
+      if (roots.has(rootOf(position)) && events.kindAt(position)?.command !== 'connect')
+        own.add(position);
     }
   };
   yield* visitInSteps([...roots], scanFrom, eventsPerStep);

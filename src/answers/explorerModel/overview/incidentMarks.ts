@@ -3,7 +3,7 @@ import { inBatches } from '../../../log/batches';
 import type { Steps } from '../../../log/slices';
 import type { Banner } from '../shown';
 import type { EventFolds } from '../table/eventFolds';
-import type { OpenIncident } from './openIncidents';
+import type { LocatedIncident } from './openIncidents';
 
 /** About a millisecond of work. */
 const eventsPerStep = 262_144;
@@ -12,48 +12,48 @@ const manyEvents = 256;
 
 /** Finds the open incident of an event or a fold: of several, the one that ranks first. */
 export class IncidentMarks {
-  private readonly ofFolds = new WeakMap<EventFolds, Map<number, number>>();
+  private readonly foldRanks = new WeakMap<EventFolds, Map<number, number>>();
 
   /** @param ranks by position: 0 for no incident, otherwise its distance from the end of `incidents` */
   constructor(
-    private readonly incidents: readonly OpenIncident[] = [],
+    private readonly incidents: readonly LocatedIncident[] = [],
     private readonly ranks = new Uint32Array(0),
   ) {}
 
   /** @param events the number of events */
-  static *of(incidents: readonly OpenIncident[], events: number): Steps<IncidentMarks> {
+  static *build(incidents: readonly LocatedIncident[], events: number): Steps<IncidentMarks> {
     const ranks = new Uint32Array(incidents.length === 0 ? 0 : events);
-    for (const [index, { events: places }] of incidents.toReversed().entries()) {
+    for (const [index, { events: positions }] of incidents.toReversed().entries()) {
       const mark = (from: number, to: number): void => {
-        for (const place of places.slice(from, to)) ranks[place] = index + 1;
+        for (const position of positions.slice(from, to)) ranks[position] = index + 1;
       };
-      yield* inBatches(0, places.length, mark, eventsPerStep);
+      yield* inBatches(0, positions.length, mark, eventsPerStep);
     }
     return new IncidentMarks(incidents, ranks);
   }
 
-  at(place: number): OpenIncident | undefined {
-    return this.ranked(this.ranks[place] ?? 0);
+  at(position: number): LocatedIncident | undefined {
+    return this.atRank(this.ranks[position] ?? 0);
   }
 
-  inFold(folds: EventFolds, fold: number): OpenIncident | undefined {
-    const { ranks, ofFolds } = this;
+  inFold(folds: EventFolds, fold: number): LocatedIncident | undefined {
+    const { ranks, foldRanks } = this;
     if (ranks.length === 0) return undefined;
-    const known = ofFolds.get(folds) ?? new Map<number, number>();
-    const places = folds.shown.subarray(...folds.eventsOf(fold));
-    const rank = known.get(fold) ?? highest(ranks, places);
-    if (places.length >= manyEvents) ofFolds.set(folds, known.set(fold, rank));
-    return this.ranked(rank);
+    const known = foldRanks.get(folds) ?? new Map<number, number>();
+    const positions = folds.positions.subarray(...folds.rangeOf(fold));
+    const rank = known.get(fold) ?? highest(ranks, positions);
+    if (positions.length >= manyEvents) foldRanks.set(folds, known.set(fold, rank));
+    return this.atRank(rank);
   }
 
-  private ranked(rank: number): OpenIncident | undefined {
+  private atRank(rank: number): LocatedIncident | undefined {
     return rank === 0 ? undefined : this.incidents.at(-rank);
   }
 }
 
-function highest(ranks: Uint32Array, places: Uint32Array): number {
+function highest(ranks: Uint32Array, positions: Uint32Array): number {
   let most = 0;
-  for (const place of places) most = Math.max(most, ranks[place] ?? 0);
+  for (const position of positions) most = Math.max(most, ranks[position] ?? 0);
   return most;
 }
 

@@ -1,9 +1,9 @@
 import * as l10n from '@vscode/l10n';
 import type { Search } from '../../../log/search/search';
-import type { Explored } from '../explored';
-import type { Chart } from '../shown';
+import type { ExplorerFacts } from '../explored';
+import type { EventChart } from '../shown';
 
-type Lane = Chart['lanes'][number];
+type Lane = EventChart['lanes'][number];
 
 /** A lane, and the full name of its HSM. */
 export type HsmLane = Lane & { readonly hsm: string };
@@ -18,7 +18,7 @@ const maxLanes = 8;
 export function limitLanes(
   lanes: readonly HsmLane[],
   { terms }: Search,
-  { events, missing, clock }: Explored,
+  { events, missing, format }: ExplorerFacts,
 ): readonly Lane[] {
   if (lanes.length <= maxLanes) return lanes;
   const isSearched = events.kinds.hsmTest(
@@ -31,7 +31,7 @@ export function limitLanes(
   const ranked = lanes.toSorted((one, other) => rank(one) - rank(other) || end(one) - end(other));
   const kept = ranked.slice(1 - maxLanes);
   const others = ranked.slice(0, -kept.length);
-  const count = clock.count(others.length);
+  const count = format.count(others.length);
   const shared: Lane = {
     name: l10n.t('{0} more', count),
     title: l10n.t('{0} more HSMs. Search for one with hsm: to see its lane.', count),

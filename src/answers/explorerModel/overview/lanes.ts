@@ -6,30 +6,30 @@ import { isSameUser } from '../../../log/event/who';
 import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
 import { printable } from '../../../log/text/printable';
 import type { HsmLane } from './laneLimit';
-import { textOf } from '../shown';
-import type { Command } from '../../../log/reference/opcode';
+import { toPlainText } from '../shown';
+import type { ReplayCommand } from '../../../log/reference/opcode';
 import type { Hsm } from '../../../cluster/record/tables/hsms';
-import { isOn, type Life } from '../../../cluster/record/tables/presence';
+import { isOnHsm, type Lifetime } from '../../../cluster/record/tables/presence';
 import { categoryOf } from '../../../log/event/category';
 import type { Search } from '../../../log/search/search';
-import type { Selection } from '../selection';
+import type { SearchSelection } from '../selection';
 import type { EventKind } from '../columns/eventKinds';
-import { EventMarks } from '../columns/eventMarks';
-import { type Explored, unreadOf } from '../explored';
+import { EventSet } from '../columns/eventMarks';
+import { type ExplorerFacts, unreadTimesOfHsm } from '../explored';
 import { spanSeveralClusters } from '../exploredLog';
-import { keyWords, whatHappened } from '../table/sentences';
-import { type SearchSubject, isExport, subjectOf } from './subjectFinding';
+import { formatEventKeys, describeKind } from '../table/sentences';
+import { type SearchSubject, isExport, searchSubjectOf } from './subjectFinding';
 import type { InsertedLine } from '../table/tableLines';
-import { livesOfKey } from '../columns/keyLabels';
+import { keysWithHandle } from '../columns/keyLabels';
 
 /** A chart lane per HSM, with its restarts, its end, and breaks for missing or unread events. */
-export function hsmLanes(
+export function buildHsmLanes(
   record: ClusterRecord,
-  { hsms: searched }: Selection,
+  { hsms: searched }: SearchSelection,
   span: { readonly from: number; readonly to: number },
-  explored: Explored,
+  explored: ExplorerFacts,
 ): readonly HsmLane[] {
-  const { missing, state, clock } = explored;
+  const { missing, state, format } = explored;
   const { currentHsms } = state;
   // A silent HSM has no gap, so its lane goes on, unless it is gone or only guessed.
   const endOf = ({ name, ended, last }: Hsm): number =>
@@ -45,7 +45,7 @@ export function hsmLanes(
       let from = hsm.first;
       const breaks = [
         ...missing.filter((gap) => gap.hsm === hsm.name),
-        ...unreadOf(explored, hsm.name),
+        ...unreadTimesOfHsm(explored, hsm.name),
       ];
       for (const gap of breaks.sort((one, other) => one.from - other.from)) {
         if (gap.from > endOf(hsm)) break;
@@ -55,7 +55,7 @@ export function hsmLanes(
       spans.push([inSpan(from), inSpan(endOf(hsm))]);
       const restarts = hsm.restarts.filter(isIn).map((time) => ({
         time: time / 1000,
-        title: l10n.t('Restarted at {0}', clock.moment(time)),
+        title: l10n.t('Restarted at {0}', format.moment(time)),
         isWarning: false,
       }));
       const end = hsm.ended;
@@ -67,7 +67,7 @@ export function hsmLanes(
         hsm: hsm.name,
         name: shortHsm(hsm.name),
         title: printable(hsm.name),
-        spans: spans.filter(([start, end_], index) => end_ > start || index === 0),
+        spans: spans.filter(([start, stop], index) => stop > start || index === 0),
         ...(ended.length > 0 && { after: l10n.t('HSM deleted') }),
         marks: [...restarts, ...ended],
       };
@@ -76,14 +76,14 @@ export function hsmLanes(
 
 const maxMarks = 200;
 /** The categories that get a mark in a key's lanes. */
-const onKeys: ReadonlySet<string | undefined> = new Set([
+const keyCategories: ReadonlySet<string | undefined> = new Set([
   'key',
   'key deletion',
   'key export',
   'key import',
 ]);
 
-const labels: Readonly<Partial<Record<Command, () => string>>> = {
+const labels: Readonly<Partial<Record<ReplayCommand, () => string>>> = {
   'generate-key': () => l10n.t('created'),
   'derive-key': () => l10n.t('derived'),
   'import-key': () => l10n.t('imported'),
@@ -101,17 +101,17 @@ function labelOf(kind: EventKind): string | undefined {
 }
 
 /** A chart lane for each HSM that held a key or user: for how long, and what was done to it there. */
-export function* lifeLanes(
+export function* buildHistoryLanes(
   record: ClusterRecord,
   subject: SearchSubject,
-  { folds: { events }, found, counts }: Selection,
+  { folds: { events }, found, counts }: SearchSelection,
   span: { readonly from: number; readonly to: number },
-  { clock, names, state }: Explored,
+  { format, names, state }: ExplorerFacts,
 ): Steps<readonly HsmLane[]> {
-  const lives: readonly Life[] =
+  const entries: readonly Lifetime[] =
     subject.key === undefined
       ? record.users.filter(({ name }) => isSameUser(name, subject.user))
-      : livesOfKey({ events }, subject.key, subject.only);
+      : keysWithHandle({ events }, subject.key, subject.only);
   const { columns, kinds } = events;
   const marks = new Map<string, HsmLane['marks'][number][]>();
   const isMarked = Uint8Array.from(kinds.all, ({ facts, user, target }, kind) => {
@@ -120,19 +120,19 @@ export function* lifeLanes(
     return Number(
       subject.key === undefined
         ? category === 'user' && isSameUser(target ?? user, subject.user)
-        : onKeys.has(category),
+        : keyCategories.has(category),
     );
   });
-  const marked = new EventMarks(0, events.length, found);
+  const marked = new EventSet(0, events.length, found);
   yield* marked.keep(columns.kinds, isMarked);
-  for (const place of (yield* marked.places()).subarray(0, maxMarks)) {
-    const kind = events.kindAt(place);
+  for (const position of (yield* marked.positions()).subarray(0, maxMarks)) {
+    const kind = events.kindAt(position);
     if (kind === undefined) continue;
-    const time = columns.times[place] ?? NaN;
-    const what = textOf(whatHappened(kind, keyWords(events, names, place)));
+    const time = columns.times[position] ?? NaN;
+    const what = toPlainText(describeKind(kind, formatEventKeys(events, names, position)));
     const mark = {
       time: time / 1000,
-      title: l10n.t('{0}: {1}', clock.moment(events.timeAt(place)), what),
+      title: l10n.t('{0}: {1}', format.moment(events.timeAt(position)), what),
       label: labelOf(kind),
       isWarning: kind.facts.ended === OutcomeCode.failure || isExport(kind),
     };
@@ -141,7 +141,7 @@ export function* lifeLanes(
   return record.hsms.flatMap((hsm) => {
     const isGone = state.currentHsms?.includes(hsm.name) === false;
     const to = isGone ? Math.min(span.to, hsm.last / 1000) : span.to;
-    const spans = lives.flatMap((life) => spansOf(life, hsm, { ...span, to }));
+    const spans = entries.flatMap((entry) => findHeldRanges(entry, hsm, { ...span, to }));
     const own = marks.get(hsm.name) ?? [];
     if (spans.length === 0 && own.length === 0) return [];
     const isRestored = hsm.restores.some(({ at }) => at / 1000 === spans[0]?.[0]);
@@ -160,20 +160,20 @@ export function* lifeLanes(
 }
 
 /** Table notes for what happened to a key without an event of its own. */
-export function keyNotes(
-  { record, events, logs, clock }: Pick<Explored, 'record' | 'events' | 'logs' | 'clock'>,
+export function buildKeyNotes(
+  { record, events, logs, format }: Pick<ExplorerFacts, 'record' | 'events' | 'logs' | 'format'>,
   search: Search,
 ): readonly InsertedLine[] {
-  const { key, only } = subjectOf(search) ?? {};
-  const [life, ...others] = key === undefined ? [] : livesOfKey({ events }, key, only);
-  if (record === undefined || life === undefined || others.length > 0 || spanSeveralClusters(logs))
+  const { key, only } = searchSubjectOf(search) ?? {};
+  const [entry, ...others] = key === undefined ? [] : keysWithHandle({ events }, key, only);
+  if (record === undefined || entry === undefined || others.length > 0 || spanSeveralClusters(logs))
     return [];
   const note = (at: number, text: string): InsertedLine => ({
     time: at,
     line: () => ({
       kind: 'note',
-      time: clock.time(at),
-      fullTime: clock.full(at),
+      time: format.time(at),
+      fullTime: format.full(at),
       words: [{ text }],
     }),
   });
@@ -182,7 +182,7 @@ export function keyNotes(
     const name = shortHsm(hsm.name);
     const restored = l10n.t('{0} was restored from a backup, most likely with the key', name);
     const deleted = l10n.t('Its copy was deleted with HSM {0}', name);
-    return spansOf(life, hsm, span).flatMap(([from, to]) => [
+    return findHeldRanges(entry, hsm, span).flatMap(([from, to]) => [
       ...(hsm.restores.some(({ at }) => at / 1000 === from) ? [note(from * 1000, restored)] : []),
       ...((hsm.ended ?? NaN) / 1000 === to ? [note(to * 1000, deleted)] : []),
     ]);
@@ -190,18 +190,18 @@ export function keyNotes(
 }
 
 /** The ranges in which an HSM held the key or user, Unix ms. */
-function spansOf(
-  life: Life,
+function findHeldRanges(
+  entry: Lifetime,
   hsm: Hsm,
   { from, to }: { readonly from: number; readonly to: number },
 ): readonly (readonly [number, number])[] {
   const changes = [
     hsm.first,
-    life.made?.time,
-    life.ended?.time,
+    entry.created?.time,
+    entry.ended?.time,
     hsm.ended,
     ...hsm.restores.map(({ at }) => at),
-    ...life.marks.flatMap((mark) => (mark.hsm === hsm ? mark.time : [])),
+    ...entry.marks.flatMap((mark) => (mark.hsm === hsm ? mark.time : [])),
   ].flatMap((time) => (time !== undefined && Number.isFinite(time) ? time : []));
   const times = [...new Set([from * 1000, ...changes, to * 1000])].sort(
     (one, other) => one - other,
@@ -210,8 +210,8 @@ function spansOf(
   times.forEach((time, index) => {
     const next = times[index + 1];
     if (next === undefined || next / 1000 <= from || time / 1000 >= to) return;
-    if (life.made !== undefined && time < life.made.time) return;
-    if (!isOn(life, hsm, time)) return;
+    if (entry.created !== undefined && time < entry.created.time) return;
+    if (!isOnHsm(entry, hsm, time)) return;
     const last = spans.at(-1);
     if (last?.[1] === time / 1000) last[1] = Math.min(next / 1000, to);
     else spans.push([Math.max(time / 1000, from), Math.min(next / 1000, to)]);

@@ -2,15 +2,15 @@ import * as l10n from '@vscode/l10n';
 import type { Incident } from '../../../cluster/findings/words/incident';
 import type { Verdict } from '../../../cluster/findings/verdict';
 import type { Search } from '../../../log/search/search';
-import { stateOf, termOf, incidentTerm } from '../../../log/search/searchTerms';
+import { findTermState, formatTerm, incidentTerm } from '../../../log/search/searchTerms';
 import type { Steps } from '../../../log/slices';
-import type { Clock } from '../clock';
-import type { EventMarks } from '../columns/eventMarks';
+import type { TimeFormatter } from '../clock';
+import type { EventSet } from '../columns/eventMarks';
 import { searchAround } from '../surroundings';
-import { incidentEvents, type IncidentEvents, type MergedLogs } from './incidentEvents';
+import { locateIncidentEvents, type IncidentEvents, type MergedLogs } from './incidentEvents';
 
 /** An incident, located among the explorer's events. */
-export interface OpenIncident extends IncidentEvents {
+export interface LocatedIncident extends IncidentEvents {
   readonly incident: Incident;
   /** The time of its last step, Unix µs. */
   readonly to: number;
@@ -20,8 +20,8 @@ export interface OpenIncident extends IncidentEvents {
 
 export interface LocatedIncidents {
   /** The incidents that no review has closed, and the others. */
-  readonly incidents: readonly OpenIncident[];
-  readonly reviewed: readonly OpenIncident[];
+  readonly incidents: readonly LocatedIncident[];
+  readonly reviewed: readonly LocatedIncident[];
 }
 
 /** Looks up the events of the incidents, once for all searches. Keeps the verdict's order. */
@@ -29,9 +29,9 @@ export function* locateIncidents(
   { incidents }: Verdict,
   explored: MergedLogs,
 ): Steps<LocatedIncidents> {
-  const all: OpenIncident[] = [];
+  const all: LocatedIncident[] = [];
   for (const incident of incidents) {
-    const own = yield* incidentEvents(incident, explored);
+    const own = yield* locateIncidentEvents(incident, explored);
     const { id, last: to } = incident;
     const search = own.events.length > 0 ? incidentTerm(id) : searchAround(own.from, to);
     all.push({ ...own, incident, to, search });
@@ -43,13 +43,16 @@ export function* locateIncidents(
 }
 
 /** The label of the link to an incident's `search`. */
-export function showEventsLabel({ events: { length } }: OpenIncident, clock: Clock): string {
+export function showEventsLabel(
+  { events: { length } }: LocatedIncident,
+  format: TimeFormatter,
+): string {
   if (length === 0) return l10n.t('Show surrounding events');
-  return clock.counted(length, 'Show 1 event', 'Show {0} events');
+  return format.plural(length, 'Show 1 event', 'Show {0} events');
 }
 
 /** What a search needs to know of an incident or a finding. */
-export interface Located extends Pick<OpenIncident, 'places' | 'from' | 'to'> {
+export interface LocatedFinding extends Pick<LocatedIncident, 'positions' | 'from' | 'to'> {
   readonly incident: Pick<Incident, 'users' | 'keys'>;
 }
 
@@ -57,17 +60,19 @@ export interface Located extends Pick<OpenIncident, 'places' | 'from' | 'to'> {
  * Whether a search finds one of an incident's events or, if it has only times, overlaps it. An
  * incident without events is found by its users and keys, and always if it has neither.
  */
-export function touches(
+export function matchesFinding(
   { text, terms, time }: Search,
-  found: EventMarks,
-  { incident, places, from, to }: Located,
+  found: EventSet,
+  { incident, positions, from, to }: LocatedFinding,
 ): boolean {
   const isInTime = to >= time.from && from < time.to;
   if (terms.length === 0) return isInTime;
-  if (places.length > 0) return places.some((place) => found.has(place));
+  if (positions.length > 0) return positions.some((position) => found.has(position));
   const named = [
-    ...incident.users.map((name) => termOf('user', name)),
-    ...incident.keys.map((handle) => termOf('key', handle)),
+    ...incident.users.map((name) => formatTerm('user', name)),
+    ...incident.keys.map((handle) => formatTerm('key', handle)),
   ];
-  return isInTime && (named.length === 0 || named.some((term) => stateOf(text, term) === 'only'));
+  return (
+    isInTime && (named.length === 0 || named.some((term) => findTermState(text, term) === 'only'))
+  );
 }

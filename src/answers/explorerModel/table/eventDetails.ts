@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { describeResponse } from '../../../cluster/describe/describeResponse';
 import { advicePhrases, prose } from '../../../log/reference/hoverDescription';
-import { opcodeByName, relativeOf } from '../../../log/reference/opcodes';
+import { opcodeByName, opcodeByStem } from '../../../log/reference/opcodes';
 import { fillSentence } from '../../../log/text/phrase';
 import {
   fieldOf,
@@ -9,13 +9,13 @@ import {
   type AuditField,
   type CertificateField,
 } from '../../../log/event/auditEvent';
-import { decodeEvent, eventWithoutSecrets } from '../../../log/event/decodeEvent';
+import { decodeEvent, maskEventSecrets } from '../../../log/event/decodeEvent';
 import { isSameUser } from '../../../log/event/who';
 import { outcomeOf } from '../../../log/event/outcome';
 import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
 import type { Verdict } from '../../../cluster/findings/verdict';
-import { wrongPassword } from '../../../cluster/record/lockouts';
-import { roleOf } from '../../../cluster/record/clusterState';
+import { wrongPasswordCode } from '../../../cluster/record/lockouts';
+import { roleOfUserType } from '../../../cluster/record/clusterState';
 import { logOf, rowOf } from '../../../cluster/record/recordLog';
 import {
   certificateOperationByName,
@@ -24,68 +24,74 @@ import {
 import { termName } from '../../../log/reference/terms';
 import { timeTerms } from '../../../log/search/searchText';
 import { printable, printableLines } from '../../../log/text/printable';
-import type { Clock } from '../clock';
-import type { Explored } from '../explored';
+import type { TimeFormatter } from '../clock';
+import type { ExplorerFacts } from '../explored';
 import type { EventFolds } from './eventFolds';
-import { idOf } from '../columns/eventIds';
+import { eventIdAt } from '../columns/eventIds';
 import type { EventKind } from '../columns/eventKinds';
-import type { OpenIncident } from '../overview/openIncidents';
-import { lineEvents } from './lineEvents';
-import { whoWords, type LineContext } from './eventLines';
-import { termOf } from '../../../log/search/searchTerms';
-import { whatHappenedAt } from './sentences';
-import { type Details, type Words, type RawLook, type RawPart, textOf } from '../shown';
+import type { LocatedIncident } from '../overview/openIncidents';
+import { summariseFold } from './lineEvents';
+import { formatSenderCell, type TableContext } from './eventLines';
+import { formatTerm } from '../../../log/search/searchTerms';
+import { describeEventAt } from './sentences';
+import {
+  type EventDetails,
+  type RichText,
+  type RawStyle,
+  type RawPart,
+  toPlainText,
+} from '../shown';
 import { formatHex } from '../../../log/text/exactNumber';
 
 /** The details of the selected event: what it means, what to do, and how its actor is known. */
-export function eventDetails(
-  context: LineContext,
-  { record, verdict }: Pick<Explored, 'record' | 'verdict'>,
+export function buildEventDetails(
+  context: TableContext,
+  { record, verdict }: Pick<ExplorerFacts, 'record' | 'verdict'>,
   index: number,
-): Details | undefined {
-  const { logs, folds, clock, locked, incidentMarks } = context;
-  const place = folds.shown[index] ?? 0;
-  const kind = folds.events.kindAt(place);
-  const { log: logIndex, row } = folds.events.eventAt(place);
+): EventDetails | undefined {
+  const { logs, folds, format, locked, incidentMarks } = context;
+  const position = folds.positions[index] ?? 0;
+  const kind = folds.events.kindAt(position);
+  const { log: logIndex, row } = folds.events.eventAt(position);
   const log = logs[logIndex]?.log;
   if (kind === undefined || log === undefined) return undefined;
   const event = log.eventAlone(row);
-  const time = folds.events.timeAt(place);
-  const cause = verdict === undefined ? [] : passwordWords(kind, time, verdict);
+  const time = folds.events.timeAt(position);
+  const cause = verdict === undefined ? [] : explainOldPassword(kind, time, verdict);
   const explanation = outcomeOf(event) === 'failure' ? adviceOf(event) : meaningOf(event);
-  const paragraphs: Words[] = [
-    ...(locked.has(place) ? [[{ text: lockedSentence() }]] : []),
+  const paragraphs: RichText[] = [
+    ...(locked.has(position) ? [[{ text: lockedSentence() }]] : []),
     ...cause,
     // If the log shows the cause, drop the usual cause and keep only the advice.
     ...(cause.length > 0 ? explanation.slice(-1) : explanation),
   ];
-  const actor = record && actorWords(record, kind, logIndex, row, clock);
+  const actor = record && explainSender(record, kind, logIndex, row, format);
   const printed = log.eventText(row);
-  const shown = eventWithoutSecrets(printed);
-  const title = rawTitle(folds, index, clock);
+  const redacted = maskEventSecrets(printed);
+  const title = rawTitle(folds, index, format);
   return {
-    id: idOf(logs, folds.events, place),
-    title: textOf(whatHappenedAt(context, place, kind)),
+    id: eventIdAt(logs, folds.events, position),
+    title: toPlainText(describeEventAt(context, position, kind)),
     paragraphs,
     facts: [
-      ...incidentFacts(incidentMarks.at(place), logIndex, row),
-      ...factsOf(kind, clock.full(time), actor),
+      ...incidentFacts(incidentMarks.at(position), logIndex, row),
+      ...listFacts(kind, format.full(time), actor),
     ],
-    rawTitle: shown === printed ? title : l10n.t('{0}, passwords hidden', title),
-    raw: rawLines(event.kind, shown),
+    rawTitle: redacted === printed ? title : l10n.t('{0}, passwords hidden', title),
+    raw: highlightRawText(event.kind, redacted),
   };
 }
 
 /** `Raw text, 79 of 79`. Counts the fold's actions, or the events if it has only one action. */
-function rawTitle(folds: EventFolds, index: number, clock: Clock): string {
-  const [from, to] = folds.eventsOf(folds.foldOf(index));
-  const actionsUpTo = (end: number): number => lineEvents(folds, from, end, 'first').actions;
-  const { actions } = folds.summaryOf(folds.foldOf(index));
+function rawTitle(folds: EventFolds, index: number, format: TimeFormatter): string {
+  const [from, to] = folds.rangeOf(folds.foldOf(index));
+  const actionsUpTo = (end: number): number => summariseFold(folds, from, end, 'first').actions;
+  const { actions } = folds.summarise(folds.foldOf(index));
   const [number, all] =
     actions > 1 ? [actionsUpTo(index + 1), actions] : [index - from + 1, to - from];
   return all < 2
     ? l10n.t('Raw text')
-    : l10n.t('Raw text, {0} of {1}', clock.count(number), clock.count(all));
+    : l10n.t('Raw text, {0} of {1}', format.count(number), format.count(all));
 }
 
 function lockedSentence(): string {
@@ -93,14 +99,14 @@ function lockedSentence(): string {
 }
 
 /** What the operation does. Its notes and its source are in the hover of the raw text. */
-function meaningOf(event: LogEvent): readonly Words[] {
+function meaningOf(event: LogEvent): readonly RichText[] {
   const name = (event.kind === 'audit' ? fieldOf(event, 'opcode')?.name : event.opCode) ?? '';
-  const fact = opcodeByName(name) ?? relativeOf(name) ?? certificateOperationByName(name);
+  const fact = opcodeByName(name) ?? opcodeByStem(name) ?? certificateOperationByName(name);
   return [prose(fact?.meaning ?? 'The meaning of this event is not known.')];
 }
 
 /** The usual cause of a failure, and what to do. */
-function adviceOf(event: LogEvent): readonly Words[] {
+function adviceOf(event: LogEvent): readonly RichText[] {
   if (event.kind === 'certificate')
     return advicePhrases(certificateResponseByName(event.response ?? '') ?? {});
   const response = fieldOf(event, 'response');
@@ -108,12 +114,12 @@ function adviceOf(event: LogEvent): readonly Words[] {
 }
 
 /** Explains a wrong password that the verdict puts down to a change of password. */
-function passwordWords(
+function explainOldPassword(
   { user, command, facts }: EventKind,
   time: number,
   { findings }: Verdict,
-): readonly Words[] {
-  if (command !== 'login' || facts.responseCode !== wrongPassword) return [];
+): readonly RichText[] {
+  if (command !== 'login' || facts.responseCode !== wrongPasswordCode) return [];
   const finding = findings.find(
     (one) =>
       one.rule.id === 'old-password' &&
@@ -128,15 +134,15 @@ function passwordWords(
 }
 
 /** Explains how the actor was inferred, or why it is unknown. */
-function actorWords(
+function explainSender(
   record: ClusterRecord,
   kind: EventKind,
   logIndex: number,
   row: number,
-  clock: Clock,
-): Words | undefined {
+  format: TimeFormatter,
+): RichText | undefined {
   if (kind.facts.isCertificate || kind.command === 'login') return undefined;
-  const actor = record.by(logIndex, row);
+  const actor = record.senderAt(logIndex, row);
   if (actor.name === undefined) {
     const why = {
       service: undefined,
@@ -152,24 +158,30 @@ function actorWords(
     return why === undefined ? undefined : [{ text: why }];
   }
   if (actor.sure !== 'inferred') return undefined;
-  const who = whoWords({ ...kind, who: actor.name, isInferred: true });
+  const who = formatSenderCell({ ...kind, who: actor.name, isInferred: true });
   const sentence = l10n.t('{0}, inferred from {1} on the same connection');
   if (actor.login === undefined) return fillSentence(sentence, who, l10n.t('other events'));
   const [table, login] = [record.tableOf(actor.login), rowOf(actor.login)];
   const time = table.time(login);
-  const sequence = termOf('seq', formatHex(table.exactSequence(login) ?? 0));
+  const sequence = formatTerm('seq', formatHex(table.exactSequence(login) ?? 0));
   const link = {
-    text: Number.isNaN(time) ? l10n.t('the login') : l10n.t('the login at {0}', clock.time(time)),
-    search: [termOf('user', actor.name), sequence, ...timeTerms(time, time)].join(' '),
+    text: Number.isNaN(time) ? l10n.t('the login') : l10n.t('the login at {0}', format.time(time)),
+    search: [formatTerm('user', actor.name), sequence, ...timeTerms(time, time)].join(' '),
   };
   return fillSentence(sentence, who, link);
 }
 
 /** @param actor stands in for the name if that is inferred or unknown */
-function factsOf(kind: EventKind, time: string, actor: Words | undefined): Details['facts'] {
-  const who = actor ?? whoWords(kind);
+function listFacts(
+  kind: EventKind,
+  time: string,
+  actor: RichText | undefined,
+): EventDetails['facts'] {
+  const who = actor ?? formatSenderCell(kind);
   const role =
-    actor === undefined && isSameUser(kind.who, kind.user) ? roleOf(kind.facts.userType) : null;
+    actor === undefined && isSameUser(kind.who, kind.user)
+      ? roleOfUserType(kind.facts.userType)
+      : null;
   const asRole = role === null ? [] : [{ text: `, ${termName(role)}` }];
   return [
     { label: l10n.t('When'), value: [{ text: time }] },
@@ -179,7 +191,11 @@ function factsOf(kind: EventKind, time: string, actor: Words | undefined): Detai
 }
 
 /** Links to the incident that an event is part of, and says which step it is. */
-function incidentFacts(open: OpenIncident | undefined, log: number, row: number): Details['facts'] {
+function incidentFacts(
+  open: LocatedIncident | undefined,
+  log: number,
+  row: number,
+): EventDetails['facts'] {
   if (open === undefined) return [];
   const { steps, headline } = open.incident;
   const step = steps.findIndex(({ event, events }) =>
@@ -194,11 +210,11 @@ function incidentFacts(open: OpenIncident | undefined, log: number, row: number)
 }
 
 /** An event's text as lines, highlighted like the grammar does. */
-function rawLines(kind: LogEvent['kind'], text: string): Details['raw'] {
+function highlightRawText(kind: LogEvent['kind'], text: string): EventDetails['raw'] {
   const event = decodeEvent(text, { kind, start: 0, end: text.length });
   const lines: RawPart[][] = [[]];
   let at = 0;
-  const add = (end: number, look: RawLook, field?: number): void => {
+  const add = (end: number, look: RawStyle, field?: number): void => {
     if (end <= at) return;
     for (const [index, piece] of printableLines(text.slice(at, end)).split('\n').entries()) {
       if (index > 0) lines.push([]);
@@ -219,7 +235,7 @@ function rawLines(kind: LogEvent['kind'], text: string): Details['raw'] {
   return lines;
 }
 
-function lookOf(field: AuditField | CertificateField, event: LogEvent): RawLook {
+function lookOf(field: AuditField | CertificateField, event: LogEvent): RawStyle {
   if (field.id === 'response') return outcomeOf(event) === 'failure' ? 'failed' : 'number';
   if (!('form' in field)) return /^[\d-]/.test(field.value) ? 'number' : 'string';
   if (field.form === 'time' || field.form === 'number') return 'number';

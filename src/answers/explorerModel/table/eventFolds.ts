@@ -1,12 +1,12 @@
 import { lastAtOrBefore, lastNotAbove } from '../../../log/ordering/binarySearch';
 import type { Steps } from '../../../log/slices';
 import type { EventColumns } from '../columns/eventColumns';
-import { Folding } from './folding';
-import { gatheredLines, type GatheredLines } from './gatheredLines';
-import { lineEvents, type LineEvents } from './lineEvents';
-import type { EventMarks } from '../columns/eventMarks';
+import { FoldBuilder } from './folding';
+import { gatherLines, type GatheredLines } from './gatheredLines';
+import { summariseFold, type FoldSummary } from './lineEvents';
+import type { EventSet } from '../columns/eventMarks';
 import { inBatches } from '../../../log/batches';
-import type { Clock } from '../clock';
+import type { TimeFormatter } from '../clock';
 
 /** About a millisecond of work. */
 const eventsPerStep = 32_768;
@@ -20,9 +20,9 @@ export interface FoldOptions {
   readonly alone: ReadonlySet<number>;
 }
 
-/** The matching events, grouped into folds of one table line each. `Folding` has the rules. */
+/** The matching events, grouped into folds of one table line each. `FoldBuilder` has the rules. */
 export class EventFolds {
-  private readonly summaries = new Map<number, LineEvents>();
+  private readonly summaries = new Map<number, FoldSummary>();
 
   private constructor(
     readonly events: EventColumns,
@@ -31,20 +31,20 @@ export class EventFolds {
   ) {}
 
   /** The positions of the matching events, fold by fold. */
-  get shown(): Uint32Array {
-    return this.lines.shown;
+  get positions(): Uint32Array {
+    return this.lines.positions;
   }
 
-  static *of(
-    { events, clock }: { readonly events: EventColumns; readonly clock: Clock },
-    found: EventMarks,
+  static *build(
+    { events, format }: { readonly events: EventColumns; readonly format: TimeFormatter },
+    found: EventSet,
     { order, alone }: FoldOptions,
   ): Steps<EventFolds> {
-    const shown = yield* shownEvents(events, found);
-    const folding = new Folding(events, shown, (time) => clock.nextDay(time), alone);
+    const positions = yield* orderByAction(events, found);
+    const folding = new FoldBuilder(events, positions, (time) => format.nextDay(time), alone);
     while (folding.next(eventsPerStep)) yield;
     const firsts = folding.firsts.subarray(0, folding.length);
-    return new EventFolds(events, gatheredLines(shown, firsts, folding.moved, order), order);
+    return new EventFolds(events, gatherLines(positions, firsts, folding.moved, order), order);
   }
 
   get length(): number {
@@ -52,16 +52,16 @@ export class EventFolds {
   }
 
   /** A fold's range [from, to) in `positions`. */
-  eventsOf(fold: number): readonly [from: number, to: number] {
-    return [this.lines.firsts[fold] ?? 0, this.lines.firsts[fold + 1] ?? this.shown.length];
+  rangeOf(fold: number): readonly [from: number, to: number] {
+    return [this.lines.firsts[fold] ?? 0, this.lines.firsts[fold + 1] ?? this.positions.length];
   }
 
   /** Summarises a fold. Its newest or oldest action represents it, depending on the sort order. */
-  summaryOf(fold: number): LineEvents {
-    const [from, to] = this.eventsOf(fold);
+  summarise(fold: number): FoldSummary {
+    const [from, to] = this.rangeOf(fold);
     const summary =
       this.summaries.get(fold) ??
-      lineEvents(this, from, to, this.order === 'newest' ? 'last' : 'first');
+      summariseFold(this, from, to, this.order === 'newest' ? 'last' : 'first');
     if (to - from >= manyEvents) this.summaries.set(fold, summary);
     return summary;
   }
@@ -72,9 +72,9 @@ export class EventFolds {
 
   /** The position that a fold is sorted by. */
   private anchorOf(fold: number): number {
-    const { shown, firsts, anchors } = this.lines;
-    const behind = anchors.size === 0 ? 0 : (anchors.get(fold) ?? 0);
-    return shown[(firsts[fold] ?? 0) + behind] ?? 0;
+    const { positions, firsts, anchors } = this.lines;
+    const offset = anchors.size === 0 ? 0 : (anchors.get(fold) ?? 0);
+    return positions[(firsts[fold] ?? 0) + offset] ?? 0;
   }
 
   /** The time that a fold is sorted by, Unix µs. */
@@ -82,22 +82,22 @@ export class EventFolds {
     return this.events.columns.times[this.anchorOf(fold)] ?? NaN;
   }
 
-  firstPlace(fold: number): number {
-    return this.shown[this.lines.firsts[fold] ?? 0] ?? 0;
+  firstPosition(fold: number): number {
+    return this.positions[this.lines.firsts[fold] ?? 0] ?? 0;
   }
 
   /** The index of a position in `positions`, or undefined. */
-  indexOf(place: number): number | undefined {
-    const { rootDistance: behind } = this.events.columns;
-    const root = place - (behind[place] ?? 0);
+  indexOf(position: number): number | undefined {
+    const { rootDistance: distances } = this.events.columns;
+    const root = position - (distances[position] ?? 0);
     const within = (fold: number): number | undefined => {
-      const [from, to] = this.eventsOf(fold);
-      const index = this.shown.subarray(from, to).indexOf(place);
+      const [from, to] = this.rangeOf(fold);
+      const index = this.positions.subarray(from, to).indexOf(position);
       return index < 0 ? undefined : from + index;
     };
     // An event is in the same fold as the first shown event of its action.
-    for (let first = root; first <= place; first++) {
-      if (first - (behind[first] ?? 0) !== root) continue;
+    for (let first = root; first <= position; first++) {
+      if (first - (distances[first] ?? 0) !== root) continue;
       const fold = lastNotAbove(this.length, (one) => this.anchorOf(one), first);
       const index = fold < 0 ? undefined : within(fold);
       if (index !== undefined) return index;
@@ -111,39 +111,44 @@ export class EventFolds {
 }
 
 /** The positions of the matching events, sorted by time but with each action's events adjacent. */
-export function* shownEvents({ columns }: EventColumns, found: EventMarks): Steps<Uint32Array> {
-  const shown = yield* found.places();
+export function* orderByAction({ columns }: EventColumns, found: EventSet): Steps<Uint32Array> {
+  const positions = yield* found.positions();
   const gather = (from: number, to: number): void => {
-    if (columns.mayHaveJoined(shown[from] ?? 0, shown[to - 1] ?? 0))
-      gatherActions(shown, columns.rootDistance, from, to);
+    if (columns.mayHaveJoined(positions[from] ?? 0, positions[to - 1] ?? 0))
+      gatherActions(positions, columns.rootDistance, from, to);
   };
-  yield* inBatches(0, shown.length, gather, eventsPerStep);
-  return shown;
+  yield* inBatches(0, positions.length, gather, eventsPerStep);
+  return positions;
 }
 
 /** Moves each event in [from, to) next to the earlier events of its action. */
-function gatherActions(shown: Uint32Array, behind: Uint16Array, from: number, to: number): void {
+function gatherActions(
+  positions: Uint32Array,
+  distances: Uint16Array,
+  from: number,
+  to: number,
+): void {
   for (let index = from; index < to; index++) {
-    const place = shown[index] ?? 0;
-    const distance = behind[place] ?? 0;
+    const position = positions[index] ?? 0;
+    const distance = distances[position] ?? 0;
     if (distance === 0) continue;
-    const end = endOfAction(shown, behind, index, place - distance);
-    for (let at = index; at > end; at--) shown[at] = shown[at - 1] ?? 0;
-    shown[end] = place;
+    const end = endOfAction(positions, distances, index, position - distance);
+    for (let at = index; at > end; at--) positions[at] = positions[at - 1] ?? 0;
+    positions[end] = position;
   }
 }
 
 /** The index after an action's last event among the first `count`, or `count` if it has none there. */
 function endOfAction(
-  shown: Uint32Array,
-  behind: Uint16Array,
+  positions: Uint32Array,
+  distances: Uint16Array,
   count: number,
   first: number,
 ): number {
   for (let at = count; at > 0; at--) {
-    const place = shown[at - 1] ?? 0;
-    if (place - (behind[place] ?? 0) === first) return at;
-    if (place < first) break;
+    const position = positions[at - 1] ?? 0;
+    if (position - (distances[position] ?? 0) === first) return at;
+    if (position < first) break;
   }
   return count;
 }

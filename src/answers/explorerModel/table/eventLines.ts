@@ -1,24 +1,30 @@
 import * as l10n from '@vscode/l10n';
 import { shortHsm } from '../../../log/event/hsmId';
-import { tableCell } from '../../../log/export/decodedCell';
+import { formatTableCell } from '../../../log/export/decodedCell';
 import type { EventColumn } from '../../../log/export/decodedColumns';
 import { OutcomeCode } from '../../../log/event/outcome';
-import { termOf } from '../../../log/search/searchTerms';
+import { formatTerm } from '../../../log/search/searchTerms';
 import { printable } from '../../../log/text/printable';
-import type { Clock } from '../clock';
+import type { TimeFormatter } from '../clock';
 import type { EventFolds } from './eventFolds';
-import { idOf } from '../columns/eventIds';
+import { eventIdAt } from '../columns/eventIds';
 import type { EventKind } from '../columns/eventKinds';
-import type { LineEvents } from './lineEvents';
+import type { FoldSummary } from './lineEvents';
 import type { MissingEvents } from '../missingEvents';
 import { type IncidentMarks, toneOf } from '../overview/incidentMarks';
-import type { OpenIncident } from '../overview/openIncidents';
+import type { LocatedIncident } from '../overview/openIncidents';
 import { searchAround } from '../surroundings';
-import { whatHappenedAt, whatHappenedIn, userPart, type SentenceContext } from './sentences';
-import { type EventLine, type Line, type Part, type Words, textOf } from '../shown';
+import { describeEventAt, describeFold, userPart, type SentenceContext } from './sentences';
+import {
+  type EventLineView,
+  type TableLine,
+  type RichTextPart,
+  type RichText,
+  toPlainText,
+} from '../shown';
 
-export interface LineContext extends SentenceContext {
-  readonly clock: Clock;
+export interface TableContext extends SentenceContext {
+  readonly format: TimeFormatter;
   readonly order: 'newest' | 'oldest';
   /** The positions of the events that most likely locked a user. */
   readonly locked: ReadonlySet<number>;
@@ -27,29 +33,31 @@ export interface LineContext extends SentenceContext {
   readonly incidentMarks: IncidentMarks;
 }
 
-export function foldLine(context: LineContext, fold: number, isOpen: boolean): EventLine {
-  const { folds, clock, order } = context;
-  const line = folds.summaryOf(fold);
-  const what = whatHappenedIn(context, line);
+export function buildFoldLine(context: TableContext, fold: number, isOpen: boolean): EventLineView {
+  const { folds, format, order } = context;
+  const line = folds.summarise(fold);
+  const what = describeFold(context, line);
   const repeated =
-    line.actions === 1 ? undefined : repetition(line, regularPause(folds, line), order, clock);
-  const fold_ = line.count === 1 ? 'none' : isOpen ? 'open' : 'closed';
-  const shown = eventLine(context, line.face, line.kind, what, line.hsms, repeated);
-  return marked({ ...shown, fold: fold_ }, context.incidentMarks.inFold(folds, fold));
+    line.actions === 1
+      ? undefined
+      : formatRepetition(line, findRegularPause(folds, line), order, format);
+  const state = line.count === 1 ? 'none' : isOpen ? 'open' : 'closed';
+  const view = buildEventLine(context, line.representative, line.kind, what, line.hsms, repeated);
+  return markIncident({ ...view, fold: state }, context.incidentMarks.inFold(folds, fold));
 }
 
 /** The line for one event inside an open fold. */
-export function innerLine(context: LineContext, event: number): EventLine {
+export function buildInnerLine(context: TableContext, event: number): EventLineView {
   const { folds } = context;
-  const place = folds.shown[event] ?? 0;
-  const kind = folds.events.kindAt(place);
+  const position = folds.positions[event] ?? 0;
+  const kind = folds.events.kindAt(position);
   if (kind === undefined) throw new RangeError(`no event ${event}`);
-  const what = whatHappenedAt(context, place, kind);
-  const shown = eventLine(context, place, kind, what, [kind.hsm], undefined);
-  return marked({ ...shown, fold: 'inner' }, context.incidentMarks.at(place));
+  const what = describeEventAt(context, position, kind);
+  const view = buildEventLine(context, position, kind, what, [kind.hsm], undefined);
+  return markIncident({ ...view, fold: 'inner' }, context.incidentMarks.at(position));
 }
 
-function marked(line: EventLine, open: OpenIncident | undefined): EventLine {
+function markIncident(line: EventLineView, open: LocatedIncident | undefined): EventLineView {
   if (open === undefined) return line;
   const { incident } = open;
   return {
@@ -59,29 +67,35 @@ function marked(line: EventLine, open: OpenIncident | undefined): EventLine {
   };
 }
 
-function eventLine(
-  { logs, names, folds, clock, locked, columns, missing }: LineContext,
-  place: number,
+function buildEventLine(
+  { logs, names, folds, format, locked, columns, missing }: TableContext,
+  position: number,
   kind: EventKind,
-  happened: Words,
+  happened: RichText,
   hsms: readonly string[],
-  repeated: EventLine['repeated'],
-): Omit<EventLine, 'fold'> {
-  const time = folds.events.timeAt(place);
+  repeated: EventLineView['repeated'],
+): Omit<EventLineView, 'fold'> {
+  const time = folds.events.timeAt(position);
   const { opcode } = kind.facts;
-  const who = whoWords(kind);
-  const lock: Part = {
+  const who = formatSenderCell(kind);
+  const lock: RichTextPart = {
     text: ` · ${l10n.t('probably locks the user on this HSM')}`,
     look: 'failed',
   };
-  const what = locked.has(place) ? [...happened, lock] : happened;
-  const words = [clock.time(time), textOf(who), textOf(what), repeated?.times, repeated?.words];
-  const { log, row } = folds.events.eventAt(place);
+  const what = locked.has(position) ? [...happened, lock] : happened;
+  const words = [
+    format.time(time),
+    toPlainText(who),
+    toPlainText(what),
+    repeated?.times,
+    repeated?.words,
+  ];
+  const { log, row } = folds.events.eventAt(position);
   const event = columns.length === 0 ? undefined : logs[log]?.log.eventAlone(row);
   const cells =
     event &&
     columns.map((column) =>
-      tableCell(event, column, { stream: kind.hsm, labelAt: names?.labelAt }),
+      formatTableCell(event, column, { stream: kind.hsm, labelAt: names?.labelAt }),
     );
   const gaps = missing
     .filter(({ from, to }) => from < time && time < to)
@@ -91,11 +105,11 @@ function eventLine(
     }));
   return {
     kind: 'event',
-    id: idOf(logs, folds.events, place),
+    id: eventIdAt(logs, folds.events, position),
     // An event without a time stays under the heading of the event before it.
-    day: clock.day(folds.events.columns.times[place] ?? NaN),
-    time: clock.time(time),
-    fullTime: clock.full(time),
+    day: format.day(folds.events.columns.times[position] ?? NaN),
+    time: format.time(time),
+    fullTime: format.full(time),
     who,
     what,
     ...(repeated && { repeated }),
@@ -104,7 +118,7 @@ function eventLine(
     isFailed: kind.facts.ended === OutcomeCode.failure,
     terms: [
       folds.events.kinds.hsmTerm(kind.hsm),
-      ...(opcode === undefined ? [] : [termOf('opcode', opcode)]),
+      ...(opcode === undefined ? [] : [formatTerm('opcode', opcode)]),
     ],
     around: searchAround(time),
     ...(gaps.length > 0 && { missing: gaps }),
@@ -113,7 +127,7 @@ function eventLine(
 }
 
 /** Who sent the command; empty if unknown. */
-export function whoWords({ who, isInferred }: EventKind): readonly Part[] {
+export function formatSenderCell({ who, isInferred }: EventKind): readonly RichTextPart[] {
   if (who === undefined) return [];
   const part = userPart(who);
   return [isInferred ? { ...part, look: 'inferred' } : part];
@@ -126,14 +140,14 @@ const maxUnevenness = 0.25;
  * `79×`, `since 03:05:07, every 7 s`. Counts rounds, not their copies on other HSMs.
  * @param pause the time between two rounds in seconds, if it is regular
  */
-export function repetition(
-  { rounds, from, to }: Pick<LineEvents, 'rounds' | 'from' | 'to'>,
+export function formatRepetition(
+  { rounds, from, to }: Pick<FoldSummary, 'rounds' | 'from' | 'to'>,
   pause: number | undefined,
   order: 'newest' | 'oldest',
-  clock: Clock,
-): NonNullable<EventLine['repeated']> {
-  const times = l10n.t('{0}×', clock.count(rounds));
-  const end = clock.time(order === 'newest' ? from : to);
+  format: TimeFormatter,
+): NonNullable<EventLineView['repeated']> {
+  const times = l10n.t('{0}×', format.count(rounds));
+  const end = format.time(order === 'newest' ? from : to);
   if (end === '') return { times, words: '' };
   const other = order === 'newest' ? l10n.t('since {0}', end) : l10n.t('until {0}', end);
   const words = pause ? l10n.t('{0}, every {1}', other, formatPause(pause)) : other;
@@ -141,12 +155,15 @@ export function repetition(
 }
 
 /** The mean pause between a line's repetitions, in seconds; undefined if the latest ones are irregular. */
-function regularPause({ events }: EventFolds, { counted, rounds }: LineEvents): number | undefined {
+function findRegularPause(
+  { events }: EventFolds,
+  { counted, rounds }: FoldSummary,
+): number | undefined {
   const { rootDistance } = events.columns;
   const last = counted.subarray(-64);
   const starts = Array.from(
-    new Set(last.map((place) => place - (rootDistance[place] ?? 0))),
-    (place) => events.timeAt(place),
+    new Set(last.map((position) => position - (rootDistance[position] ?? 0))),
+    (position) => events.timeAt(position),
   ).filter(Number.isFinite);
   const pauses = Float64Array.from(
     starts.slice(1),
@@ -166,13 +183,14 @@ function formatPause(seconds: number): string {
 }
 
 /** A table line as tab-separated text that is clear without its heading and its styles. */
-export function lineText(line: Line): string {
-  if (line.kind === 'day') return textOf(line.words.slice(0, 1));
-  if (line.kind !== 'event') return `${line.fullTime}\t\t${textOf(line.words)}`;
+export function formatTableLine(line: TableLine): string {
+  if (line.kind === 'day') return toPlainText(line.words.slice(0, 1));
+  if (line.kind !== 'event') return `${line.fullTime}\t\t${toPlainText(line.words)}`;
   const { fullTime, who, what, repeated, hsms } = line;
-  const by = who[0]?.look === 'inferred' ? l10n.t('{0} (inferred)', textOf(who)) : textOf(who);
+  const by =
+    who[0]?.look === 'inferred' ? l10n.t('{0} (inferred)', toPlainText(who)) : toPlainText(who);
   const times =
     repeated === undefined ? '' : ` (${`${repeated.times} ${repeated.words}`.trimEnd()})`;
-  const cells = [fullTime, by, textOf(what) + times, hsms.map(({ title }) => title).join(' ')];
+  const cells = [fullTime, by, toPlainText(what) + times, hsms.map(({ title }) => title).join(' ')];
   return [...cells, ...(line.cells ?? [])].join('\t');
 }

@@ -1,17 +1,17 @@
-import { ShownEvents } from '../../decoded/shownEvents';
-import { clientLine, clientDetails } from '../client/clientLines';
+import { VisibleEvents } from '../../decoded/shownEvents';
+import { buildClientLine, buildClientDetails } from '../client/clientLines';
 import type { ClientRow } from '../client/clientTimeline';
-import { eventDetails } from './eventDetails';
-import { placeWith } from '../columns/eventIds';
-import type { Explored } from '../explored';
-import { failureMarks } from './failureMarks';
-import { keyNotes } from '../overview/lanes';
-import { foldLine, innerLine, type LineContext, repetition } from './eventLines';
+import { buildEventDetails } from './eventDetails';
+import { findEventById } from '../columns/eventIds';
+import type { ExplorerFacts } from '../explored';
+import { findFailureMarks } from './failureMarks';
+import { buildKeyNotes } from '../overview/lanes';
+import { buildFoldLine, buildInnerLine, type TableContext, formatRepetition } from './eventLines';
 import { type SideFold, MergedFolds, byLastEvent } from './mergedFolds';
-import { gapId, gapLine, missingWithin } from '../missingEvents';
-import type { Selection } from '../selection';
-import type { Details, Line, Overview } from '../shown';
-import { TableLines, type LineOf, type InsertedLine } from './tableLines';
+import { gapId, buildGapLine, filterGaps } from '../missingEvents';
+import type { SearchSelection } from '../selection';
+import type { EventDetails, TableLine, Overview } from '../shown';
+import { TableLines, type LineSlot, type InsertedLine } from './tableLines';
 
 /** With more gaps than this, they are only counted and get no lines. */
 const maxGaps = 200;
@@ -25,7 +25,7 @@ interface Row extends SideFold {
 export class ExplorerTable {
   readonly marks: readonly number[];
   private readonly index: TableLines;
-  private readonly context: LineContext;
+  private readonly context: TableContext;
   private readonly merged: MergedFolds;
   /** By open client fold, the positions of its rows. */
   private readonly openClientFolds = new Map<number, readonly number[]>();
@@ -35,44 +35,48 @@ export class ExplorerTable {
    * @param locked the positions of the events that most likely locked a user
    */
   constructor(
-    private readonly explored: Explored,
-    readonly selection: Selection,
+    private readonly explored: ExplorerFacts,
+    readonly selection: SearchSelection,
     readonly order: Overview['order'],
     readonly open: ReadonlySet<number>,
     locked: ReadonlySet<number>,
   ) {
-    const { clock, state } = explored;
+    const { format, state } = explored;
     const { folds, clientFolds, search } = selection;
     const isByLast = order === 'newest' && clientFolds.length > 0;
     this.merged = new MergedFolds(isByLast ? byLastEvent(folds) : folds, clientFolds);
-    const missing = missingWithin(explored.missing, search);
+    const missing = filterGaps(explored.missing, search);
     const { columns = [] } = state;
     this.context = { ...explored, folds, order, locked, missing, columns };
     const edges: InsertedLine[] =
       missing.length > maxGaps || this.merged.length === 0
         ? []
         : missing.flatMap((one) => [
-            { time: one.from, line: () => gapLine(one, false, clock, state.canFetch) },
-            { time: one.to, id: gapId(one), line: () => gapLine(one, true, clock, state.canFetch) },
+            { time: one.from, line: () => buildGapLine(one, false, format, state.canFetch) },
+            {
+              time: one.to,
+              id: gapId(one),
+              line: () => buildGapLine(one, true, format, state.canFetch),
+            },
           ]);
-    if (folds.length > 0) edges.push(...keyNotes(explored, search));
+    if (folds.length > 0) edges.push(...buildKeyNotes(explored, search));
     const sizes = new Map<number, number>();
     for (const key of open) {
       const fold = key < 0 ? clientFolds.foldOf(~key) : undefined;
       const event = key < 0 ? undefined : folds.indexOf(key);
       if (fold !== undefined) {
-        this.openClientFolds.set(fold, clientFolds.placesOf(fold));
+        this.openClientFolds.set(fold, clientFolds.positionsOf(fold));
         sizes.set(this.merged.positionOf({ side: 'client', fold }), clientFolds.at(fold).count);
       } else if (event !== undefined) {
-        const [from, to] = folds.eventsOf(folds.foldOf(event));
+        const [from, to] = folds.rangeOf(folds.foldOf(event));
         sizes.set(this.merged.positionOf({ side: 'audit', fold: folds.foldOf(event) }), to - from);
       }
     }
-    this.index = new TableLines(this.merged, order, clock, edges, sizes);
+    this.index = new TableLines(this.merged, order, format, edges, sizes);
     this.marks =
       selection.topLines !== undefined
         ? []
-        : failureMarks(explored, selection, this.length, (line) => this.rowAt(line));
+        : findFailureMarks(explored, selection, this.length, (line) => this.rowAt(line));
   }
 
   get length(): number {
@@ -80,20 +84,20 @@ export class ExplorerTable {
   }
 
   /** Up to `count` lines, starting at the zero-based `first`. */
-  lines(first: number, count: number): readonly Line[] {
-    const lines: Line[] = [];
+  lines(first: number, count: number): readonly TableLine[] {
+    const lines: TableLine[] = [];
     const { explored, index } = this;
-    const { clock } = explored;
+    const { format } = explored;
     for (let line = first; line < Math.min(first + count, index.length); line++) {
       const at = index.at(line);
       if (at === undefined) continue;
-      if (at.kind === 'day') lines.push({ kind: 'day', words: clock.heading(at.time) });
-      else lines.push(at.kind === 'inserted' ? at.line() : this.eventLine(this.rowOf(at)));
+      if (at.kind === 'day') lines.push({ kind: 'day', words: format.heading(at.time) });
+      else lines.push(at.kind === 'inserted' ? at.line() : this.buildLine(this.rowOf(at)));
     }
     return lines;
   }
 
-  private rowOf(at: Extract<LineOf, { fold: number }>): Row {
+  private rowOf(at: Extract<LineSlot, { fold: number }>): Row {
     return { ...this.merged.at(at.fold), inner: at.kind === 'inner' ? at.event : undefined };
   }
 
@@ -102,53 +106,55 @@ export class ExplorerTable {
     return at?.kind === 'fold' || at?.kind === 'inner' ? this.rowOf(at) : undefined;
   }
 
-  private eventLine(row: Row): Line {
+  private buildLine(row: Row): TableLine {
     const { context, explored, order, selection } = this;
     const { side, fold, inner } = row;
     if (side === 'audit') {
       return inner === undefined
-        ? foldLine(context, fold, this.open.has(context.folds.firstPlace(fold)))
-        : innerLine(context, context.folds.eventsOf(fold)[0] + inner);
+        ? buildFoldLine(context, fold, this.open.has(context.folds.firstPosition(fold)))
+        : buildInnerLine(context, context.folds.rangeOf(fold)[0] + inner);
     }
     const { count, end } = selection.clientFolds.at(fold);
-    const place = this.clientPlace(row);
-    if (inner !== undefined) return clientLine(explored, place, 'inner');
-    if (count === 1) return clientLine(explored, place, 'none');
+    const position = this.clientPosition(row);
+    if (inner !== undefined) return buildClientLine(explored, position, 'inner');
+    if (count === 1) return buildClientLine(explored, position, 'none');
     const time = explored.clients.rows.times[end] ?? NaN;
-    const repeated = repetition(
+    const repeated = formatRepetition(
       { rounds: count, from: time, to: time },
       undefined,
       order,
-      explored.clock,
+      explored.format,
     );
     const state = this.openClientFolds.has(fold) ? 'open' : 'closed';
-    return clientLine(explored, place, state, repeated);
+    return buildClientLine(explored, position, state, repeated);
   }
 
-  private clientPlace({ fold, inner = -1 }: Row): number {
-    return this.openClientFolds.get(fold)?.[inner] ?? this.selection.clientFolds.at(fold).face;
+  private clientPosition({ fold, inner = -1 }: Row): number {
+    return (
+      this.openClientFolds.get(fold)?.[inner] ?? this.selection.clientFolds.at(fold).representative
+    );
   }
 
   /** The key of a line's fold in `open`: the position of its first event, or `~position` of its first client row. */
-  openedBy(line: number): number | undefined {
+  foldKeyAt(line: number): number | undefined {
     const row = this.rowAt(line);
-    if (row?.side !== 'client') return row && this.context.folds.firstPlace(row.fold);
-    const { face, end } = this.selection.clientFolds.at(row.fold);
-    return ~Math.min(face, end);
+    if (row?.side !== 'client') return row && this.context.folds.firstPosition(row.fold);
+    const { representative, end } = this.selection.clientFolds.at(row.fold);
+    return ~Math.min(representative, end);
   }
 
-  details(line: number): Details | undefined {
+  details(line: number): EventDetails | undefined {
     const row = this.rowAt(line);
-    if (row?.side === 'client') return clientDetails(this.explored, this.clientPlace(row));
+    if (row?.side === 'client') return buildClientDetails(this.explored, this.clientPosition(row));
     const event = this.eventOf(line);
-    return event === undefined ? undefined : eventDetails(this.context, this.explored, event);
+    return event === undefined ? undefined : buildEventDetails(this.context, this.explored, event);
   }
 
   /** Undefined for any line that is not from a client log. */
   clientRow(line: number): ClientRow | undefined {
     const row = this.rowAt(line);
     return row?.side === 'client'
-      ? this.explored.clients.rows.at(this.clientPlace(row))
+      ? this.explored.clients.rows.at(this.clientPosition(row))
       : undefined;
   }
 
@@ -158,28 +164,28 @@ export class ExplorerTable {
     if (row?.side !== 'audit') return undefined;
     const { folds } = this.context;
     return row.inner === undefined
-      ? folds.indexOf(folds.summaryOf(row.fold).face)
-      : folds.eventsOf(row.fold)[0] + row.inner;
+      ? folds.indexOf(folds.summarise(row.fold).representative)
+      : folds.rangeOf(row.fold)[0] + row.inner;
   }
 
   /** The line of an event, a client row or a gap by its `id`; undefined if the search does not show it. */
   lineOf(id: string): number | undefined {
     const { logs, events, clients } = this.explored;
-    const clientPlace = clients.rows.placeWith(id);
-    if (clientPlace !== undefined) return this.lineOfClientRow(clientPlace);
-    const place = placeWith(id, logs, events);
-    if (place === undefined) return this.index.lineWith(id);
-    const event = this.context.folds.indexOf(place);
+    const clientPosition = clients.rows.findById(id);
+    if (clientPosition !== undefined) return this.lineOfClientRow(clientPosition);
+    const position = findEventById(id, logs, events);
+    if (position === undefined) return this.index.findLineById(id);
+    const event = this.context.folds.indexOf(position);
     return event === undefined ? undefined : this.lineOfEvent(event);
   }
 
   /** Whether the search leaves out the event or client line with this `id`. */
   excludes(id: string): boolean {
-    const clientPlace = this.explored.clients.rows.placeWith(id);
-    if (clientPlace !== undefined)
-      return this.selection.clientFolds.foldOf(clientPlace) === undefined;
-    const place = placeWith(id, this.explored.logs, this.explored.events);
-    return place !== undefined && !this.selection.found.has(place);
+    const clientPosition = this.explored.clients.rows.findById(id);
+    if (clientPosition !== undefined)
+      return this.selection.clientFolds.foldOf(clientPosition) === undefined;
+    const position = findEventById(id, this.explored.logs, this.explored.events);
+    return position !== undefined && !this.selection.found.has(position);
   }
 
   private lineOfEvent(event: number): number {
@@ -187,42 +193,42 @@ export class ExplorerTable {
     const fold = folds.foldOf(event);
     return this.index.lineOf(
       this.merged.positionOf({ side: 'audit', fold }),
-      event - folds.eventsOf(fold)[0],
+      event - folds.rangeOf(fold)[0],
     );
   }
 
-  private lineOfClientRow(place: number): number | undefined {
-    const fold = this.selection.clientFolds.foldOf(place);
+  private lineOfClientRow(position: number): number | undefined {
+    const fold = this.selection.clientFolds.foldOf(position);
     if (fold === undefined) return undefined;
-    const lead = this.explored.clients.rows.leads[place] ?? 0;
+    const lead = this.explored.clients.rows.leads[position] ?? 0;
     const inner = this.openClientFolds.get(fold)?.indexOf(lead) ?? 0;
     return this.index.lineOf(this.merged.positionOf({ side: 'client', fold }), inner);
   }
 
   /** All shown events from top to bottom, and the index of the given line's event, or -1. */
-  events(line: number | undefined): { readonly events: ShownEvents; readonly at: number } {
+  events(line: number | undefined): { readonly events: VisibleEvents; readonly at: number } {
     const { logs, record } = this.explored;
-    const { events, shown } = this.context.folds;
-    const { length } = shown;
-    const turned = (entry: number): number =>
+    const { events, positions } = this.context.folds;
+    const { length } = positions;
+    const toIndex = (entry: number): number =>
       this.order === 'newest' ? length - 1 - entry : entry;
     const order = { length, logs: new Uint32Array(length), rows: new Int32Array(length) };
     for (let entry = 0; entry < length; entry++) {
-      const { log, row } = events.eventAt(shown[turned(entry)] ?? 0);
+      const { log, row } = events.eventAt(positions[toIndex(entry)] ?? 0);
       order.logs[entry] = log;
       order.rows[entry] = row;
     }
     const event = line === undefined ? undefined : this.eventOf(line);
     return {
-      events: new ShownEvents(
+      events: new VisibleEvents(
         logs.map(({ log }) => log),
         order,
         {
-          by: (log, row) => record?.by(log, row).name,
-          lineOf: (entry) => (entry < 0 ? undefined : this.lineOfEvent(turned(entry))),
+          by: (log, row) => record?.senderAt(log, row).name,
+          lineOf: (entry) => (entry < 0 ? undefined : this.lineOfEvent(toIndex(entry))),
         },
       ),
-      at: event === undefined ? -1 : turned(event),
+      at: event === undefined ? -1 : toIndex(event),
     };
   }
 }

@@ -1,9 +1,9 @@
 import { lastNotAbove } from '../../../log/ordering/binarySearch';
 import { OutcomeCode } from '../../../log/event/outcome';
 import { countClientRows } from '../client/clientSelection';
-import type { Explored } from '../explored';
+import type { ExplorerFacts } from '../explored';
 import type { SideFold } from './mergedFolds';
-import type { Selection } from '../selection';
+import type { SearchSelection } from '../selection';
 
 /** The scroll bar is divided into this many parts. */
 const parts = 100;
@@ -15,20 +15,22 @@ const maxChecked = 32;
  *
  * @param foldAt undefined for a heading, a gap or a note
  */
-export function failureMarks(
-  { events, clients }: Explored,
-  { folds, counts, clientFolds, clientRows }: Selection,
+export function findFailureMarks(
+  { events, clients }: ExplorerFacts,
+  { folds, counts, clientFolds, clientRows }: SearchSelection,
   lines: number,
   foldAt: (line: number) => SideFold | undefined,
 ): readonly number[] {
   const isFailed = ({ side, fold }: SideFold): boolean => {
     if (side === 'client')
-      return clients.rows.isFailed[clients.rows.kinds[clientFolds.at(fold).face] ?? 0] === 1;
-    const [from, to] = folds.eventsOf(fold);
+      return (
+        clients.rows.isFailed[clients.rows.kinds[clientFolds.at(fold).representative] ?? 0] === 1
+      );
+    const [from, to] = folds.rangeOf(fold);
     // Each action of a fold ends the same way, but starts with the events of its connection.
-    return folds.shown
+    return folds.positions
       .subarray(Math.max(from, to - 4), to)
-      .some((place) => events.kindAt(place)?.facts.ended === OutcomeCode.failure);
+      .some((position) => events.kindAt(position)?.facts.ended === OutcomeCode.failure);
   };
   const failsBetween = (ends: readonly SideFold[]): boolean => {
     const times = ends.map(({ side, fold }) =>

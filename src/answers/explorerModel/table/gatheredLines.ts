@@ -14,7 +14,7 @@ interface Stretch extends MovedEvents {
 
 /** Events reordered so that each line is contiguous. */
 export interface GatheredLines {
-  readonly shown: Uint32Array;
+  readonly positions: Uint32Array;
   /** The start of each line in `positions`. */
   readonly firsts: Uint32Array;
   /** For each line that was scattered, the offset of the event that it is sorted by. */
@@ -25,20 +25,23 @@ export interface GatheredLines {
  * Makes each line contiguous, changing `positions` and `firsts` in place.
  * @param order whether a line is positioned at its last or its first events
  */
-export function gatheredLines(
-  shown: Uint32Array,
+export function gatherLines(
+  positions: Uint32Array,
   firsts: Uint32Array,
   moved: readonly MovedEvents[],
   order: 'newest' | 'oldest',
 ): GatheredLines {
-  if (moved.length === 0) return { shown, firsts, anchors: new Map() };
+  if (moved.length === 0) return { positions, firsts, anchors: new Map() };
   const partsOf = new Map<number, Stretch[]>();
   /** The parts to move. */
   const apart: Stretch[] = [];
   const stretch = (line: number, from: number): Stretch => {
     const nextLine = lastAtOrBefore(firsts, from) + 1;
     const nextMoved = lastNotAbove(moved.length, (one) => moved[one]?.from ?? 0, from) + 1;
-    const to = Math.min(firsts[nextLine] ?? shown.length, moved[nextMoved]?.from ?? shown.length);
+    const to = Math.min(
+      firsts[nextLine] ?? positions.length,
+      moved[nextMoved]?.from ?? positions.length,
+    );
     const part = { line, from, to };
     apart.push(part);
     return part;
@@ -49,7 +52,7 @@ export function gatheredLines(
   }
   apart.sort((one, other) => one.from - other.from);
   const offset = apart[0]?.from ?? 0;
-  const before = shown.slice(offset, apart.at(-1)?.to);
+  const before = positions.slice(offset, apart.at(-1)?.to);
   const anchors = new Map<number, number>();
   // Lines before the first part and after the last one do not move.
   const firstLine = apart[0]?.line ?? 0;
@@ -58,7 +61,7 @@ export function gatheredLines(
   let nextLine = firstLine;
   let nextEvent = offset;
   const copy = (from: number, to: number): void => {
-    if (from !== end) shown.set(before.subarray(from - offset, to - offset), end);
+    if (from !== end) positions.set(before.subarray(from - offset, to - offset), end);
     end += to - from;
   };
   /** Copies the unaffected lines up to an event. */
@@ -81,5 +84,5 @@ export function gatheredLines(
     }
     firsts[lines++] = start;
   }
-  return { shown, firsts, anchors };
+  return { positions, firsts, anchors };
 }

@@ -1,10 +1,10 @@
-import type { Command } from '../../../log/reference/opcode';
+import type { ReplayCommand } from '../../../log/reference/opcode';
 import { isWrappingStep } from '../../../cluster/record/commands';
 import type { EventColumns } from '../columns/eventColumns';
 import type { EventKind } from '../columns/eventKinds';
 
 /** A line of mixed routine work counts its repetitions by the first of these groups that it contains. */
-const countedCommands: readonly (readonly Command[])[] = [
+const countedCommands: readonly (readonly ReplayCommand[])[] = [
   ['login'],
   ['generate-key', 'import-key'],
   ['destroy-key'],
@@ -13,12 +13,12 @@ const countedCommands: readonly (readonly Command[])[] = [
 ];
 
 /** A summary of a line's events. */
-export interface LineEvents {
+export interface FoldSummary {
   /** The position of the event that represents the line. */
-  readonly face: number;
+  readonly representative: number;
   readonly kind: EventKind;
   /** The commands in that event's action. */
-  readonly commands: ReadonlySet<Command>;
+  readonly commands: ReadonlySet<ReplayCommand>;
   /** The number of events. */
   readonly count: number;
   readonly actions: number;
@@ -27,7 +27,7 @@ export interface LineEvents {
   readonly counted: Uint32Array;
   readonly hsms: readonly string[];
   /** All commands in the line, if its actions differ. */
-  readonly mixed: ReadonlySet<Command> | undefined;
+  readonly mixed: ReadonlySet<ReplayCommand> | undefined;
   /** The first and the last event, Unix µs; NaN if it has no time. */
   readonly from: number;
   readonly to: number;
@@ -35,34 +35,36 @@ export interface LineEvents {
 
 /**
  * Summarizes the range [from, to) of `positions`.
- * @param representative which action represents the line
+ * @param side which action represents the line
  */
-export function lineEvents(
-  { events, shown }: { readonly events: EventColumns; readonly shown: Uint32Array },
+export function summariseFold(
+  { events, positions: shown }: { readonly events: EventColumns; readonly positions: Uint32Array },
   from: number,
   to: number,
-  representative: 'first' | 'last',
-): LineEvents {
-  const places = shown.subarray(from, to);
+  side: 'first' | 'last',
+): FoldSummary {
+  const positions = shown.subarray(from, to);
   const numbers: number[] = [];
-  const actions = countActions(events, places, numbers);
+  const actions = countActions(events, positions, numbers);
   const all = numbers.flatMap((number) => events.kinds.all[number] ?? []);
-  const start =
-    representative === 'first' ? 0 : edgeOfAction(events, places, places.length - 1, -1);
-  const end = edgeOfAction(events, places, start, 1) + 1;
-  const face = faceOf(events, places, start, end);
-  const isMixed = all.some(({ alike }) => alike !== all[0]?.alike) && differ(events, places);
-  const commandAt = (place: number): Command => events.kindAt(place)?.command ?? 'other';
-  const commands = new Set(Array.from(places.subarray(start, end), commandAt));
+  const start = side === 'first' ? 0 : edgeOfAction(events, positions, positions.length - 1, -1);
+  const end = edgeOfAction(events, positions, start, 1) + 1;
+  const representative = findRepresentative(events, positions, start, end);
+  const isMixed =
+    all.some(({ foldClass }) => foldClass !== all[0]?.foldClass) &&
+    haveMixedActions(events, positions);
+  const commandAt = (position: number): ReplayCommand =>
+    events.kindAt(position)?.command ?? 'other';
+  const commands = new Set(Array.from(positions.subarray(start, end), commandAt));
   // A client also connects to HSMs that it never uses.
   const hsms = all.filter(({ command }) => command !== 'connect').map(({ hsm }) => hsm);
-  const kind = events.kindAt(face);
+  const kind = events.kindAt(representative);
   if (kind === undefined) throw new RangeError(`no event ${from}`);
   const mixed = isMixed ? new Set(all.map(({ command }) => command)) : undefined;
   const leading = countedCommands.find((some) => some.some((command) => mixed?.has(command)));
-  const counted = leading ? placesWith(events, places, leading) : places;
+  const counted = leading ? filterByCommand(events, positions, leading) : positions;
   return {
-    face,
+    representative,
     kind,
     commands,
     count: to - from,
@@ -83,51 +85,52 @@ export function lineEvents(
  */
 function countActions(
   { columns, kinds }: EventColumns,
-  places: Uint32Array,
+  positions: Uint32Array,
   numbers: number[],
 ): number {
   const { rootDistance, kinds: kindOf } = columns;
   const seen = new Uint8Array(kinds.all.length);
   let actions = 0;
-  for (let index = 0, last = -1; index < places.length; index++) {
-    const place = places[index] ?? 0;
-    const kind = kindOf[place] ?? 0;
+  for (let index = 0, last = -1; index < positions.length; index++) {
+    const position = positions[index] ?? 0;
+    const kind = kindOf[position] ?? 0;
     if (seen[kind] === 0) {
       seen[kind] = 1;
       numbers.push(kind);
     }
-    const root = place - (rootDistance[place] ?? 0);
+    const root = position - (rootDistance[position] ?? 0);
     if (root !== last) actions++;
     last = root;
   }
   return actions;
 }
 
-function placesWith(
+function filterByCommand(
   { columns, kinds }: EventColumns,
-  places: Uint32Array,
-  commands: readonly Command[],
+  positions: Uint32Array,
+  commands: readonly ReplayCommand[],
 ): Uint32Array {
   const isWanted = kinds.all.map(({ command }) => commands.includes(command));
-  const found = new Uint32Array(places.length);
+  const found = new Uint32Array(positions.length);
   let length = 0;
-  for (const place of places) if (isWanted[columns.kinds[place] ?? 0]) found[length++] = place;
+  for (const position of positions)
+    if (isWanted[columns.kinds[position] ?? 0]) found[length++] = position;
   return found.subarray(0, length);
 }
 
 /** The index of the first (-1) or last (1) event of the action at `index`. */
 function edgeOfAction(
   { columns: { rootDistance } }: EventColumns,
-  places: Uint32Array,
+  positions: Uint32Array,
   index: number,
   step: -1 | 1,
 ): number {
-  const own = places[index] ?? 0;
+  const own = positions[index] ?? 0;
   const root = own - (rootDistance[own] ?? 0);
   let next = index + step;
-  for (; next >= 0 && next < places.length; next += step) {
-    const place = places[next] ?? 0;
-    if (place - (rootDistance[place] ?? 0) !== root) break;
+  for (; next >= 0 && next < positions.length; next += step) {
+    const position = positions[next] ?? 0;
+    if (position - (rootDistance[position] ?? 0) !== root) break;
   }
   return next - step;
 }
@@ -141,21 +144,26 @@ export function isPrelude({ command, facts }: EventKind): boolean {
  * The position of the event that represents an action: the first that is neither a prelude nor the
  * arrival of a key, which a slow clock can put before the key's creation.
  */
-function faceOf(events: EventColumns, places: Uint32Array, start: number, end: number): number {
+function findRepresentative(
+  events: EventColumns,
+  positions: Uint32Array,
+  start: number,
+  end: number,
+): number {
   for (let index = start; index < end - 1; index++) {
-    const place = places[index] ?? 0;
-    const kind = events.kindAt(place);
-    if (kind === undefined || (!isPrelude(kind) && kind.command !== 'insert-key')) return place;
+    const position = positions[index] ?? 0;
+    const kind = events.kindAt(position);
+    if (kind === undefined || (!isPrelude(kind) && kind.command !== 'insert-key')) return position;
   }
-  return places[end - 1] ?? 0;
+  return positions[end - 1] ?? 0;
 }
 
 /** Whether any two of the actions differ. */
-function differ(events: EventColumns, places: Uint32Array): boolean {
+function haveMixedActions(events: EventColumns, positions: Uint32Array): boolean {
   let first: number | undefined;
-  for (let start = 0; start < places.length;) {
-    const end = edgeOfAction(events, places, start, 1) + 1;
-    const alike = events.kindAt(faceOf(events, places, start, end))?.alike;
+  for (let start = 0; start < positions.length;) {
+    const end = edgeOfAction(events, positions, start, 1) + 1;
+    const alike = events.kindAt(findRepresentative(events, positions, start, end))?.foldClass;
     if (alike !== (first ??= alike)) return true;
     start = end;
   }

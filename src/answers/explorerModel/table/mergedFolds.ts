@@ -10,11 +10,11 @@ export interface TimedFolds {
 
 /** Audit folds by the time of their last event, which is the one they show when the newest is first. */
 export function byLastEvent(folds: EventFolds): TimedFolds {
-  const { length, events, shown } = folds;
+  const { length, events, positions } = folds;
   return {
     length,
     timeOf: (fold) => {
-      const last = events.columns.times[shown[folds.eventsOf(fold)[1] - 1] ?? 0] ?? NaN;
+      const last = events.columns.times[positions[folds.rangeOf(fold)[1] - 1] ?? 0] ?? NaN;
       // Copies of an action may overlap the next one, and these times have to ascend.
       const next = fold + 1 < length ? folds.timeOf(fold + 1) : Infinity;
       return Math.max(folds.timeOf(fold), Math.min(last, next));

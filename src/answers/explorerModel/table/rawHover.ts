@@ -1,11 +1,11 @@
 import * as l10n from '@vscode/l10n';
 import { describeField } from '../../../cluster/describe/describeField';
-import { decodeEvent, eventWithoutSecrets } from '../../../log/event/decodeEvent';
+import { decodeEvent, maskEventSecrets } from '../../../log/event/decodeEvent';
 import type { HoverDescription } from '../../../log/reference/hoverDescription';
 import type { PhrasePart } from '../../../log/text/phrase';
 import { Locale } from '../../../log/time/moments';
-import { idOfRow, placeWith } from '../columns/eventIds';
-import type { Explored } from '../explored';
+import { eventIdOfRow, findEventById } from '../columns/eventIds';
+import type { ExplorerFacts } from '../explored';
 import { searchAround } from '../surroundings';
 
 /**
@@ -13,33 +13,33 @@ import { searchAround } from '../surroundings';
  * @param language a BCP 47 tag
  */
 export function describeRawField(
-  { logs, events, record, names, clock }: Explored,
+  { logs, events, record, names, format }: ExplorerFacts,
   eventId: string,
   fieldNumber: number,
   language: string,
 ): HoverDescription | undefined {
-  const place = placeWith(eventId, logs, events);
-  if (place === undefined) return undefined;
-  const { log: logNumber, row } = events.eventAt(place);
+  const position = findEventById(eventId, logs, events);
+  if (position === undefined) return undefined;
+  const { log: logNumber, row } = events.eventAt(position);
   const log = logs[logNumber]?.log;
   if (log === undefined) return undefined;
-  const text = eventWithoutSecrets(log.eventText(row));
+  const text = maskEventSecrets(log.eventText(row));
   const event = decodeEvent(text, { kind: log.event(row).kind, start: 0, end: text.length });
   const locate = (number: number, other: number): PhrasePart => {
     const { table } = logs[number] ?? log;
     const time = table.time(other);
-    const isSameDay = clock.date(time) === clock.date(log.table.time(row));
+    const isSameDay = format.date(time) === format.date(log.table.time(row));
     const when = isSameDay
-      ? l10n.t('at {0}', clock.time(time))
-      : l10n.t('on {0}', clock.date(time));
+      ? l10n.t('at {0}', format.time(time))
+      : l10n.t('on {0}', format.date(time));
     return {
       text: Number.isNaN(time) ? l10n.t('without a time') : when,
       search: searchAround(time),
-      event: idOfRow(table, other),
+      event: eventIdOfRow(table, other),
     };
   };
   const field = event.fields[fieldNumber];
-  const locale = new Locale(clock.now, language, clock.zone);
+  const locale = new Locale(format.now, language, format.zone);
   return (
     field && describeField(field, event, locale, { log, row, logNumber, record, names, locate })
   );

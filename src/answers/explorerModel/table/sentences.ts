@@ -2,8 +2,8 @@ import * as l10n from '@vscode/l10n';
 import { shortHsm } from '../../../log/event/hsmId';
 import { OutcomeCode } from '../../../log/event/outcome';
 import { isSameUser } from '../../../log/event/who';
-import type { Command } from '../../../log/reference/opcode';
-import { documentedName, otherKeyOf, verbOf } from '../../../cluster/record/commands';
+import type { ReplayCommand } from '../../../log/reference/opcode';
+import { documentedName, readOtherKey, verbOf } from '../../../cluster/record/commands';
 import type { ShapeFacts } from '../../../log/scan/shape';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import type { Citation } from '../../../log/reference/description';
@@ -11,47 +11,51 @@ import { pageName } from '../../../log/reference/pageNames';
 import { fillSentence } from '../../../log/text/phrase';
 import { printable } from '../../../log/text/printable';
 import type { EventKind } from '../columns/eventKinds';
-import { wrappingKeyOf } from '../../../cluster/record/wrappingKeys';
-import type { LineEvents } from './lineEvents';
-import type { KeyLife } from '../../../cluster/record/tables/keys';
+import { findWrappingKey } from '../../../cluster/record/wrappingKeys';
+import type { FoldSummary } from './lineEvents';
+import type { KeyEntry } from '../../../cluster/record/tables/keys';
 import { formatDuration } from '../../../log/time/moments';
-import type { Part, Words } from '../shown';
-import { knownResponse, operationOf } from '../../../log/search/shapeWords';
-import { termOf } from '../../../log/search/searchTerms';
+import type { RichTextPart, RichText } from '../shown';
+import { knownResponse, knownOperation } from '../../../log/search/shapeWords';
+import { formatTerm } from '../../../log/search/searchTerms';
 import type { ClusterNames } from '../../../cluster/names/clusterNames';
 import { labelledHandle } from '../../../log/listings/keyLabel';
 import type { EventColumns } from '../columns/eventColumns';
 import type { ExploredLog } from '../exploredLog';
 import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
-import { placeOf } from '../../../cluster/record/recordLog';
-import { type Sharing, sharingOf, unnamedUser } from '../../../cluster/record/sharing';
-import { isUnreceived } from '../columns/eventActions';
+import { toEventRef } from '../../../cluster/record/recordLog';
+import { type Sharing, readSharing, formatUnnamedUser } from '../../../cluster/record/sharing';
+import { isUnreceivedCopy } from '../columns/eventActions';
 import type { EventFolds } from './eventFolds';
 
 /**
  * `Changed the password of payments_app`, `Login failed · wrong password`. The wording comes from
  * `done`, `failed` and `short` in the reference tables.
  */
-export function whatHappened(
+export function describeKind(
   kind: EventKind,
-  keys: Words,
-  life?: KeyLife,
+  keys: RichText,
+  keyEntry?: KeyEntry,
   type = kind.facts.userType,
-): Words {
+): RichText {
   const { facts, user, target, who } = kind;
   const opcode = facts.opcode ?? '';
-  const known = operationOf(facts);
+  const known = knownOperation(facts);
   const named =
     target ??
     (known !== undefined && 'users' in known && known.users === 'target' ? user : undefined);
-  const subject: Words = named === undefined ? keys : [userPart(named)];
+  const subject: RichText = named === undefined ? keys : [userPart(named)];
   if (known === undefined) {
     const name = opcode === '' ? l10n.t('Event without an opcode') : printable(opcode, 64);
-    const failure = facts.ended === OutcomeCode.failure ? reason(facts) : [];
-    return [{ text: name, look: 'code' }, ...about(subject), ...failure];
+    const failure = facts.ended === OutcomeCode.failure ? formatReason(facts) : [];
+    return [{ text: name, look: 'code' }, ...asDetail(subject), ...failure];
   }
   if (facts.ended === OutcomeCode.failure) {
-    return [{ text: failureMessage(facts), look: 'failed' }, ...about(subject), ...reason(facts)];
+    return [
+      { text: failureMessage(facts), look: 'failed' },
+      ...asDetail(subject),
+      ...formatReason(facts),
+    ];
   }
   if (opcode === 'CN_CHANGE_PSWD') {
     if (type?.startsWith('CN_CRYPTO_PRE_OFFICER') === true)
@@ -59,19 +63,22 @@ export function whatHappened(
     if (isSameUser(named, who)) return [{ text: l10n.t('Changed its own password') }];
   }
   const ofSessionKey =
-    life?.kind === 'session' ? doneToSessionKey[documentedName(opcode)] : undefined;
-  const words = done(l10n.t(ofSessionKey ?? known.done), subject);
-  const { made, ended } = life ?? {};
-  if (kind.command !== 'destroy-key' || made === undefined || ended === undefined) return words;
-  const after = kind.isTimed ? lasted(made.time, ended.time) : [];
+    keyEntry?.kind === 'session' ? doneToSessionKey[documentedName(opcode)] : undefined;
+  const parts = fillSubject(l10n.t(ofSessionKey ?? known.done), subject);
+  const { created, ended } = keyEntry ?? {};
+  if (kind.command !== 'destroy-key' || created === undefined || ended === undefined) return parts;
+  const after = kind.isTimed ? formatElapsed(created.time, ended.time) : [];
   return [
-    ...words,
-    ...after.map((length): Part => ({ text: ` · ${l10n.t('after {0}', length)}`, look: 'quiet' })),
+    ...parts,
+    ...after.map((length): RichTextPart => ({
+      text: ` · ${l10n.t('after {0}', length)}`,
+      look: 'quiet',
+    })),
   ];
 }
 
 /** Formats the time between two events; empty unless both have a time. */
-function lasted(from: number, to: number): readonly string[] {
+function formatElapsed(from: number, to: number): readonly string[] {
   return Number.isFinite(to - from) ? [formatDuration(BigInt(Math.round(to - from)))] : [];
 }
 
@@ -94,41 +101,41 @@ export interface SentenceContext {
  * The sentence for the event at a position, with what the record knows of its key.
  * @param hasDetails false for a line of several actions, whose details may differ
  */
-export function whatHappenedAt(
+export function describeEventAt(
   { logs, record, names, folds }: SentenceContext,
-  place: number,
+  position: number,
   kind: EventKind,
   hasDetails = true,
-): Words {
-  const { columns, named } = folds.events;
-  const keys = columns.keys[place] ?? 0;
-  const life = named.lifeOf(keys, columns.times[place] ?? 0);
-  const { log, row } = folds.events.eventAt(place);
+): RichText {
+  const { columns, keyHandles } = folds.events;
+  const keys = columns.keys[position] ?? 0;
+  const keyEntry = keyHandles.entryAt(keys, columns.times[position] ?? 0);
+  const { log, row } = folds.events.eventAt(position);
   const table = logs[log]?.table;
-  const part = (key: ExactNumber): Part =>
-    keyPart(key, names?.label(key, folds.events.timeAt(place)));
-  const first = keyWords(folds.events, names, place);
-  const other = table && otherKeyOf(table, row) && table.exactHandle(row, 'key');
+  const part = (key: ExactNumber): RichTextPart =>
+    keyPart(key, names?.label(key, folds.events.timeAt(position)));
+  const first = formatEventKeys(folds.events, names, position);
+  const other = table && readOtherKey(table, row) && table.exactHandle(row, 'key');
   const subject = other ? fillSentence(l10n.t('{0} or {1}'), first, part(other)) : first;
-  const words = whatHappened(kind, subject, life, table?.detail(row, 'targetUserType'));
-  if (table === undefined || !hasDetails) return words;
+  const parts = describeKind(kind, subject, keyEntry, table?.detail(row, 'targetUserType'));
+  if (table === undefined || !hasDetails) return parts;
   const isDone = kind.facts.ended === OutcomeCode.success;
-  if (isDone && kind.command === 'extract-key' && !isUnreceived(folds.events, place))
-    return done(l10n.t('Synchronised key {0}'), subject);
-  const wrapping = wrappingKeyOf(table, row);
+  if (isDone && kind.command === 'extract-key' && !isUnreceivedCopy(folds.events, position))
+    return fillSubject(l10n.t('Synchronised key {0}'), subject);
+  const wrapping = findWrappingKey(table, row);
   const ids = table.detail(row, 'userIds');
   if (record && isDone && /\w/.test(ids ?? '') && verbOf(kind.facts.opcode ?? '') === 'share')
-    return sharingWords(sharingOf(record, placeOf(log, row)), subject);
+    return describeSharing(readSharing(record, toEventRef(log, row)), subject);
   if (ids !== undefined)
-    return [...words, ...about([{ text: l10n.t('user IDs {0}', printable(ids, 64)) }])];
-  if (wrapping === undefined) return words;
-  return [...words, ...about(fillSentence(l10n.t('wrapping key {0}'), part(wrapping)))];
+    return [...parts, ...asDetail([{ text: l10n.t('user IDs {0}', printable(ids, 64)) }])];
+  if (wrapping === undefined) return parts;
+  return [...parts, ...asDetail(fillSentence(l10n.t('wrapping key {0}'), part(wrapping)))];
 }
 
-function sharingWords({ operation, users }: Sharing, key: Words): Words {
+function describeSharing({ operation, users }: Sharing, key: RichText): RichText {
   const whom = users.flatMap(({ id, name }) => [
     { text: ', ' },
-    name === undefined ? { text: unnamedUser(id) } : userPart(name),
+    name === undefined ? { text: formatUnnamedUser(id) } : userPart(name),
   ]);
   const sentence = {
     share: l10n.t('Shared {0} with {1}'),
@@ -140,60 +147,60 @@ function sharingWords({ operation, users }: Sharing, key: Words): Words {
 }
 
 /** The sentence for a whole fold. */
-export function whatHappenedIn(context: SentenceContext, line: LineEvents): Words {
+export function describeFold(context: SentenceContext, line: FoldSummary): RichText {
   const { kind, commands, mixed } = line;
-  if (mixed !== undefined) return [{ text: routineMessage(mixed) }];
+  if (mixed !== undefined) return [{ text: describeRoutine(mixed) }];
   const isSynchronised =
     commands.has('extract-key') &&
-    !line.counted.some((place) => isUnreceived(context.folds.events, place));
+    !line.counted.some((position) => isUnreceivedCopy(context.folds.events, position));
   const isAlike = line.actions === 1 || (isSynchronised && kind.command === 'extract-key');
-  const words = whatHappenedAt(context, line.face, kind, isAlike);
-  const quiet = (text: string): Words => [{ text: ` · ${text}`, look: 'quiet' }];
-  const took = line.actions > 1 ? [] : lasted(line.from, line.to).flatMap(quiet);
+  const parts = describeEventAt(context, line.representative, kind, isAlike);
+  const quiet = (text: string): RichText => [{ text: ` · ${text}`, look: 'quiet' }];
+  const took = line.actions > 1 ? [] : formatElapsed(line.from, line.to).flatMap(quiet);
   if (commands.has('backup-begin') && commands.has('backup-end')) {
     return [{ text: l10n.t('Backup') }, ...took];
   }
   if (commands.has('restore-begin') && commands.has('restore-end')) {
     return [{ text: l10n.t('Restored from a backup') }, ...took];
   }
-  if (line.actions > 1 || !commands.has('extract-key')) return words;
+  if (line.actions > 1 || !commands.has('extract-key')) return parts;
   if (!isSynchronised)
-    return kind.command === 'extract-key' ? words : [...words, ...quiet(l10n.t('copied out'))];
+    return kind.command === 'extract-key' ? parts : [...parts, ...quiet(l10n.t('copied out'))];
   // A search may hide the HSMs that received it.
   const others = line.hsms.filter((name) => name !== kind.hsm).map(shortHsm);
-  if (others.length === 0) return words;
-  return [...words, ...quiet(l10n.t('copied to {0}', others.join(', ')))];
+  if (others.length === 0) return parts;
+  return [...parts, ...quiet(l10n.t('copied to {0}', others.join(', ')))];
 }
 
 /** Describes mixed routine work, beginning with the command that `LineEvents.rounds` counts. */
-function routineMessage(commands: ReadonlySet<Command>): string {
-  const makes = commands.has('generate-key') || commands.has('import-key');
+function describeRoutine(commands: ReadonlySet<ReplayCommand>): string {
+  const creates = commands.has('generate-key') || commands.has('import-key');
   const deletes = commands.has('destroy-key');
   if (commands.has('login')) {
     const ends =
       commands.has('logout') || commands.has('finalize') || commands.has('close-session');
     const logins = ends ? l10n.t('Logged in and out') : l10n.t('Logged in');
-    return makes || deletes ? l10n.t('{0}, used session keys', logins) : logins;
+    return creates || deletes ? l10n.t('{0}, used session keys', logins) : logins;
   }
-  if (!makes && !deletes)
+  if (!creates && !deletes)
     return commands.has('logout') ? l10n.t('Logged out') : l10n.t('Disconnected');
-  if (makes && deletes) return l10n.t('Created and deleted session keys');
-  return makes ? l10n.t('Created session keys') : l10n.t('Deleted session keys');
+  if (creates && deletes) return l10n.t('Created and deleted session keys');
+  return creates ? l10n.t('Created session keys') : l10n.t('Deleted session keys');
 }
 
 /** `Login failed` */
 function failureMessage(facts: ShapeFacts): string {
-  const known = operationOf(facts);
+  const known = knownOperation(facts);
   if (known === undefined) return l10n.t('{0} failed', printable(facts.opcode ?? '', 64));
   const failed = 'failed' in known ? known.failed : undefined;
   return failed === undefined ? l10n.t('{0} failed', l10n.t(known.short)) : l10n.t(failed);
 }
 
-function about(subject: Words): Words {
+function asDetail(subject: RichText): RichText {
   return subject.length === 0 ? [] : [{ text: ' · ', look: 'quiet' }, ...subject];
 }
 
-function reason(facts: ShapeFacts): Words {
+function formatReason(facts: ShapeFacts): RichText {
   return [{ text: ` · ${failureReason(facts)}`, look: 'failed', isReason: true }];
 }
 
@@ -206,36 +213,36 @@ function failureReason(facts: ShapeFacts): string {
 }
 
 /** Fills in `{0}`, or drops it if `words` is empty. */
-function done(sentence: string, words: Words): Words {
-  return words.length === 0
+function fillSubject(sentence: string, parts: RichText): RichText {
+  return parts.length === 0
     ? [{ text: sentence.replace(/ ?\{0\}/, '') }]
-    : fillSentence(sentence, words);
+    : fillSentence(sentence, parts);
 }
 
-export function userPart(name: string): Part {
-  return { text: printable(name, 64), term: termOf('user', name) };
+export function userPart(name: string): RichTextPart {
+  return { text: printable(name, 64), term: formatTerm('user', name) };
 }
 
 /** The keys that the event at a position names, with their labels. */
-export function keyWords(
+export function formatEventKeys(
   events: EventColumns,
   names: ClusterNames | undefined,
-  place: number,
-): Words {
-  return events.named
-    .handles(events.columns.keys[place] ?? 0)
+  position: number,
+): RichText {
+  return events.keyHandles
+    .handles(events.columns.keys[position] ?? 0)
     .flatMap((key, index) => [
       ...(index > 0 ? [{ text: ', ' }] : []),
-      keyPart(key, names?.label(key, events.timeAt(place))),
+      keyPart(key, names?.label(key, events.timeAt(position))),
     ]);
 }
 
-function keyPart(handle: ExactNumber, label: string | undefined): Part {
-  return { text: labelledHandle(handle, label), term: termOf('key', handle) };
+function keyPart(handle: ExactNumber, label: string | undefined): RichTextPart {
+  return { text: labelledHandle(handle, label), term: formatTerm('key', handle) };
 }
 
 /** A sentence from the reference tables, followed by links to its sources. */
-export function citedWords(text: string, citations: readonly Citation[] = []): Words {
+export function appendCitations(text: string, citations: readonly Citation[] = []): RichText {
   const links = citations.flatMap((citation) => [
     { text: ' ' },
     { text: pageName(citation.url) ?? citation.title, citation },

@@ -1,9 +1,9 @@
 import { lastAtOrBefore, partitionPoint } from '../../../log/ordering/binarySearch';
-import type { Clock } from '../clock';
+import type { TimeFormatter } from '../clock';
 import type { TimedFolds } from './mergedFolds';
-import type { Line } from '../shown';
+import type { TableLine } from '../shown';
 
-export type LineOf =
+export type LineSlot =
   | { readonly kind: 'day'; readonly time: number }
   | ({ readonly kind: 'inserted' } & InsertedLine)
   /** A fold or a single event. */
@@ -17,13 +17,13 @@ export interface InsertedLine {
   readonly time: number;
   /** For `findLineById`. */
   readonly id?: string;
-  readonly line: () => Line;
+  readonly line: () => TableLine;
 }
 
 /** Consecutive lines. */
 interface Block {
   readonly count: number;
-  readonly at: (index: number) => LineOf;
+  readonly at: (index: number) => LineSlot;
 }
 
 /** Lays out folds, day headings and gaps. Finds any line by its number without building the others. */
@@ -37,12 +37,12 @@ export class TableLines {
   constructor(
     private readonly folds: TimedFolds,
     private readonly order: 'newest' | 'oldest',
-    clock: Clock,
+    format: TimeFormatter,
     edges: readonly InsertedLine[],
     private readonly open: ReadonlyMap<number, number>,
   ) {
-    const days = this.days(clock);
-    const dayOf = (time: number): number => (Number.isFinite(time) ? clock.dayStart(time) : time);
+    const days = this.days(format);
+    const dayOf = (time: number): number => (Number.isFinite(time) ? format.dayStart(time) : time);
     const gaps = edges
       .toSorted((one, other) => one.time - other.time)
       .map((edge) => ({ fold: this.firstFrom(edge.time), edge, day: dayOf(edge.time) }));
@@ -86,12 +86,12 @@ export class TableLines {
     return partitionPoint(folds.length, (fold) => folds.timeOf(fold) < time);
   }
 
-  private days(clock: Clock): { from: number; to: number; time: number }[] {
+  private days(format: TimeFormatter): { from: number; to: number; time: number }[] {
     const { folds } = this;
     const days: { from: number; to: number; time: number }[] = [];
     for (let from = 0; from < folds.length;) {
       const time = folds.timeOf(from);
-      const to = this.firstFrom(Number.isFinite(time) ? clock.nextDay(time) : -Number.MAX_VALUE);
+      const to = this.firstFrom(Number.isFinite(time) ? format.nextDay(time) : -Number.MAX_VALUE);
       days.push({ from, to: Math.max(to, from + 1), time });
       from = Math.max(to, from + 1);
     }
@@ -123,14 +123,14 @@ export class TableLines {
     }));
   }
 
-  at(line: number): LineOf | undefined {
+  at(line: number): LineSlot | undefined {
     if (line < 0 || line >= this.length) return undefined;
     const block = lastAtOrBefore(this.firsts, line);
     return this.blocks[block]?.at(line - (this.firsts[block] ?? 0));
   }
 
   /** The inserted line with this id. */
-  lineWith(id: string): number | undefined {
+  findLineById(id: string): number | undefined {
     const block = this.blocks.findIndex(({ at }) => {
       const first = at(0);
       return first.kind === 'inserted' && first.id === id;

@@ -1,7 +1,7 @@
 import type { Steps } from '../../../log/slices';
 import { partitionPoint } from '../../../log/ordering/binarySearch';
-import { EventMarks } from '../columns/eventMarks';
-import type { Explored } from '../explored';
+import { EventSet } from '../columns/eventMarks';
+import type { ExplorerFacts } from '../explored';
 import { EventFolds, type FoldOptions } from './eventFolds';
 
 /** The fraction of the matches to fold first, and the limit: they are folded again for the whole table. */
@@ -19,34 +19,32 @@ export interface TableTop {
  * wholly among those matches get the same lines as in the whole table.
  * @returns the folds, and how many lines are final; undefined if all matches have to be folded
  */
-export function* topFolds(
-  explored: Explored,
-  found: EventMarks,
+export function* foldTableTop(
+  explored: ExplorerFacts,
+  found: EventSet,
   options: FoldOptions,
   top: TableTop,
 ): Steps<{ folds: EventFolds; topLines: number } | undefined> {
-  const { events, clock } = explored;
+  const { events, format } = explored;
   const { times, longestAction } = events.columns;
   const count = found.count();
   if (count < top.events) return undefined;
   const isNewest = options.order === 'newest';
   for (let share = firstShare; share <= maxShare;) {
-    const cut = found.placeAfter(count * (isNewest ? 1 - share : share));
+    const cut = found.positionAfter(count * (isNewest ? 1 - share : share));
     // The cut may split actions up to this time.
     const edge = times.subarray(0, events.length)[
       cut + (isNewest ? longestAction : -longestAction)
     ];
     if (edge === undefined || !Number.isFinite(edge)) return undefined;
-    const part = isNewest
-      ? new EventMarks(cut, events.length, found)
-      : new EventMarks(0, cut, found);
-    const folds = yield* EventFolds.of(explored, part, options);
-    const midnight = isNewest ? clock.nextDay(edge) : clock.dayStart(edge);
+    const part = isNewest ? new EventSet(cut, events.length, found) : new EventSet(0, cut, found);
+    const folds = yield* EventFolds.build(explored, part, options);
+    const midnight = isNewest ? format.nextDay(edge) : format.dayStart(edge);
     const earlier = partitionPoint(folds.length, (fold) => folds.timeOf(fold) < midnight);
     const [from, to] = isNewest ? [earlier, folds.length] : [0, earlier];
     // Each day adds a heading. They matter only if there are few folds.
     const days = Array.from({ length: Math.min(to - from, top.lines) }, (_, at) =>
-      clock.dayStart(folds.timeOf(from + at)),
+      format.dayStart(folds.timeOf(from + at)),
     );
     const topLines = to - from + new Set(days).size;
     if (topLines >= top.lines) return { folds, topLines };

@@ -1,18 +1,18 @@
 /** Describes a run of commands of one kind. Names from the log are quoted where needed. */
 import * as l10n from '@vscode/l10n';
-import { type Sharing, unnamedUser } from '../../record/sharing';
+import { type Sharing, formatUnnamedUser } from '../../record/sharing';
 import { opcodeByName } from '../../../log/reference/opcodes';
 import { formatList } from '../../../log/text/lists';
 import { formatInteger } from '../../../log/text/quantities';
 import { commandOf, verbOf } from '../../record/commands';
 import { formatLength, formatName, formatNames, formatSome, formatTimes } from '../phrases';
 import { distinct, lengthOf, type Timed } from '../series';
-import { formatKeys, idOf, nameOf, type MentionedKey } from './keyWords';
+import { formatKeys, mentionId, formatKeyName, type MentionedKey } from './keyWords';
 import type { Sender } from './senders';
 import { describeClause, formatDoer, type Doer, type Wording } from './wording';
 
 /** What these sentences need to know about a command. */
-export interface Action extends Timed {
+export interface CommandDetails extends Timed {
   readonly opcode: string;
   readonly createsAdmin: boolean;
   readonly isActivation: boolean;
@@ -31,24 +31,25 @@ export interface Action extends Timed {
 const maxInHeadline = 2;
 
 /** The headline `escrow exported 12 keys`, and a sentence with the details. */
-export function describeActions(rows: readonly Action[]): Wording {
-  const did = predicateOf(rows, true);
-  const counted = isOnUnnamedKeys(rows) ? `${did} ${formatTimes(rows.length)}` : did;
-  return { ...describeClause(subjectOf(rows), counted), sentence: actionSentence(rows) };
+export function describeActions(rows: readonly CommandDetails[]): Wording {
+  const action = formatPredicate(rows, true);
+  const counted = isOnUnnamedKeys(rows) ? `${action} ${formatTimes(rows.length)}` : action;
+  return { ...describeClause(nameSubject(rows), counted), sentence: formatActions(rows) };
 }
 
 /** Whether there are several commands on keys, and none of their events names the key. */
-function isOnUnnamedKeys(rows: readonly Action[]): boolean {
+function isOnUnnamedKeys(rows: readonly CommandDetails[]): boolean {
   const verb = verbOf(rows[0]?.opcode ?? '');
   const isOnKeys = verb !== undefined && verb !== 'changeQuorum' && rows[0]?.user === undefined;
   return isOnKeys && rows.length > 1 && rows.every(({ handles }) => handles.length === 0);
 }
 
 /** `escrow exported 12 keys (7, 8, 9, 10, 11 and 7 more) in 4 minutes, wrapped with key 6.` */
-export function actionSentence(rows: readonly Action[]): string {
-  let clause = describeClause(subjectOf(rows), predicateOf(rows, false)).headline;
+export function formatActions(rows: readonly CommandDetails[]): string {
+  let clause = describeClause(nameSubject(rows), formatPredicate(rows, false)).headline;
   if (rows.length > 1) {
-    const objectOf = (row: Action): unknown => row.labelledKeys.map(idOf)[0] ?? row.user;
+    const objectOf = (row: CommandDetails): unknown =>
+      row.labelledKeys.map(mentionId)[0] ?? row.user;
     const objects = new Set(rows.map(objectOf)).size;
     const length = formatLength(lengthOf(rows));
     clause =
@@ -58,11 +59,11 @@ export function actionSentence(rows: readonly Action[]): string {
           ? l10n.t('{0} {1} in {2}', clause, formatTimes(rows.length), length)
           : l10n.t('{0} with {1} commands in {2}', clause, formatInteger(rows.length), length);
   }
-  return withWrapping(clause, rows);
+  return appendWrapping(clause, rows);
 }
 
 /** Ends a sentence about commands with the wrapping keys that the log shows. */
-export function withWrapping(clause: string, rows: readonly Action[]): string {
+export function appendWrapping(clause: string, rows: readonly CommandDetails[]): string {
   const wrapping = rows.flatMap(({ labelledWrappingKey }) => labelledWrappingKey ?? []);
   if (wrapping.length === 0) return `${clause}.`;
   if (wrapping.length === rows.length)
@@ -85,7 +86,7 @@ export function formatUsers(names: readonly string[], isShort: boolean): string 
 }
 
 /** Who sent some commands. Names are given only if they are known for every command. */
-export function sendersOf(rows: readonly Action[]): Doer {
+export function nameSenders(rows: readonly CommandDetails[]): Doer {
   const [only, ...others] = new Set(rows.map(({ sender }) => sender));
   if (typeof only === 'symbol' && others.length === 0) return { phrase: only.description ?? '' };
   const names = rows.map(({ by }) => by);
@@ -95,27 +96,27 @@ export function sendersOf(rows: readonly Action[]): Doer {
 }
 
 /** Formats the senders for the middle of a sentence. */
-export function formatSenders(rows: readonly Action[]): string {
-  return formatDoer(sendersOf(rows));
+export function formatSenders(rows: readonly CommandDetails[]): string {
+  return formatDoer(nameSenders(rows));
 }
 
 /** An HSM is the subject of its own initialisation or erasure, which no user sends. */
-function subjectOf(rows: readonly Action[]): Doer {
+function nameSubject(rows: readonly CommandDetails[]): Doer {
   const command = commandOf(rows[0] ?? {});
-  return command === 'zeroize' || command === 'initialise' ? formatHsms(rows) : sendersOf(rows);
+  return command === 'zeroize' || command === 'initialise' ? formatHsms(rows) : nameSenders(rows);
 }
 
 /** Whether each command created a key pair. Those are counted as pairs; among other keys, a pair counts as two. */
-export function arePairs(rows: readonly Action[]): boolean {
+export function arePairs(rows: readonly CommandDetails[]): boolean {
   return rows.length > 0 && rows.every(({ handles }) => handles.length === 2);
 }
 
 /** `12 key pairs (7/8, 9/10, …)` */
-function formatPairs(rows: readonly Action[], isShort: boolean): string {
+function formatPairs(rows: readonly CommandDetails[], isShort: boolean): string {
   const count = l10n.t('{0} key pairs', formatInteger(rows.length));
   return isShort
     ? count
-    : `${count} (${formatSome(rows, (row) => row.labelledKeys.map(nameOf).join('/'))})`;
+    : `${count} (${formatSome(rows, (row) => row.labelledKeys.map(formatKeyName).join('/'))})`;
 }
 
 /** A command in words, for a headline: `“Find keys”`. */
@@ -124,27 +125,29 @@ export function formatCommand(opcode: string): string {
   return known === undefined ? l10n.t('an unknown command') : `“${l10n.t(known.short)}”`;
 }
 
-function formatHsms(rows: readonly Action[]): string {
+function formatHsms(rows: readonly CommandDetails[]): string {
   const hsms = distinct(rows.map(({ hsm }) => hsm));
   return hsms.length === 1 ? formatNames(hsms) : l10n.t('{0} HSMs', hsms.length);
 }
 
-function formatSharing(rows: readonly Action[], keys: string, isShort: boolean): string {
+function formatSharing(rows: readonly CommandDetails[], keys: string, isShort: boolean): string {
   if (rows.some(({ sharing }) => sharing.users.length === 0))
     return l10n.t(isShort ? 'changed who can use {0}' : 'shared or unshared {0}', keys);
   const all = rows.flatMap(({ sharing }) => sharing.users);
-  const users = distinct(all.map(({ id, name }) => (name ? formatName(name) : unnamedUser(id))));
+  const users = distinct(
+    all.map(({ id, name }) => (name ? formatName(name) : formatUnnamedUser(id))),
+  );
   const whom = users.length > maxInHeadline ? formatSome(users, String) : formatList(users);
   const areAll = (verb: string): boolean => rows.every(({ sharing }) => sharing.operation === verb);
   if (areAll('share')) return l10n.t('shared {0} with {1}', keys, whom);
-  const did = areAll('unshare')
+  const action = areAll('unshare')
     ? 'stopped sharing {0} with {1}'
     : 'shared or unshared {0} with {1}';
-  return l10n.t(did, keys, whom);
+  return l10n.t(action, keys, whom);
 }
 
 /** What was done, without the subject: `exported 12 keys`. */
-function predicateOf(rows: readonly Action[], isShort: boolean): string {
+function formatPredicate(rows: readonly CommandDetails[], isShort: boolean): string {
   const [first] = rows;
   if (first === undefined) return '';
   const named = rows.flatMap(({ labelledKeys }) => labelledKeys);

@@ -4,7 +4,7 @@ import type { Verb } from '../../../log/reference/opcode';
 import type { Steps } from '../../../log/slices';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import { isUnknownOpcode } from '../../record/commands';
-import type { Place } from '../../record/recordLog';
+import type { EventRef } from '../../record/recordLog';
 import { IntegerList, none, NumberList } from '../../record/tables/columns';
 import type { Login } from '../../record/tables/loginColumns';
 import { day, dayOf, eachInSteps, shortestSpan } from '../series';
@@ -12,7 +12,7 @@ import { arePairs } from './actionWords';
 import type { RecordFacts } from './recordFacts';
 import type { Sender } from './senders';
 import { ActionRow } from './tables/actionTable';
-import { loginRow, type LoginRow } from './tables/loginTable';
+import { toLoginRow, type LoginRow } from './tables/loginTable';
 
 /** A key of unknown kind counts as persistent. */
 export type ObjectClass =
@@ -37,20 +37,20 @@ export interface Act {
 }
 
 /** Accounts that a job creates over and over. */
-export interface Family {
+export interface AccountFamily {
   /** Printable: `ci_*`. */
   readonly label: string;
   /** Whether its accounts are deleted again within `shortLife`. */
   readonly isShortLived: boolean;
 }
 
-export type ActivitySubject = Sender | Family;
+export type ActivitySubject = Sender | AccountFamily;
 
 /** How many acts are sampled to find the kind of their keys. */
 const maxSample = 64;
 
 /** A range of an activity's acts by index, [from, to). */
-export interface Range {
+export interface ActRange {
   readonly from: number;
   readonly to: number;
 }
@@ -60,7 +60,7 @@ export class Activity implements Act {
   readonly verb: Act['verb'];
   readonly object: ObjectClass;
   readonly detail: string | undefined;
-  readonly places = new NumberList<Place>();
+  readonly refs = new NumberList<EventRef>();
   private readonly timeList = new NumberList();
   /** For logins, the index of each among the record's logins. */
   private readonly logins = new IntegerList();
@@ -75,30 +75,30 @@ export class Activity implements Act {
   }
 
   /** Merges activities of one kind into one activity of the given subject. */
-  static *merged(
+  static *merge(
     parts: readonly [Activity, ...Activity[]],
     subject: ActivitySubject,
   ): Steps<Activity> {
     const [first] = parts;
     if (parts.length === 1 && first.subject === subject) return first;
     const joined = new Activity(first.facts, subject, first);
-    for (const part of parts) yield* eachInSteps(part.count, (at) => joined.take(part, at));
-    return yield* joined.inOrder();
+    for (const part of parts) yield* eachInSteps(part.count, (at) => joined.copyAct(part, at));
+    return yield* joined.sortByTime();
   }
 
   /** The same acts, sorted by time if they were not added in that order. */
-  *inOrder(): Steps<Activity> {
+  *sortByTime(): Steps<Activity> {
     if (shortestSpan(this.times, 2) >= 0) return this;
     const order = yield* orderByTime(this.times);
     const sorted = new Activity(this.facts, this.subject, this);
-    yield* eachInSteps(order.length, (at) => sorted.take(this, order[at] ?? 0));
+    yield* eachInSteps(order.length, (at) => sorted.copyAct(this, order[at] ?? 0));
     return sorted;
   }
 
   /** @param login for a login, its index among the record's logins */
-  add(place: Place, time: number, login = none): void {
+  add(ref: EventRef, time: number, login = none): void {
     if (login !== none) this.logins.add(login);
-    this.places.add(place);
+    this.refs.add(ref);
     this.timeList.add(time);
   }
 
@@ -120,7 +120,7 @@ export class Activity implements Act {
   }
 
   /** How many acts are in [from, to). */
-  between(from: number, to: number): number {
+  countBetween(from: number, to: number): number {
     return this.indexAt(to) - this.indexAt(from);
   }
 
@@ -136,13 +136,13 @@ export class Activity implements Act {
     return days;
   }
 
-  private take(from: Activity, index: number): void {
-    this.add(from.places.at(index), from.timeAt(index), from.logins.at(index));
+  private copyAct(from: Activity, index: number): void {
+    this.add(from.refs.at(index), from.timeAt(index), from.logins.at(index));
   }
 
-  filtered(isKept: (index: number) => boolean): Activity {
+  filter(isKept: (index: number) => boolean): Activity {
     const kept = new Activity(this.facts, this.subject, this);
-    for (let index = 0; index < this.count; index++) if (isKept(index)) kept.take(this, index);
+    for (let index = 0; index < this.count; index++) if (isKept(index)) kept.copyAct(this, index);
     return kept;
   }
 
@@ -158,7 +158,9 @@ export class Activity implements Act {
   /** Whether an unnamed sender is identified by its user id or by its connection. */
   get knownBy(): 'id' | 'connection' | undefined {
     if (typeof this.subject !== 'symbol') return undefined;
-    return typeof this.facts.record.traceOf(this.places.at(0)) === 'string' ? 'id' : 'connection';
+    return typeof this.facts.record.senderTraceOf(this.refs.at(0)) === 'string'
+      ? 'id'
+      : 'connection';
   }
 
   get isOfUnknownCommand(): boolean {
@@ -184,7 +186,7 @@ export class Activity implements Act {
     if (this.object !== 'persistent keys') return false;
     const { sample } = this;
     // A key that is older than the log must be persistent, so only newer keys can be in doubt.
-    const unknown = sample.filter(({ key, keyKind }) => key?.made && keyKind === undefined);
+    const unknown = sample.filter(({ key, keyKind }) => key?.created && keyKind === undefined);
     return 10 * unknown.length > sample.length;
   }
 
@@ -198,19 +200,19 @@ export class Activity implements Act {
   }
 
   rowAt(index: number): ActionRow {
-    return new ActionRow(this.facts, this.places.at(index), this.timeAt(index));
+    return new ActionRow(this.facts, this.refs.at(index), this.timeAt(index));
   }
 
-  rows({ from, to }: Range = { from: 0, to: this.count }): ActionRow[] {
+  rows({ from, to }: ActRange = { from: 0, to: this.count }): ActionRow[] {
     return Array.from({ length: to - from }, (_, at) => this.rowAt(from + at));
   }
 
   /** Splits the acts into runs at each pause longer than `pause`, and after each `longest`. */
   *runs(
     pause: number,
-    { from: first, to: end }: Range = { from: 0, to: this.count },
+    { from: first, to: end }: ActRange = { from: 0, to: this.count },
     longest = Infinity,
-  ): Generator<Range, void, undefined> {
+  ): Generator<ActRange, void, undefined> {
     const { times } = this;
     for (let from = first; from < end;) {
       const to = endOfRun(times, from, end, pause, longest);
@@ -220,15 +222,15 @@ export class Activity implements Act {
   }
 
   /** The key of each act, as its index among the record's keys, or `none`. */
-  *keys(): Steps<Int32Array> {
+  *readKeys(): Steps<Int32Array> {
     if (this.knownKeys !== undefined) return this.knownKeys;
     const { facts } = this;
     const keys = new Int32Array(this.count);
     let previous: ExactNumber | undefined;
     yield* eachInSteps(this.count, (at) => {
-      const [first] = facts.keysOf(this.places.at(at));
+      const [first] = facts.keysOf(this.refs.at(at));
       // If an event names two keys, the one that the previous event also named is the wrapping key.
-      const handle = first === previous ? (facts.otherKeyOf(this.places.at(at)) ?? first) : first;
+      const handle = first === previous ? (facts.otherKeyOf(this.refs.at(at)) ?? first) : first;
       previous = first;
       keys[at] = handle === undefined ? none : facts.record.keys.indexAt(handle, this.timeAt(at));
     });
@@ -240,14 +242,14 @@ export class Activity implements Act {
     return this.facts.record.logins.at(this.logins.at(index));
   }
 
-  loginAt(index: number): LoginRow | undefined {
+  loginRowAt(index: number): LoginRow | undefined {
     if (index < 0 || index >= this.count) return undefined;
-    return loginRow(this.facts, this.loginOf(index));
+    return toLoginRow(this.facts, this.loginOf(index));
   }
 
   /** The first login later than a time. */
   loginAfter(time: number): LoginRow | undefined {
-    return this.loginAt(this.indexAt(time + 1));
+    return this.loginRowAt(this.indexAt(time + 1));
   }
 }
 

@@ -1,15 +1,21 @@
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../log/text/quantities';
-import { copyDelay } from '../../record/tables/copies';
+import { copyDelayUsecs } from '../../record/tables/copies';
 import { formatLength, formatName, formatTimes } from '../phrases';
 import { distinct, lengthOf } from '../series';
-import { arePairs, describeActions, formatCommand, sendersOf, withWrapping } from './actionWords';
+import {
+  arePairs,
+  describeActions,
+  formatCommand,
+  nameSenders,
+  appendWrapping,
+} from './actionWords';
 import type { Act, Activity } from './activity';
 import type { ActionRow } from './tables/actionTable';
 import { describeClause, formatDoer, type Doer, type Wording } from './wording';
 
 /** Whose activity it is, as the subject of a clause. */
-export function doerOf({ subject, verb }: Activity): Doer {
+export function nameDoer({ subject, verb }: Activity): Doer {
   if (typeof subject === 'string') return formatName(subject);
   if (verb === 'backup') return l10n.t('AWS');
   if (subject === undefined) return { phrase: l10n.t('an unknown user') };
@@ -18,7 +24,7 @@ export function doerOf({ subject, verb }: Activity): Doer {
 }
 
 export function formatSubject(activity: Activity): string {
-  return formatDoer(doerOf(activity));
+  return formatDoer(nameDoer(activity));
 }
 
 type Tense = 'present' | 'past' | 'gerund';
@@ -36,39 +42,55 @@ export function formatActivity(
   const lasting = l10n.t(isKindUnknown ? '{0} that may be persistent' : 'persistent {0}', noun);
   const keys = counted ?? (object === 'session keys' ? l10n.t('session {0}', noun) : lasting);
   const users = object === 'admins' ? l10n.t('admins') : l10n.t('users');
-  const of = (what: string, present: string, past: string, gerund: string): string =>
+  const conjugate = (what: string, present: string, past: string, gerund: string): string =>
     l10n.t({ present, past, gerund }[tense], what);
-  const changing = (what: string): string => of(what, 'changes {0}', 'changed {0}', 'changing {0}');
+  const changing = (what: string): string =>
+    conjugate(what, 'changes {0}', 'changed {0}', 'changing {0}');
   switch (verb) {
     case 'create':
     case 'createUser':
-      return of(verb === 'create' ? keys : users, 'creates {0}', 'created {0}', 'creating {0}');
+      return conjugate(
+        verb === 'create' ? keys : users,
+        'creates {0}',
+        'created {0}',
+        'creating {0}',
+      );
     case 'delete':
     case 'deleteUser':
-      return of(verb === 'delete' ? keys : users, 'deletes {0}', 'deleted {0}', 'deleting {0}');
+      return conjugate(
+        verb === 'delete' ? keys : users,
+        'deletes {0}',
+        'deleted {0}',
+        'deleting {0}',
+      );
     case 'import':
-      return of(keys, 'imports {0}', 'imported {0}', 'importing {0}');
+      return conjugate(keys, 'imports {0}', 'imported {0}', 'importing {0}');
     case 'export':
-      return of(keys, 'exports {0}', 'exported {0}', 'exporting {0}');
+      return conjugate(keys, 'exports {0}', 'exported {0}', 'exporting {0}');
     case 'share':
-      return of(keys, 'shares {0}', 'shared {0}', 'sharing {0}');
+      return conjugate(keys, 'shares {0}', 'shared {0}', 'sharing {0}');
     case 'copy':
-      return of(keys, 'copies {0}', 'copied {0}', 'copying {0}');
+      return conjugate(keys, 'copies {0}', 'copied {0}', 'copying {0}');
     case 'modify':
       return changing(l10n.t('the attributes of {0}', keys));
     case 'resetPassword':
       if (object === 'own password') return changing(l10n.t('its own password'));
-      return of(l10n.t('the passwords of {0}', users), 'resets {0}', 'reset {0}', 'resetting {0}');
+      return conjugate(
+        l10n.t('the passwords of {0}', users),
+        'resets {0}',
+        'reset {0}',
+        'resetting {0}',
+      );
     case 'changeQuorum':
       return changing(l10n.t('the quorum'));
     case 'login':
-      return of('', 'logs in', 'logged in', 'logging in');
+      return conjugate('', 'logs in', 'logged in', 'logging in');
     case 'backup':
-      return of(l10n.t('the cluster'), 'backs up {0}', 'backed up {0}', 'backing up {0}');
+      return conjugate(l10n.t('the cluster'), 'backs up {0}', 'backed up {0}', 'backing up {0}');
     case 'run':
-      return of(counted ?? formatName(detail), 'runs {0}', 'ran {0}', 'running {0}');
+      return conjugate(counted ?? formatName(detail), 'runs {0}', 'ran {0}', 'running {0}');
     case 'fail':
-      return of('', 'has this failure', 'had this failure', 'having this failure');
+      return conjugate('', 'has this failure', 'had this failure', 'having this failure');
   }
 }
 
@@ -76,17 +98,17 @@ export function formatActivity(
 export function describeActs(activity: Activity, rows: readonly ActionRow[]): Wording {
   const { verb, object } = activity;
   if (object !== 'session keys' && object !== 'cluster') return describeActions(rows);
-  const wordingOf = (did: string): Wording =>
+  const describe = (action: string): Wording =>
     describeClause(
-      verb === 'backup' ? doerOf(activity) : sendersOf(rows),
-      rows.length === 1 ? did : l10n.t('{0} in {1}', did, formatLength(lengthOf(rows))),
+      verb === 'backup' ? nameDoer(activity) : nameSenders(rows),
+      rows.length === 1 ? action : l10n.t('{0} in {1}', action, formatLength(lengthOf(rows))),
     );
-  const sentence = withWrapping(wordingOf(formatCounted(activity, rows)).headline, rows);
-  return { ...wordingOf(formatCounted(activity, rows, commandIn(activity))), sentence };
+  const sentence = appendWrapping(describe(formatCounted(activity, rows)).headline, rows);
+  return { ...describe(formatCounted(activity, rows, commandPhrase(activity))), sentence };
 }
 
 /** The phrase that replaces an activity's opcode in a headline; undefined unless its verb is `run`. */
-export function commandIn({ verb, detail = '' }: Act): string | undefined {
+export function commandPhrase({ verb, detail = '' }: Act): string | undefined {
   return verb === 'run' ? formatCommand(detail) : undefined;
 }
 
@@ -96,8 +118,14 @@ function formatCounted(activity: Activity, rows: readonly ActionRow[], command?:
   if (object !== 'session keys' && verb !== 'copy')
     return `${formatActivity(activity, 'past', command)} ${formatTimes(rows.length)}`;
   // Count keys by their creation, because handles are reused.
-  const count = distinct(rows.map((row) => row.key?.made?.event ?? row.handles[0] ?? row)).length;
-  if (verb === 'copy' && count > 1 && rows.every(({ keyAge = Infinity }) => keyAge < copyDelay))
+  const count = distinct(
+    rows.map((row) => row.key?.created?.event ?? row.handles[0] ?? row),
+  ).length;
+  if (
+    verb === 'copy' &&
+    count > 1 &&
+    rows.every(({ keyAge = Infinity }) => keyAge < copyDelayUsecs)
+  )
     return l10n.t('created {0} persistent keys', formatInteger(count));
   if (verb === 'copy')
     return count === 1

@@ -1,26 +1,26 @@
-import { addTo, getOrAdd, groupedBy } from '../../../log/maps';
+import { addTo, getOrAdd, groupBy } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
 import {
-  thresholdsOf,
+  resolveThresholds,
   type Review,
   type Rule,
   type RuleId,
   type RuleSet,
   type Thresholds,
 } from '../rules/rule';
-import { day, dayOf, daysOf, endOf, runsOf, startOf, type Timed } from '../series';
-import type { Activity, Family, ActivitySubject } from './activity';
-import type { History } from './history';
+import { day, dayOf, countDays, endOf, splitRuns, startOf, type Timed } from '../series';
+import type { Activity, AccountFamily, ActivitySubject } from './activity';
+import type { ActivityHistory } from './history';
 import type { RecordFacts } from './recordFacts';
 import { ActionRow } from './tables/actionTable';
 import type { FactRow } from './tables/factRow';
 
 export interface AuditInput {
   readonly facts: RecordFacts;
-  readonly history: History;
+  readonly history: ActivityHistory;
   readonly rules: RuleSet;
   /** The family of each account that belongs to one. */
-  readonly families: ReadonlyMap<string, Family>;
+  readonly families: ReadonlyMap<string, AccountFamily>;
   /** When a log group was read, Unix µs. */
   readonly readAt: number | undefined;
 }
@@ -35,9 +35,9 @@ interface ReportedActs {
 /** What the detectors work on: the activities, the rules that are on, and their thresholds. */
 export class AuditContext {
   readonly facts: RecordFacts;
-  readonly history: History;
+  readonly history: ActivityHistory;
   readonly thresholds: Thresholds;
-  readonly families: readonly Family[];
+  readonly families: readonly AccountFamily[];
   private readonly bySubject: ReadonlyMap<ActivitySubject, readonly Activity[]>;
   private readonly byKind: ReadonlyMap<string, readonly Activity[]>;
   private readonly rules: ReadonlyMap<string, Rule>;
@@ -49,7 +49,7 @@ export class AuditContext {
    * For each subject, the periods to leave out of its usual work: from a login just before a finding to
    * the end of that finding's first occasion.
    */
-  private readonly visits = new Map<ActivitySubject, Timed[]>();
+  private readonly incidentLogins = new Map<ActivitySubject, Timed[]>();
 
   /**
    * @param activities those of every subject and kind, logins and failures included
@@ -61,12 +61,12 @@ export class AuditContext {
     readonly routines: readonly Activity[] = [],
   ) {
     const { facts, history, rules } = input;
-    [this.facts, this.history, this.thresholds] = [facts, history, thresholdsOf(rules)];
+    [this.facts, this.history, this.thresholds] = [facts, history, resolveThresholds(rules)];
     this.rules = new Map(rules.rules.filter(({ method }) => method).map((rule) => [rule.id, rule]));
     this.families = [...new Set(input.families.values())];
-    this.setUpEnd = initialisation(facts) + this.thresholds.setUpPeriod;
-    this.bySubject = groupedBy(activities, ({ subject }) => subject);
-    this.byKind = groupedBy(activities, ({ kind }) => kind);
+    this.setUpEnd = findInitialisation(facts) + this.thresholds.setUpPeriod;
+    this.bySubject = groupBy(activities, ({ subject }) => subject);
+    this.byKind = groupBy(activities, ({ kind }) => kind);
   }
 
   /** A built-in rule; undefined if it is off, or if a team's rule has replaced it. */
@@ -80,7 +80,7 @@ export class AuditContext {
   }
 
   /** Whether the rules file sets any of these thresholds. */
-  isSet(...names: readonly (keyof Thresholds)[]): boolean {
+  hasThreshold(...names: readonly (keyof Thresholds)[]): boolean {
     return names.some((name) => this.input.rules.thresholds?.[name] !== undefined);
   }
 
@@ -98,7 +98,7 @@ export class AuditContext {
   }
 
   /** The activities of all subjects with the same kind of act, its own included. */
-  alike({ kind }: Activity): readonly Activity[] {
+  activitiesLike({ kind }: Activity): readonly Activity[] {
     return this.byKind.get(kind) ?? [];
   }
 
@@ -114,7 +114,7 @@ export class AuditContext {
   isRegular(times: ArrayLike<number>): boolean {
     const { routineDays, routineSpan } = this.thresholds;
     const span = (dayOf(times[times.length - 1] ?? NaN) - dayOf(times[0] ?? NaN)) * day;
-    return span >= routineSpan && daysOf(times, routineDays) >= routineDays;
+    return span >= routineSpan && countDays(times, routineDays) >= routineDays;
   }
 
   /**
@@ -129,41 +129,41 @@ export class AuditContext {
   }
 
   /** Records which acts belong to incidents, so that descriptions of usual work can leave them out. */
-  setApart(reported: readonly ReportedActs[]): void {
-    this.reported = groupedBy(reported, ({ activity }) => activity?.subject);
+  markIncidentActs(reported: readonly ReportedActs[]): void {
+    this.reported = groupBy(reported, ({ activity }) => activity?.subject);
     for (const { rows, evidence = [] } of reported)
       for (const own of [evidence, rows]) {
         const [first] = own;
         const login = first instanceof ActionRow ? first.login : undefined;
         if (!login || startOf(own) - login.time > this.thresholds.occasionPause) continue;
-        const last = endOf(this.occasionsOf(own)[0] ?? []);
-        addTo(this.visits, this.subjectOf(login.user), { time: login.time, last });
+        const last = endOf(this.splitOccasions(own)[0] ?? []);
+        addTo(this.incidentLogins, this.subjectOf(login.user), { time: login.time, last });
       }
   }
 
   /** Leaves out the acts that belong to incidents. Detectors cannot use this: they run before `markIncidentActs`. */
-  usualOf(activity: Activity): Activity {
+  withoutIncidents(activity: Activity): Activity {
     return getOrAdd(this.usual, activity, () => {
-      const { subject, kind, places } = activity;
+      const { subject, kind, refs } = activity;
       const own = this.reported.get(subject)?.filter((one) => one.activity?.kind === kind) ?? [];
       const apart = new Set(own.flatMap(({ rows }) => rows.map(({ event }) => event)));
-      return apart.size === 0 ? activity : activity.filtered((at) => !apart.has(places.at(at)));
+      return apart.size === 0 ? activity : activity.filter((at) => !apart.has(refs.at(at)));
     });
   }
 
   /** Leaves out incidents, and whatever else was done in their logins. Displayed rates and routines use this. */
-  shownOf(activity: Activity): Activity {
-    const own = this.usualOf(activity);
+  withoutIncidentLogins(activity: Activity): Activity {
+    const own = this.withoutIncidents(activity);
     const isApart = new Uint8Array(own.count);
-    for (const { time, last = time } of this.visits.get(activity.subject) ?? [])
+    for (const { time, last = time } of this.incidentLogins.get(activity.subject) ?? [])
       isApart.fill(1, own.indexAt(time), own.indexAt(last + 1));
-    return isApart.includes(1) ? own.filtered((at) => isApart[at] === 0) : own;
+    return isApart.includes(1) ? own.filter((at) => isApart[at] === 0) : own;
   }
 
   /** Counts the days on which a subject had worked before a time, going by its most regular activity. */
-  pastOf(subject: ActivitySubject, time: number, most = Infinity): number {
+  countPastDays(subject: ActivitySubject, time: number, most = Infinity): number {
     const days = this.workOf(subject).map((own) =>
-      daysOf(own.times.subarray(0, own.indexAt(time)), most),
+      countDays(own.times.subarray(0, own.indexAt(time)), most),
     );
     return Math.max(0, ...days);
   }
@@ -173,7 +173,7 @@ export class AuditContext {
     return time - this.facts.first < this.thresholds.learningPeriod;
   }
 
-  isSetUp(time: number): boolean {
+  isInSetUp(time: number): boolean {
     return time < this.setUpEnd;
   }
 
@@ -207,8 +207,8 @@ export class AuditContext {
     return this.length < this.thresholds.routineSpan;
   }
 
-  occasionsOf<Item extends Timed>(items: readonly Item[]): Item[][] {
-    return runsOf(items, this.thresholds.occasionPause);
+  splitOccasions<Item extends Timed>(items: readonly Item[]): Item[][] {
+    return splitRuns(items, this.thresholds.occasionPause);
   }
 }
 
@@ -216,7 +216,7 @@ export class AuditContext {
  * When the cluster was initialised, or -Infinity. An HSM that is initialised after a login, or
  * then restored from a backup, joins an older cluster.
  */
-export function initialisation(facts: RecordFacts): number {
+export function findInitialisation(facts: RecordFacts): number {
   const { record, events } = facts;
   const firstLogin = record.logins.length > 0 ? record.logins.at(0).known : Infinity;
   for (const event of events.ofCommand('initialise')) {

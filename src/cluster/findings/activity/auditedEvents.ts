@@ -1,26 +1,26 @@
 import { orderByTime } from '../../../log/ordering/orderByTime';
-import type { Command } from '../../../log/reference/opcode';
+import type { ReplayCommand } from '../../../log/reference/opcode';
 import type { Steps } from '../../../log/slices';
-import { concatenatedAs } from '../../../log/typedArrays';
+import { concatArrays } from '../../../log/typedArrays';
 import type { ClusterRecord } from '../../record/clusterRecord';
 import { commandOf } from '../../record/commands';
-import { type EventRefs, logOf, noEvent, type Place, rowOf } from '../../record/recordLog';
+import { type EventRefs, logOf, noEvent, type EventRef, rowOf } from '../../record/recordLog';
 import { NumberList } from '../../record/tables/columns';
-import type { ListName } from '../../record/tables/eventLists';
+import type { EventListName } from '../../record/tables/eventLists';
 import { eachInSteps } from '../series';
 
 const rowsPerStep = 8192;
 
 /** Events in time order, without their copies on other HSMs. */
 interface TimedEvents {
-  readonly places: EventRefs;
+  readonly refs: EventRefs;
   /** Unix µs. */
   readonly times: Float64Array;
 }
 
 /** The commands of a record up to the end of the audited period, by opcode and outcome. */
 export class AuditedEvents {
-  private readonly lists = new Map<ListName, EventRefs>();
+  private readonly lists = new Map<EventListName, EventRefs>();
   /** The documented name of each opcode in the logs, with its number. */
   readonly opcodes: ReadonlyMap<string, bigint | undefined>;
 
@@ -29,10 +29,10 @@ export class AuditedEvents {
   }
 
   /** @param to the end of the audited period, Unix µs, exclusive */
-  static *of(record: ClusterRecord, to: number): Steps<AuditedEvents> {
+  static *read(record: ClusterRecord, to: number): Steps<AuditedEvents> {
     const events = new AuditedEvents(record);
     for (const [name, list] of record.events.lists) {
-      const kept = to > record.last ? list : new NumberList<Place>();
+      const kept = to > record.last ? list : new NumberList<EventRef>();
       const keep = (at: number): void => {
         if (record.timeOf(list.at(at)) < to) kept.add(list.at(at));
       };
@@ -43,27 +43,27 @@ export class AuditedEvents {
   }
 
   /** The events of one list, with their copies, and only roughly in time order. */
-  withCopies(name: ListName): EventRefs {
+  withCopies(name: EventListName): EventRefs {
     return this.lists.get(name) ?? (new Float64Array() as EventRefs);
   }
 
   /** The opcodes in the logs that mean one of these commands. */
-  opcodesOf(...commands: readonly Command[]): readonly string[] {
+  opcodesOf(...commands: readonly ReplayCommand[]): readonly string[] {
     return [...this.opcodes.keys()].filter((opcode) => commands.includes(commandOf({ opcode })));
   }
 
   /** Like `withCopies`, for all opcodes of a command. The list is new, so the caller may change it. */
-  ofCommand(command: Command): EventRefs {
+  ofCommand(command: ReplayCommand): EventRefs {
     const lists = this.opcodesOf(command).map((opcode) => this.withCopies(opcode));
-    return concatenatedAs(Float64Array, lists) as EventRefs;
+    return concatArrays(Float64Array, lists) as EventRefs;
   }
 
   /** Lists the successful commands whose opcode, by its documented name, passes a test. */
-  commands(isWanted: (opcode: string) => boolean): Steps<TimedEvents> {
-    return this.originals(...[...this.opcodes.keys()].filter(isWanted));
+  readCommands(isWanted: (opcode: string) => boolean): Steps<TimedEvents> {
+    return this.readOriginals(...[...this.opcodes.keys()].filter(isWanted));
   }
 
-  *originals(...names: readonly ListName[]): Steps<TimedEvents> {
+  *readOriginals(...names: readonly EventListName[]): Steps<TimedEvents> {
     const { record } = this;
     const lists = names.map((name) => this.withCopies(name));
     const length = lists.reduce((sum, list) => sum + list.length, 0);
@@ -71,21 +71,21 @@ export class AuditedEvents {
     let count = 0;
     for (const list of lists) {
       const add = (at: number): void => {
-        const place = list[at] ?? noEvent;
-        if (record.copyOf(logOf(place), rowOf(place)) !== undefined) return;
-        read.places[count] = place;
-        read.times[count++] = record.timeOf(place);
+        const ref = list[at] ?? noEvent;
+        if (record.originalOf(logOf(ref), rowOf(ref)) !== undefined) return;
+        read.places[count] = ref;
+        read.times[count++] = record.timeOf(ref);
       };
       yield* eachInSteps(list.length, add, rowsPerStep);
     }
     // The order of the replay can differ from that of the printed times.
     const order = yield* orderByTime(read.times.subarray(0, count));
-    const [places, times] = [new Float64Array(count), new Float64Array(count)];
+    const [refs, times] = [new Float64Array(count), new Float64Array(count)];
     const move = (at: number): void => {
-      places[at] = read.places[order[at] ?? 0] ?? 0;
+      refs[at] = read.places[order[at] ?? 0] ?? 0;
       times[at] = read.times[order[at] ?? 0] ?? 0;
     };
     yield* eachInSteps(count, move, rowsPerStep);
-    return { places: places as EventRefs, times };
+    return { refs: refs as EventRefs, times };
   }
 }

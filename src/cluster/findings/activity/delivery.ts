@@ -1,7 +1,7 @@
 /** How far the streams of a log group have been delivered. Files are assumed to be complete. */
 import { partitionPoint } from '../../../log/ordering/binarySearch';
 import type { ClusterRecord } from '../../record/clusterRecord';
-import { copyDelay } from '../../record/tables/copies';
+import { copyDelayUsecs } from '../../record/tables/copies';
 import type { Hsm } from '../../record/tables/hsms';
 
 /** For each HSM that may still deliver events, the time up to which all have arrived, Unix µs. */
@@ -11,18 +11,18 @@ export type Delivery = ReadonlyMap<Hsm, number>;
  * An idle HSM looks like a late one until `delay` has passed. One that has missed logins for longer
  * than that is neither: it is silent, and is left out.
  */
-export function deliveryOf(
+export function estimateDelivery(
   { hsms, logins, names }: ClusterRecord,
   readAt: number,
   delay: number,
 ): Delivery {
   const loginAt = (at: number): number => logins.at(at).known;
   const isSilent = ({ last }: Hsm): boolean => {
-    const missed = partitionPoint(logins.length, (at) => loginAt(at) <= last + copyDelay);
+    const missed = partitionPoint(logins.length, (at) => loginAt(at) <= last + copyDelayUsecs);
     return missed < logins.length && loginAt(logins.length - 1) - loginAt(missed) > delay;
   };
   const isGone = (hsm: Hsm): boolean =>
-    hsm.ended !== undefined || names.calls?.on(hsm, 'DeleteHsm') !== undefined;
+    hsm.ended !== undefined || names.calls?.findCall(hsm, 'DeleteHsm') !== undefined;
   const expected = hsms.filter((hsm) => hsm.last > 0 && !isGone(hsm) && !isSilent(hsm));
   return new Map(expected.map((hsm) => [hsm, Math.max(hsm.last, readAt - delay)]));
 }

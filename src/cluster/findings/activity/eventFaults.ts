@@ -3,13 +3,13 @@ import { OutcomeCode } from '../../../log/event/outcome';
 import { hsmIdIn } from '../../../log/event/hsmId';
 import { getOrAdd } from '../../../log/maps';
 import { opcodeByCode } from '../../../log/reference/opcodes';
-import { Bare, Has, type Shape, type ShapeFacts } from '../../../log/scan/shape';
+import { LacksCode, Has, type Shape, type ShapeFacts } from '../../../log/scan/shape';
 import type { Steps } from '../../../log/slices';
 import { tallyOf } from '../../../log/table/pieceTally';
 import type { ClusterRecord } from '../../record/clusterRecord';
 import { commandOf, isUnknownOpcode, verbOf } from '../../record/commands';
-import { logOf, placeOf, rowOf, type RecordLog } from '../../record/recordLog';
-import { hsmOf } from '../../record/replay/startEvents';
+import { logOf, toEventRef, rowOf, type RecordLog } from '../../record/recordLog';
+import { hsmOfRow } from '../../record/replay/startEvents';
 import { dayOf } from '../series';
 import type { Fault } from './faults';
 
@@ -22,10 +22,10 @@ function isCommand({ isCertificate, logType, commandType, opcode = '' }: ShapeFa
 }
 
 /** What keeps the rules from judging the events of a shape. */
-function defectOf(facts: ShapeFacts): Defect | undefined {
+function findDefect(facts: ShapeFacts): Defect | undefined {
   const { opcode = '', opcodeCode, commandType, bare, has, ended, responseFault } = facts;
-  const hasCodes = commandType !== undefined && (bare & Bare.commandType) === 0;
-  const isCut = isUnknownOpcode(opcode) && hasCodes && (bare & Bare.opcode) !== 0;
+  const hasCodes = commandType !== undefined && (bare & LacksCode.commandType) === 0;
+  const isCut = isUnknownOpcode(opcode) && hasCodes && (bare & LacksCode.opcode) !== 0;
   if (!/\w/.test(opcode) || isCut) return { kind: 'no-command', label: 'Opcode' };
   if (ended === OutcomeCode.unknown) return { kind: 'no-result', label: 'Response' };
   if (responseFault === 'contradiction') return { kind: 'contradiction', label: 'Response' };
@@ -33,12 +33,17 @@ function defectOf(facts: ShapeFacts): Defect | undefined {
   if (verb !== undefined && verb !== verbOf(opcode))
     return { kind: 'contradiction', label: 'Opcode' };
   if ((has & Has.repeated) !== 0) return { kind: 'contradiction' };
-  const label = lackedName(facts);
+  const label = findMissingLabel(facts);
   return label === undefined ? undefined : { kind: 'no-name', label };
 }
 
 /** Returns the label of the missing line, if a login or a successful command does not name its user or key. */
-function lackedName({ opcode = '', logType = '', has, ended }: ShapeFacts): string | undefined {
+function findMissingLabel({
+  opcode = '',
+  logType = '',
+  has,
+  ended,
+}: ShapeFacts): string | undefined {
   const hasUser = (has & (Has.user | Has.target)) !== 0;
   if (commandOf({ opcode }) === 'login') return hasUser ? undefined : 'User Name';
   if (hasUser || verbOf(opcode) === undefined || ended !== OutcomeCode.success) return undefined;
@@ -50,7 +55,7 @@ function lackedName({ opcode = '', logType = '', has, ended }: ShapeFacts): stri
 }
 
 /** Counts the faults of a record's events, for each HSM, opcode and day. */
-export function* eventFaults(record: ClusterRecord): Steps<readonly Fault[]> {
+export function* findEventFaults(record: ClusterRecord): Steps<readonly Fault[]> {
   const faults = new Map<string, Fault & { count: number }>();
   const add = (fault: Fault): void => {
     const { kind, label, hsm, opcode, time = NaN } = fault;
@@ -60,10 +65,10 @@ export function* eventFaults(record: ClusterRecord): Steps<readonly Fault[]> {
   for (const [logIndex, log] of record.logs.entries())
     if (!log.isCopy) yield* scanLog(record, log, logIndex, add);
   for (const { name: hsm, renumbered, isMixed } of record.hsms) {
-    for (const { place: event, time } of renumbered) add({ kind: 'renumbered', hsm, event, time });
+    for (const { ref: event, time } of renumbered) add({ kind: 'renumbered', hsm, event, time });
     if (isMixed) add({ kind: hsmIdIn(hsm) === hsm ? 'renumbered' : 'mixed-hsms', hsm });
   }
-  for (const hsm of hsmsWithoutKnownOpcodes(record)) add({ kind: 'unknown-opcodes', hsm });
+  for (const hsm of findUnreadableHsms(record)) add({ kind: 'unknown-opcodes', hsm });
   return [...faults.values()];
 }
 
@@ -81,7 +86,8 @@ function* scanLog(
   for (const { piece, rows } of table.parts()) {
     const { kinds, times } = tallyOf(piece, rows);
     for (const { shape } of kinds)
-      if (!defects.has(shape) && isCommand(shape.facts)) defects.set(shape, defectOf(shape.facts));
+      if (!defects.has(shape) && isCommand(shape.facts))
+        defects.set(shape, findDefect(shape.facts));
     const hasAny = times.withoutTime > 0 || kinds.some(({ shape }) => defects.get(shape));
     for (let at = 0, row = first; hasAny && at < rows; at++, row++) {
       const shape = piece.vocabulary.shape(piece.shapes[at] ?? 0);
@@ -89,10 +95,10 @@ function* scanLog(
       if (isUntimed ? row === 0 && isCutHarmless(log, record) : !defects.get(shape)) continue;
       const defect = defects.get(shape) ?? { kind: 'no-time', label: 'Time' };
       const timed = table.timedRow(row);
-      const time = record.timeOf(placeOf(logIndex, timed < 0 ? row + 1 : timed));
+      const time = record.timeOf(toEventRef(logIndex, timed < 0 ? row + 1 : timed));
       const { opcode } = shape.facts;
-      const event = placeOf(logIndex, row);
-      add({ ...defect, hsm: hsmOf(log, row), opcode, event, time: time || undefined });
+      const event = toEventRef(logIndex, row);
+      add({ ...defect, hsm: hsmOfRow(log, row), opcode, event, time: time || undefined });
     }
     first += rows;
     yield;
@@ -102,23 +108,23 @@ function* scanLog(
 /** Whether a log's cut first event hides nothing: its HSM has no earlier event, or another log spans it. */
 function isCutHarmless(log: RecordLog, { hsms, logs }: ClusterRecord): boolean {
   if (log.table.length < 2) return false;
-  const [time, hsm] = [log.table.time(1), hsmOf(log, 1)];
+  const [time, hsm] = [log.table.time(1), hsmOfRow(log, 1)];
   const spans = (other: RecordLog): boolean =>
     other.table.time(0) < time &&
     time <= other.table.time(other.table.length - 1) &&
-    hsmOf(other, 0) === hsm;
+    hsmOfRow(other, 0) === hsm;
   return hsms.some(({ name, first }) => name === hsm && time <= first) || logs.some(spans);
 }
 
 /** Finds the HSMs with only unknown opcodes, to which no rule applies. Unknown ones among known ones are normal. */
-function hsmsWithoutKnownOpcodes({ logs, events }: ClusterRecord): ReadonlySet<string> {
+function findUnreadableHsms({ logs, events }: ClusterRecord): ReadonlySet<string> {
   const hsms = new Set<string>();
   function* hsmsWith(isUnknown: boolean): Iterable<string> {
     for (const [opcode, list] of events.lists) {
       if (typeof opcode !== 'string' || isUnknownOpcode(opcode) !== isUnknown) continue;
       for (const event of list.values()) {
         const log = logs[logOf(event)];
-        if (log !== undefined) yield hsmOf(log, rowOf(event));
+        if (log !== undefined) yield hsmOfRow(log, rowOf(event));
       }
     }
   }

@@ -1,16 +1,16 @@
-import { addTo, groupedBy } from '../../../log/maps';
+import { addTo, groupBy } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
-import type { UserLife } from '../../record/tables/users';
+import type { UserEntry } from '../../record/tables/users';
 import { formatName } from '../phrases';
 import type { Thresholds } from '../rules/rule';
-import { byTime, runsOf, visitInSteps } from '../series';
-import type { Family } from './activity';
+import { byTime, splitRuns, visitInSteps } from '../series';
+import type { AccountFamily } from './activity';
 import type { AuditContext } from './auditContext';
-import type { History } from './history';
+import type { ActivityHistory } from './history';
 import type { RecordFacts } from './recordFacts';
 
 /** Whether an account is in a family. Non-admins with a matching name count too, as they may predate the log. */
-export function isOfFamily(family: Family, name: unknown, context: AuditContext): boolean {
+export function isOfFamily(family: AccountFamily, name: unknown, context: AuditContext): boolean {
   if (typeof name !== 'string' || !name.startsWith(family.label.slice(0, -1))) return false;
   const isAdmin = context.facts.usersNamed(name).some(({ type }) => type === 'CN_CRYPTO_OFFICER');
   const isAlike = `${name.replace(serial, '')}*` === family.label;
@@ -18,8 +18,8 @@ export function isOfFamily(family: Family, name: unknown, context: AuditContext)
 }
 
 /** A crypto user whose creation is in the log. */
-interface Made {
-  readonly user: UserLife;
+interface CreatedUser {
+  readonly user: UserEntry;
   readonly time: number;
 }
 
@@ -33,10 +33,11 @@ const suffix = /(?<=[_.-])(?:[a-z]*\d.*|[a-z]+$)|(?<=^[a-z]{2})[a-z\d]+$/is;
  * Groups accounts by the fixed part of their names. One random suffix can look like a word, so names of
  * one form are judged together: people rarely put a letter after a digit.
  */
-function byStem(all: readonly Made[]): ReadonlyMap<string, Made[]> {
-  const stems = new Map<string, Made[]>();
-  const formOf = ({ user: { name } }: Made): string => `${name.length} ${name.replace(suffix, '')}`;
-  for (const alike of groupedBy(all, formOf).values()) {
+function groupByStem(all: readonly CreatedUser[]): ReadonlyMap<string, CreatedUser[]> {
+  const stems = new Map<string, CreatedUser[]>();
+  const formOf = ({ user: { name } }: CreatedUser): string =>
+    `${name.length} ${name.replace(suffix, '')}`;
+  for (const alike of groupBy(all, formOf).values()) {
     const names = alike.map(({ user }) => user.name);
     let shared = alike[0].user.name;
     for (const name of names) while (!name.startsWith(shared)) shared = shared.slice(0, -1);
@@ -54,32 +55,33 @@ function byStem(all: readonly Made[]): ReadonlyMap<string, Made[]> {
  * long after the others would be gone.
  * @returns the family of each member's name
  */
-export function* familiesOf(
+export function* findFamilies(
   facts: RecordFacts,
-  { logins }: History,
+  { logins }: ActivityHistory,
   { habitOccasions, occasionPause, shortLife, usualPercent }: Thresholds,
-): Steps<ReadonlyMap<string, Family>> {
-  const byCreator = new Map<string, Made[]>();
+): Steps<ReadonlyMap<string, AccountFamily>> {
+  const byCreator = new Map<string, CreatedUser[]>();
   yield* visitInSteps(
     facts.record.users,
     (user) => {
-      const { name, made, type } = user;
-      if (made === undefined || made.time >= facts.to || type !== 'CN_CRYPTO_USER') return;
+      const { name, created, type } = user;
+      if (created === undefined || created.time >= facts.to || type !== 'CN_CRYPTO_USER') return;
       // A name that is used again is one account.
       if (facts.usersNamed(name).length > 1) return;
-      const creator = facts.record.actor(made.event).name;
-      if (creator !== undefined) addTo(byCreator, creator, { user, time: made.time });
+      const creator = facts.record.senderOf(created.event).name;
+      if (creator !== undefined) addTo(byCreator, creator, { user, time: created.time });
     },
     512,
   );
-  const families = new Map<string, Family>();
-  const isBrief = ({ user, time }: Made): boolean =>
+  const families = new Map<string, AccountFamily>();
+  const isBrief = ({ user, time }: CreatedUser): boolean =>
     Math.min(user.ended?.time ?? Infinity, facts.end) - time < shortLife;
-  const isUsedLate = ({ user, time }: Made): boolean =>
+  const isUsedLate = ({ user, time }: CreatedUser): boolean =>
     (logins.get(user.name)?.last ?? time) - time >= shortLife;
-  for (const made of byCreator.values()) {
-    for (const [stem, all] of byStem(made)) {
-      if (stem === '' || runsOf(all.sort(byTime), occasionPause).length <= habitOccasions) continue;
+  for (const created of byCreator.values()) {
+    for (const [stem, all] of groupByStem(created)) {
+      if (stem === '' || splitRuns(all.sort(byTime), occasionPause).length <= habitOccasions)
+        continue;
       const isShortLived = 100 * all.filter(isBrief).length >= usualPercent * all.length;
       const family = { label: `${formatName(stem)}*`, isShortLived };
       for (const one of all)

@@ -1,5 +1,5 @@
 /** The one list of what could hide a command from the rules. Readers, the cache and the replay add to it. */
-import type { Place } from '../../record/recordLog';
+import type { EventRef } from '../../record/recordLog';
 
 /** The names are public: an exception gives one as `kind`. */
 export type FaultKind =
@@ -35,7 +35,7 @@ export interface Fault {
   readonly count?: number | undefined;
   /** When the first of them was, Unix µs. All are on that day. Without a time, it is in every period. */
   readonly time?: number | undefined;
-  readonly event?: Place | undefined;
+  readonly event?: EventRef | undefined;
   readonly opcode?: string | undefined;
   /** The line that the events lack, or that cannot be read. */
   readonly label?: string | undefined;

@@ -1,9 +1,9 @@
-import { getOrAdd, memoized } from '../../../log/maps';
-import type { Command, Verb } from '../../../log/reference/opcode';
+import { getOrAdd, memoize } from '../../../log/maps';
+import type { ReplayCommand, Verb } from '../../../log/reference/opcode';
 import type { Steps } from '../../../log/slices';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import { commandOf } from '../../record/commands';
-import { type EventRefs, noEvent, type Place } from '../../record/recordLog';
+import { type EventRefs, noEvent, type EventRef } from '../../record/recordLog';
 import type { EventReader } from '../../record/replay/eventReader';
 import { NumberList } from '../../record/tables/columns';
 import { Unsuccessful } from '../../record/tables/eventLists';
@@ -11,10 +11,10 @@ import { eachInSteps } from '../series';
 import { Activity, type Act, type ObjectClass, type ActivitySubject } from './activity';
 import type { RecordFacts } from './recordFacts';
 import { ActionRow } from './tables/actionTable';
-import { copiesOfUnseenHsms } from './unseenHsms';
+import { findUnseenCopies } from './unseenHsms';
 
 /** What each account did, up to the end of the audited period. */
-export interface History {
+export interface ActivityHistory {
   /** The work on keys, users and the quorum, in order of first appearance. */
   readonly activities: readonly Activity[];
   readonly logins: ReadonlyMap<string, Activity>;
@@ -27,7 +27,7 @@ export interface History {
   readonly unseenCopies: readonly number[];
 }
 
-export function* readHistory(facts: RecordFacts): Steps<History> {
+export function* readActivityHistory(facts: RecordFacts): Steps<ActivityHistory> {
   const logins = new Map<string, Activity>();
   const times = new NumberList();
   yield* eachInSteps(facts.record.logins.length, (number) => {
@@ -41,18 +41,18 @@ export function* readHistory(facts: RecordFacts): Steps<History> {
     own.add(event, since, number);
     times.add(since);
   });
-  const backups = yield* ofService('backup-end', facts);
-  const restores = yield* ofService('restore-end', facts);
+  const backups = yield* readServiceActivity('backup-end', facts);
+  const restores = yield* readServiceActivity('restore-end', facts);
   const activities = yield* readWork(facts);
-  const unseenCopies = yield* copiesOfUnseenHsms(facts);
+  const unseenCopies = yield* findUnseenCopies(facts);
   const loginTimes = times.values().sort();
   return { activities, logins, loginTimes, backups, restores, unseenCopies };
 }
 
-function* ofService(command: Command, facts: RecordFacts): Steps<Activity> {
+function* readServiceActivity(command: ReplayCommand, facts: RecordFacts): Steps<Activity> {
   const activity = new Activity(facts, undefined, { verb: 'backup', object: 'cluster' });
-  const { places, times } = yield* facts.events.originals(...facts.events.opcodesOf(command));
-  yield* eachInSteps(places.length, (at) => activity.add(places[at] ?? noEvent, times[at] ?? 0));
+  const { refs, times } = yield* facts.events.readOriginals(...facts.events.opcodesOf(command));
+  yield* eachInSteps(refs.length, (at) => activity.add(refs[at] ?? noEvent, times[at] ?? 0));
   return activity;
 }
 
@@ -68,18 +68,18 @@ function* readWork(facts: RecordFacts): Steps<readonly Activity[]> {
   const areAllLasting = new Map<ExactNumber, boolean>([[0, false]]);
   for (const [handle, count] of lasting)
     areAllLasting.set(handle, record.keys.withHandle(handle).length === count);
-  const actsOf = memoized((verb: Verb) => memoized((object: ObjectClass) => ({ verb, object })));
-  const actOf: ActOf = ({ facts: { verb }, key, otherKey, time }, place) => {
+  const actsOf = memoize((verb: Verb) => memoize((object: ObjectClass) => ({ verb, object })));
+  const classify: Classifier = ({ facts: { verb }, key, otherKey, time }, ref) => {
     if (verb === undefined) return undefined;
     const isSure = otherKey === 0 && areAllLasting.get(key);
     if (isSure !== false) return actsOf(verb)(isSure ? 'persistent keys' : 'session keys');
-    return actsOf(verb)(objectOf(new ActionRow(facts, place, time), verb, facts));
+    return actsOf(verb)(classifyObject(new ActionRow(facts, ref, time), verb, facts));
   };
-  const activities = yield* bySender(record.events.work.values(), actOf, facts);
+  const activities = yield* groupBySender(record.events.work.values(), classify, facts);
   return activities.sort((one, other) => one.first - other.first);
 }
 
-export function objectOf(row: ActionRow, verb: Verb, facts: RecordFacts): ObjectClass {
+export function classifyObject(row: ActionRow, verb: Verb, facts: RecordFacts): ObjectClass {
   if (verb === 'changeQuorum') return 'quorum';
   if (verb !== 'createUser' && verb !== 'deleteUser' && verb !== 'resetPassword')
     return row.keyKind === 'session' ? 'session keys' : 'persistent keys';
@@ -101,37 +101,41 @@ export function* readOtherActivities(facts: RecordFacts): Steps<readonly Activit
       commandOf({ opcode }) === 'extract-key'
         ? { verb: 'copy', object: 'cluster' }
         : { verb: 'run', object: 'cluster', detail: opcode };
-    activities.push(yield* bySender(events.withCopies(opcode), () => act, facts));
+    activities.push(yield* groupBySender(events.withCopies(opcode), () => act, facts));
   }
-  const failing = memoized((detail: string): Act => ({ verb: 'fail', object: 'cluster', detail }));
+  const failing = memoize((detail: string): Act => ({ verb: 'fail', object: 'cluster', detail }));
   // Whatever the command, failures with the same response have one cause.
-  const failureOf: ActOf = ({ facts: { responseCode, shape } }) =>
+  const failureOf: Classifier = ({ facts: { responseCode, shape } }) =>
     failing(String(responseCode ?? shape.facts.responseText));
-  activities.push(yield* bySender(events.withCopies(Unsuccessful.failed), failureOf, facts));
+  activities.push(yield* groupBySender(events.withCopies(Unsuccessful.failed), failureOf, facts));
   return activities.flat();
 }
 
 /** Classifies a command; undefined if it is not counted. Equal acts must be the same object, as they are map keys. */
-type ActOf = (event: EventReader, place: Place) => Act | undefined;
+type Classifier = (event: EventReader, ref: EventRef) => Act | undefined;
 
 /** Groups commands into activities, without their copies and up to the end of the audited period. */
-function* bySender(places: EventRefs, actOf: ActOf, facts: RecordFacts): Steps<Activity[]> {
+function* groupBySender(
+  refs: EventRefs,
+  classify: Classifier,
+  facts: RecordFacts,
+): Steps<Activity[]> {
   const activities: Activity[] = [];
-  const activityOf = memoized((act: Act) =>
-    memoized((sender: ActivitySubject) => {
+  const activityOf = memoize((act: Act) =>
+    memoize((sender: ActivitySubject) => {
       const activity = new Activity(facts, sender, act);
       activities.push(activity);
       return activity;
     }),
   );
-  yield* eachInSteps(places.length, (at) => {
-    const place = places[at] ?? noEvent;
-    const event = facts.record.fieldsOf(place);
+  yield* eachInSteps(refs.length, (at) => {
+    const ref = refs[at] ?? noEvent;
+    const event = facts.record.fieldsOf(ref);
     const { time } = event;
-    const act = time < facts.to && facts.originalOf(place) === place && actOf(event, place);
-    if (act) activityOf(act)(facts.senders.of(place)).add(place, time);
+    const act = time < facts.to && facts.originalOf(ref) === ref && classify(event, ref);
+    if (act) activityOf(act)(facts.senders.of(ref)).add(ref, time);
   });
   // The order of the replay can differ from that of the printed times.
-  for (const [at, activity] of activities.entries()) activities[at] = yield* activity.inOrder();
+  for (const [at, activity] of activities.entries()) activities[at] = yield* activity.sortByTime();
   return activities;
 }

@@ -4,7 +4,7 @@ import {
   kmsKeyId,
   labelledHandle,
   quotedLabel,
-  shownLabel,
+  formatKeyLabel,
 } from '../../../log/listings/keyLabel';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatSome } from '../phrases';
@@ -17,14 +17,14 @@ export interface MentionedKey {
   /** Untrusted. */
   readonly label: string | undefined;
   /** The key's index in the record, which tells apart the keys that have had this handle. */
-  readonly life?: number;
+  readonly keyIndex?: number;
   /** A second key in the event, if the event does not show which of the two is meant. */
   readonly or?: MentionedKey;
 }
 
 /** Identifies a key, so that sentences can count keys. A handle alone would not, because HSMs reuse handles. */
-export function idOf({ handle, life, or }: MentionedKey): string {
-  return [handle, life, or?.handle, or?.life].join('/');
+export function mentionId({ handle, keyIndex, or }: MentionedKey): string {
+  return [handle, keyIndex, or?.handle, or?.keyIndex].join('/');
 }
 
 export function handleOfId(id: string): string {
@@ -39,23 +39,24 @@ function isKmsKey({ label }: MentionedKey): boolean {
 }
 
 /** `7`, `tls-root 7`, `"ledger master" 7` */
-export function nameOf(key: MentionedKey): string {
+export function formatKeyName(key: MentionedKey): string {
   const { handle, label, or } = key;
-  if (or !== undefined) return l10n.t('{0} or {1}', nameOf({ handle, label }), nameOf(or));
+  if (or !== undefined)
+    return l10n.t('{0} or {1}', formatKeyName({ handle, label }), formatKeyName(or));
   const arn = inferredArn(label ?? '');
-  if (arn !== undefined) return l10n.t('{0} (inferred to be {1})', handle, shownLabel(arn));
+  if (arn !== undefined) return l10n.t('{0} (inferred to be {1})', handle, formatKeyLabel(arn));
   return label === undefined || isKmsKey(key) || plainLabel.test(label)
     ? labelledHandle(handle, label)
     : `${quotedLabel(label)} ${handle}`;
 }
 
 function formatKey(key: MentionedKey): string {
-  return isKmsKey(key) ? nameOf(key) : l10n.t('key {0}', nameOf(key));
+  return isKmsKey(key) ? formatKeyName(key) : l10n.t('key {0}', formatKeyName(key));
 }
 
 /** Whether a short phrase names these keys. It gives only a count for more than two, or for two with one handle. */
 export function areNamed(keys: readonly MentionedKey[]): boolean {
-  return keys.length <= 2 && new Set(keys.map(nameOf)).size === keys.length;
+  return keys.length <= 2 && new Set(keys.map(formatKeyName)).size === keys.length;
 }
 
 /**
@@ -63,20 +64,20 @@ export function areNamed(keys: readonly MentionedKey[]): boolean {
  * @param isShort whether more than two keys are only counted
  */
 export function formatKeys(all: readonly MentionedKey[], isShort = false): string {
-  const keys = firstOfEach(all, idOf);
-  const named = firstOfEach(keys, nameOf);
+  const keys = firstOfEach(all, mentionId);
+  const named = firstOfEach(keys, formatKeyName);
   const [first, second] = keys;
   if (first === undefined) return l10n.t('a key');
   if (second === undefined) return formatKey(first);
   if (areNamed(keys))
     return keys.some((key) => isKmsKey(key) || key.or !== undefined)
       ? l10n.t('{0} and {1}', formatKey(first), formatKey(second))
-      : l10n.t('keys {0} and {1}', nameOf(first), nameOf(second));
+      : l10n.t('keys {0} and {1}', formatKeyName(first), formatKeyName(second));
   const count = l10n.t('{0} keys', formatInteger(keys.length));
   if (isShort) return count;
   // Keys with a label come first, because only some are named.
   named.sort((one, other) => Number(one.label === undefined) - Number(other.label === undefined));
-  const some = formatSome(named, nameOf);
+  const some = formatSome(named, formatKeyName);
   const reused = named.length === 1 ? '{0} (all with handle {1})' : '{0} (with the handles {1})';
   return l10n.t(named.length < keys.length ? reused : '{0} ({1})', count, some);
 }

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { firstAtLeast } from '../../../log/ordering/binarySearch';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatTimes } from '../phrases';
-import { day, dayOf, daysOf, longestPause } from '../series';
+import { day, dayOf, countDays, longestPause } from '../series';
 import type { Activity } from './activity';
 import type { AuditContext } from './auditContext';
 
@@ -11,7 +11,7 @@ const tolerance = 0.18;
 /** Work counts as daily, weekly and so on if its interval is at most this many times that period. */
 const slack = 1.2;
 /** Occasional work needs this many days for a rate. Three monthly runs span only two months. */
-const leastDays = 5;
+const minDays = 5;
 
 /**
  * Says how often something happens, per the shortest period in which it usually does: `about 195 a day`,
@@ -21,16 +21,16 @@ const leastDays = 5;
 export function formatRate(times: Float64Array): string {
   const first = dayOf(times[0] ?? 0);
   const last = dayOf(times.at(-1) ?? 0);
-  const days = daysOf(times);
+  const days = countDays(times);
   if (days < 2) return l10n.t('{0} so far', formatTimes(times.length));
   const interval = (last - first) / (days - 1);
   const span = last - first + 1;
-  if (days < leastDays && interval > slack)
+  if (days < minDays && interval > slack)
     return l10n.t('{0} in {1} days', formatTimes(times.length), formatInteger(span));
   // Work that goes on around the clock fills only a part of its first and last day.
   const covered = ((times.at(-1) ?? 0) - (times[0] ?? 0) + longestPause(times)) / day;
   const perDay = times.length / Math.min(span, covered);
-  const onWorkingDays = workingDayRate(times, first, last, days);
+  const onWorkingDays = findWorkingDayRate(times, first, last, days);
   if (onWorkingDays !== undefined)
     return onWorkingDays === 1
       ? l10n.t('about once each working day')
@@ -56,7 +56,7 @@ export function formatRate(times: Float64Array): string {
 export function formatRoutineRate({ times, count }: Activity, total: number): string {
   const rate = formatRate(times);
   const apart = total - count;
-  if (apart <= (daysOf(times, leastDays) < leastDays ? 0 : count / 20)) return rate;
+  if (apart <= (countDays(times, minDays) < minDays ? 0 : count / 20)) return rate;
   return l10n.t('{0}, plus {1} in incidents', rate, formatInteger(apart));
 }
 
@@ -66,9 +66,9 @@ export function formatUsualRate(
   context: AuditContext,
   until = Infinity,
 ): string {
-  const own = context.shownOf(activity);
+  const own = context.withoutIncidentLogins(activity);
   const usual = own.times.subarray(0, own.indexAt(until));
-  if (daysOf(usual, 2) > 1) return formatRate(usual);
+  if (countDays(usual, 2) > 1) return formatRate(usual);
   return l10n.t('{0} so far', formatTimes(activity.indexAt(until)));
 }
 
@@ -77,7 +77,7 @@ function isRound(rate: number): boolean {
 }
 
 /** The rate on Monday to Friday, if nearly all of those days have the work and weekends hardly any. */
-function workingDayRate(
+function findWorkingDayRate(
   times: Float64Array,
   first: number,
   last: number,

@@ -1,36 +1,36 @@
-import { getOrAdd, groupedBy } from '../../../log/maps';
+import { getOrAdd, groupBy } from '../../../log/maps';
 import { lastNotAbove, partitionPoint } from '../../../log/ordering/binarySearch';
 import type { Steps } from '../../../log/slices';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import type { ClusterRecord } from '../../record/clusterRecord';
-import { keysOf, otherKeyOf } from '../../record/commands';
-import { lossOf } from '../../record/lostUsers';
-import { logOf, noEvent, type Place, rowOf } from '../../record/recordLog';
-import { hsmOf } from '../../record/replay/startEvents';
+import { readCommandKeys, readOtherKey } from '../../record/commands';
+import { findUserLoss } from '../../record/lostUsers';
+import { logOf, noEvent, type EventRef, rowOf } from '../../record/recordLog';
+import { hsmOfRow } from '../../record/replay/startEvents';
 import { IntegerList, RowViews } from '../../record/tables/columns';
-import { copyDelay } from '../../record/tables/copies';
+import { copyDelayUsecs } from '../../record/tables/copies';
 import { Unsuccessful } from '../../record/tables/eventLists';
-import type { Gap, Hsm } from '../../record/tables/hsms';
-import type { KeyLife } from '../../record/tables/keys';
+import type { HsmGap, Hsm } from '../../record/tables/hsms';
+import type { KeyEntry } from '../../record/tables/keys';
 import type { Login } from '../../record/tables/loginColumns';
 import type { Change } from '../../record/tables/presence';
-import type { UserLife } from '../../record/tables/users';
+import type { UserEntry } from '../../record/tables/users';
 import { day, distinct, eachInSteps } from '../series';
 import { AuditedEvents } from './auditedEvents';
 import type { Delivery } from './delivery';
 import type { Fault } from './faults';
 import type { MentionedKey } from './keyWords';
-import { Senders } from './senders';
-import { RefusedLogins, type Failures } from './refusedLogins';
+import { SenderIds } from './senders';
+import { RefusedLogins, type WrongPasswords } from './refusedLogins';
 
 /** How long clients take to find an HSM that has joined or restarted, in µs. */
-export const reconnectTime = 600e6;
+export const reconnectUsecs = 600e6;
 
 const officerType = 'CN_CRYPTO_OFFICER';
 
 /** Gaps in the order of their ends. */
 interface GapList {
-  readonly gaps: readonly Gap[];
+  readonly gaps: readonly HsmGap[];
   /** For each gap, the earliest start among it and those after it. */
   readonly earliest: readonly number[];
 }
@@ -39,17 +39,17 @@ interface LastLogin {
   /** Unix µs. */
   readonly until: number;
   readonly isOpen: boolean;
-  readonly event: Place | undefined;
+  readonly event: EventRef | undefined;
 }
 
 /** Facts that rules derive from a record, computed on demand and cached. */
 export class RecordFacts {
   /** The extractions that another HSM received. */
-  readonly takenIn = new Set<Place>();
+  readonly receivedCopies = new Set<EventRef>();
   /** The extractions of keys that had just been created. Clients do that only if the cluster has other HSMs. */
-  readonly newKeysOut: Place[] = [];
+  readonly newKeyExtractions: EventRef[] = [];
   private readonly gapLists = new Map<string | undefined, GapList>();
-  private lives: ReadonlyMap<string, readonly UserLife[]> | undefined;
+  private usersByName: ReadonlyMap<string, readonly UserEntry[]> | undefined;
   /** The last moment of the audited period, at which state is evaluated. */
   readonly end: number;
   /** The time up to which the events of all HSMs have arrived; Infinity for files. */
@@ -59,19 +59,19 @@ export class RecordFacts {
   /** The indexes of all keys other than session keys, which are usually far more. */
   private readonly lasting = new IntegerList();
   /** How many session keys were created in the audited period. */
-  sessionKeys = 0;
+  sessionKeyCount = 0;
   /** When a quorum was first set; Infinity if none was. */
   readonly firstQuorum: number;
-  readonly senders: Senders;
+  readonly senders: SenderIds;
   /** What could hide a command from the rules, whatever the audited period. */
   faults: readonly Fault[] = [];
   /** The time before which events may have expired, Unix µs. CloudWatch takes up to 72 hours to delete them. */
   readonly expiredUntil: number;
   /** Maps each failed command or refused login to its events on all HSMs. */
-  private failures: ReadonlyMap<Place, readonly Place[]> | undefined;
-  private wholeFrom: number | undefined;
+  private failures: ReadonlyMap<EventRef, readonly EventRef[]> | undefined;
+  private cachedCompleteSince: number | undefined;
   private readonly results = new Map<unknown, unknown>();
-  private officers: readonly UserLife[] | undefined;
+  private officers: readonly UserEntry[] | undefined;
   private lastLogins: ReadonlyMap<string, Login> | undefined;
 
   private constructor(
@@ -87,7 +87,7 @@ export class RecordFacts {
     this.first = record.first;
     const lost = record.gaps.filter((gap) => gap.isBeginning && gap.to < this.first + 3 * day);
     this.expiredUntil = Math.max(this.first, ...lost.map((gap) => gap.to));
-    this.senders = new Senders(record);
+    this.senders = new SenderIds(record);
     this.end = Math.min(to - 1, record.last);
     this.firstQuorum = record.quorums.reduce((least, { time }) => Math.min(least, time), Infinity);
   }
@@ -104,7 +104,7 @@ export class RecordFacts {
     isPart = false,
     delivery: Delivery = new Map(),
   ): Steps<RecordFacts> {
-    const events = yield* AuditedEvents.of(record, to);
+    const events = yield* AuditedEvents.read(record, to);
     const refusedLogins = yield* RefusedLogins.read(record, events);
     const facts = new RecordFacts(record, from, to, events, isPart, refusedLogins, delivery);
     yield* facts.readCopies();
@@ -115,11 +115,11 @@ export class RecordFacts {
   private readKey(index: number): void {
     const key = this.record.keys.at(index);
     if (this.record.names.kindOf(key) !== 'session') this.lasting.add(index);
-    else if (this.isInTime(key.made?.time ?? NaN)) this.sessionKeys++;
+    else if (this.isInPeriod(key.created?.time ?? NaN)) this.sessionKeyCount++;
   }
 
   /** All keys other than session keys. */
-  get lastingKeys(): RowViews<KeyLife> {
+  get lastingKeys(): RowViews<KeyEntry> {
     return new RowViews(this.lasting.length, (at) => this.record.keys.at(this.lasting.at(at)));
   }
 
@@ -127,19 +127,21 @@ export class RecordFacts {
     const { events } = this;
     const copiesIn = events.ofCommand('insert-key');
     yield* eachInSteps(copiesIn.length, (at) =>
-      this.takenIn.add(this.originalOf(copiesIn[at] ?? noEvent)),
+      this.receivedCopies.add(this.originalOf(copiesIn[at] ?? noEvent)),
     );
     const copiesOut = events.ofCommand('extract-key');
     yield* eachInSteps(copiesOut.length, (at) => {
       const event = copiesOut[at] ?? noEvent;
-      if (this.newKeyOf(event) !== undefined) this.newKeysOut.push(event);
+      if (this.newKeyOf(event) !== undefined) this.newKeyExtractions.push(event);
     });
   }
 
   /** The key of a command, if it had only just been created. */
-  private newKeyOf(event: Place): KeyLife | undefined {
-    const key = this.keyOf(event);
-    return this.record.timeOf(event) - (key?.made?.time ?? -Infinity) < copyDelay ? key : undefined;
+  private newKeyOf(event: EventRef): KeyEntry | undefined {
+    const key = this.findKey(event);
+    return this.record.timeOf(event) - (key?.created?.time ?? -Infinity) < copyDelayUsecs
+      ? key
+      : undefined;
   }
 
   /** Computes something that several parts of an audit need, once. */
@@ -161,30 +163,30 @@ export class RecordFacts {
     );
   }
 
-  isInTime(time: number): boolean {
+  isInPeriod(time: number): boolean {
     return time >= this.from && time < this.to;
   }
 
-  hsmOf(event: Place): string {
+  hsmOf(event: EventRef): string {
     const log = this.record.logs[logOf(event)];
-    return log === undefined ? '' : hsmOf(log, rowOf(event));
+    return log === undefined ? '' : hsmOfRow(log, rowOf(event));
   }
 
   /** The evidence for a command: its login, its approvals, and finally the event itself. */
-  evidenceOf(command: Place): readonly Place[] {
+  evidenceOf(command: EventRef): readonly EventRef[] {
     const approvals = this.record.approvalsOf(command).map(({ event }) => event);
-    return [...this.record.actorEvidence(command), ...approvals, command];
+    return [...this.record.findSenderEvidence(command), ...approvals, command];
   }
 
   /** The original of a copy, or else the event itself. */
-  originalOf(event: Place): Place {
-    return this.record.copyOf(logOf(event), rowOf(event)) ?? event;
+  originalOf(event: EventRef): EventRef {
+    return this.record.originalOf(logOf(event), rowOf(event)) ?? event;
   }
 
   /** The HSMs that recorded a refused login or a failed command. */
-  refusersOf(event: Place): readonly string[] {
+  refusingHsms(event: EventRef): readonly string[] {
     const { refusedLogin, failed } = Unsuccessful;
-    this.failures ??= groupedBy(
+    this.failures ??= groupBy(
       [...this.events.withCopies(refusedLogin), ...this.events.withCopies(failed)],
       (one) => this.originalOf(one),
     );
@@ -192,14 +194,14 @@ export class RecordFacts {
   }
 
   /** The HSMs that are in the cluster at a time. */
-  membersAt(time: number): readonly Hsm[] {
+  hsmsAt(time: number): readonly Hsm[] {
     return this.record.hsms.filter((hsm) => hsm.first <= time && this.endOf(hsm) > time);
   }
 
   /** The time of an HSM's end marker, or else of its deletion in CloudTrail; Infinity without either. */
   endOf(hsm: Hsm): number {
     if (hsm.ended !== undefined) return hsm.ended;
-    const deletion = this.record.names.calls?.on(hsm, 'DeleteHsm');
+    const deletion = this.record.names.calls?.findCall(hsm, 'DeleteHsm');
     return deletion === undefined ? Infinity : Math.max(deletion.time, hsm.last);
   }
 
@@ -209,8 +211,8 @@ export class RecordFacts {
    * or, in a log group, that `deliveryDelay` has passed.
    */
   wroteAfter(hsm: Hsm, time: number): boolean {
-    const restart = hsm.turns.find((turn) => turn.what === 'restart' && turn.time > time);
-    return (restart?.before?.time ?? this.delivery.get(hsm) ?? hsm.last) > time + copyDelay;
+    const restart = hsm.transitions.find((turn) => turn.what === 'restart' && turn.time > time);
+    return (restart?.before?.time ?? this.delivery.get(hsm) ?? hsm.last) > time + copyDelayUsecs;
   }
 
   /** Whether the logs have every event of an inclusive time range, from every HSM. */
@@ -218,12 +220,12 @@ export class RecordFacts {
     return (
       !this.lacksOtherHsms(from) &&
       this.gapsBetween(from, to).length === 0 &&
-      this.membersAt(from).every((hsm) => this.wroteAfter(hsm, to))
+      this.hsmsAt(from).every((hsm) => this.wroteAfter(hsm, to))
     );
   }
 
   /** Whether an HSM joined or restarted shortly before a time, so that running clients log in to it. */
-  isJoinTime(time: number, within = reconnectTime): boolean {
+  isJoinTime(time: number, within = reconnectUsecs): boolean {
     const isRecent = (began: number): boolean => time >= began && time - began < within;
     return this.record.hsms.some(
       ({ first, restarts }) =>
@@ -237,9 +239,9 @@ export class RecordFacts {
   }
 
   /** The gaps that overlap an inclusive time range. */
-  gapsBetween(from: number, to: number, hsm?: string): readonly Gap[] {
+  gapsBetween(from: number, to: number, hsm?: string): readonly HsmGap[] {
     const { gaps, earliest } = this.gapsOf(hsm);
-    const found: Gap[] = [];
+    const found: HsmGap[] = [];
     const first = partitionPoint(gaps.length, (at) => (gaps[at]?.to ?? 0) < from);
     for (let at = first; (earliest[at] ?? Infinity) <= to && at < gaps.length; at++) {
       const gap = gaps[at];
@@ -268,54 +270,55 @@ export class RecordFacts {
    * The time after which no login or user change can be missing, Unix µs. Every HSM records those,
    * so a gap hides none while another HSM's log is complete.
    */
-  get wholeSince(): number {
-    if (this.wholeFrom !== undefined) return this.wholeFrom;
+  get completeSince(): number {
+    if (this.cachedCompleteSince !== undefined) return this.cachedCompleteSince;
     const { record, end } = this;
-    const isCovered = ({ from, to }: Gap): boolean =>
+    const isCovered = ({ from, to }: HsmGap): boolean =>
       record.hsms.some(
         (hsm) =>
           hsm.first <= Math.max(from, this.first) &&
-          hsm.last + copyDelay >= to &&
+          hsm.last + copyDelayUsecs >= to &&
           this.gapsBetween(from, Math.min(to, end), hsm.name).length === 0,
       );
     const last = record.gaps.findLast((gap) => gap.from <= end && !isCovered(gap));
-    return (this.wholeFrom = record.isMixed ? end : Math.min(end, last?.to ?? -Infinity));
+    return (this.cachedCompleteSince = record.isMixed ? end : Math.min(end, last?.to ?? -Infinity));
   }
 
   /** Whether the log shows every user: it is complete from the cluster's initialisation on. */
-  get isWhole(): boolean {
+  get showsAllUsers(): boolean {
     const hasBeginning = this.record.users.some(({ isFirst }) => isFirst);
-    return !this.isPart && hasBeginning && this.wholeSince === -Infinity;
+    return !this.isPart && hasBeginning && this.completeSince === -Infinity;
   }
 
   /** The users that have had a name, oldest first. */
-  usersNamed(name: string): readonly UserLife[] {
-    this.lives ??= groupedBy(this.record.users, (user) => user.name);
-    return this.lives.get(name) ?? [];
+  usersNamed(name: string): readonly UserEntry[] {
+    this.usersByName ??= groupBy(this.record.users, (user) => user.name);
+    return this.usersByName.get(name) ?? [];
   }
 
   /** The user that had a name at a time, or else the first to get it later. */
-  userAt(name: string, time: number): UserLife | undefined {
+  userAt(name: string, time: number): UserEntry | undefined {
     const users = this.usersNamed(name);
     const begin = (at: number): number =>
-      (users[at]?.made ?? users[at]?.appeared)?.time ?? -Infinity;
+      (users[at]?.created ?? users[at]?.appeared)?.time ?? -Infinity;
     return users[Math.max(0, lastNotAbove(users.length, begin, time))];
   }
 
   /** The users that have a name at a time: at most one for each role, unless a deletion is missing. */
-  usersAt(name: string, time: number): readonly UserLife[] {
+  usersAt(name: string, time: number): readonly UserEntry[] {
     return this.usersNamed(name).filter(
-      ({ made, ended }) => (made?.time ?? -Infinity) <= time && time <= (ended?.time ?? Infinity),
+      ({ created, ended }) =>
+        (created?.time ?? -Infinity) <= time && time <= (ended?.time ?? Infinity),
     );
   }
 
   /** When the account of a login was created; -Infinity if the log does not show it. */
   creationOf({ user, time }: { readonly user: string; readonly time: number }): number {
     const [oldest] = this.usersAt(user, time);
-    return oldest?.made?.time ?? -Infinity;
+    return oldest?.created?.time ?? -Infinity;
   }
 
-  failuresBefore(login: { readonly user: string; readonly time: number }): Failures {
+  failuresBefore(login: { readonly user: string; readonly time: number }): WrongPasswords {
     return this.refusedLogins.before(login.user, login.time, () => this.creationOf(login));
   }
 
@@ -328,19 +331,19 @@ export class RecordFacts {
   /** Whether, at the end of the period, no HSM has this user although the log shows no deletion. */
   isLost(name: string): boolean {
     const user = this.userAt(name, this.end);
-    return user !== undefined && lossOf(this.record, user, this.end) !== undefined;
+    return user !== undefined && findUserLoss(this.record, user, this.end) !== undefined;
   }
 
   /** Counts the known crypto officers at a time, optionally excluding one. */
-  officersAt(time: number, without?: string): number {
+  countOfficers(time: number, without?: string): number {
     this.officers ??= this.record.users.filter(({ type }) => type === officerType);
     const names = this.officers.flatMap((user) => {
-      const { name, made, ended, activated, marks } = user;
+      const { name, created, ended, activated, marks } = user;
       const isThere =
         name !== without &&
-        (activated?.time ?? made?.time ?? marks[0]?.time ?? Infinity) <= time &&
+        (activated?.time ?? created?.time ?? marks[0]?.time ?? Infinity) <= time &&
         (ended?.time ?? Infinity) > time;
-      return isThere && lossOf(this.record, user, time) === undefined ? name : [];
+      return isThere && findUserLoss(this.record, user, time) === undefined ? name : [];
     });
     return new Set(names).size;
   }
@@ -348,7 +351,7 @@ export class RecordFacts {
   /** When a user was last logged in, as of the end of the audited period. */
   lastLoginOf(user: string): LastLogin | undefined {
     const { end } = this;
-    const login = (this.lastLogins ??= this.record.logins.lastOpenUpTo(end)).get(user);
+    const login = (this.lastLogins ??= this.record.logins.findLastOpen(end)).get(user);
     const until = login?.until ?? Infinity;
     return login && { until: Math.min(until, end), isOpen: until > end, event: login.event };
   }
@@ -359,32 +362,32 @@ export class RecordFacts {
   }
 
   /** A key's age in µs; a lower bound if it predates the log. */
-  ageOf(key: KeyLife, time: number): number {
-    return time - ((key.made ?? key.appeared)?.time ?? this.first);
+  ageOf(key: KeyEntry, time: number): number {
+    return time - ((key.created ?? key.appeared)?.time ?? this.first);
   }
 
   /**
    * Whether an extracted key was inserted into another HSM; undefined if a gap or a missing log
    * could hide that.
    */
-  isTakenIn(copy: Place): boolean | undefined {
+  wasReceived(copy: EventRef): boolean | undefined {
     const { record } = this;
-    if (this.takenIn.has(copy)) return true;
+    if (this.receivedCopies.has(copy)) return true;
     const time = record.timeOf(copy);
     const own = this.hsmOf(copy);
     // A new key that another HSM has was received, whatever that HSM's clock says.
     if (this.newKeyOf(copy)?.marks.some(({ hsm }) => hsm.name !== own) === true) return true;
-    const others = this.membersAt(time).filter(({ name }) => name !== own);
+    const others = this.hsmsAt(time).filter(({ name }) => name !== own);
     if (this.isPart || !this.canCompareHsms || this.lacksOtherHsms(time)) return undefined;
     const isSeen = others.every((hsm) => this.wroteAfter(hsm, time));
-    return isSeen && this.gapsBetween(time, time + copyDelay).length === 0 ? false : undefined;
+    return isSeen && this.gapsBetween(time, time + copyDelayUsecs).length === 0 ? false : undefined;
   }
 
   /** Whether the logs show only one HSM at that time although the cluster may have more. */
   lacksOtherHsms(time: number): boolean {
-    if (this.membersAt(time).length > 1) return false;
-    const hasForeignCopies = this.record.hsms.length === 1 && this.takenIn.size > 0;
-    return this.isPart || hasForeignCopies || this.newKeysOut.length > 0;
+    if (this.hsmsAt(time).length > 1) return false;
+    const hasForeignCopies = this.record.hsms.length === 1 && this.receivedCopies.size > 0;
+    return this.isPart || hasForeignCopies || this.newKeyExtractions.length > 0;
   }
 
   /** Whether the logs have only one HSM, although the cluster may have others. */
@@ -393,29 +396,29 @@ export class RecordFacts {
   }
 
   /** A handle, with its label at a time. */
-  labelled(handle: ExactNumber, time: number): MentionedKey {
-    const life = this.record.keys.indexAt(handle, time);
-    return { handle: String(handle), label: this.record.names.label(handle, time), life };
+  mentionKey(handle: ExactNumber, time: number): MentionedKey {
+    const keyIndex = this.record.keys.indexAt(handle, time);
+    return { handle: String(handle), label: this.record.names.label(handle, time), keyIndex };
   }
 
   /** Finds the first key that a command was run on. If the event names two candidates, returns the older one. */
-  keyOf(event: Place): KeyLife | undefined {
+  findKey(event: EventRef): KeyEntry | undefined {
     const { keys, names } = this.record;
     const time = this.record.timeOf(event);
     const key = keys.withHandleAt(this.keysOf(event)[0] ?? 0, time);
     const handle = this.otherKeyOf(event);
     if (handle === undefined || key?.ended?.event === event) return key;
     const other = keys.withHandleAt(handle, time);
-    const since = (one?: KeyLife): number =>
-      one && names.kindOf(one) === 'session' ? Infinity : (one?.made?.time ?? -Infinity);
+    const since = (one?: KeyEntry): number =>
+      one && names.kindOf(one) === 'session' ? Infinity : (one?.created?.time ?? -Infinity);
     return key !== undefined && since(key) <= since(other) ? key : other;
   }
 
-  otherKeyOf(event: Place): ExactNumber | undefined {
-    return otherKeyOf(this.record.tableOf(event), rowOf(event));
+  otherKeyOf(event: EventRef): ExactNumber | undefined {
+    return readOtherKey(this.record.tableOf(event), rowOf(event));
   }
 
-  keysOf(event: Place): readonly ExactNumber[] {
-    return keysOf(this.record.tableOf(event), rowOf(event));
+  keysOf(event: EventRef): readonly ExactNumber[] {
+    return readCommandKeys(this.record.tableOf(event), rowOf(event));
   }
 }

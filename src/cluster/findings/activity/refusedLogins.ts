@@ -3,27 +3,27 @@ import { firstAtLeast, partitionPoint } from '../../../log/ordering/binarySearch
 import type { Steps } from '../../../log/slices';
 import { isMasked } from '../../../log/text/masking';
 import type { ClusterRecord } from '../../record/clusterRecord';
-import { wrongPassword } from '../../record/lockouts';
-import { noEvent, type Place, rowOf, type TimedEvent } from '../../record/recordLog';
+import { wrongPasswordCode } from '../../record/lockouts';
+import { noEvent, type EventRef, rowOf, type TimedEvent } from '../../record/recordLog';
 import { Unsuccessful } from '../../record/tables/eventLists';
 import type { EarlierEvents } from '../rules/values';
-import { eachInSteps, timesOf } from '../series';
+import { eachInSteps, itemTimes } from '../series';
 import type { AuditedEvents } from './auditedEvents';
 
 /** Limits the evidence to the most recent attempts. */
 const maxEvents = 20;
 
 /** The wrong passwords before one login. */
-export interface Failures {
+export interface WrongPasswords {
   /** Counts those within a duration before the login, or else all. */
   readonly count: EarlierEvents;
   /** Unix µs; undefined if there are none. */
   readonly first: number | undefined;
   /** The most recent ones. */
-  readonly events: readonly Place[];
+  readonly events: readonly EventRef[];
 }
 
-export const noFailures: Failures = { count: () => 0, first: undefined, events: [] };
+export const noWrongPasswords: WrongPasswords = { count: () => 0, first: undefined, events: [] };
 
 /** The refused logins of each user name, in time order. Each is counted once across all HSMs. */
 export class RefusedLogins {
@@ -40,18 +40,18 @@ export class RefusedLogins {
   ) {}
 
   static *read(record: ClusterRecord, events: AuditedEvents): Steps<RefusedLogins> {
-    const [byUser, total] = yield* byName(record, events, Unsuccessful.refusedLogin);
-    const [second] = yield* byName(record, events, Unsuccessful.secondLogin);
-    const isWrong = ({ place }: TimedEvent): boolean =>
-      record.tableOf(place).responseCode(rowOf(place)) === wrongPassword;
+    const [byUser, total] = yield* groupByUser(record, events, Unsuccessful.refusedLogin);
+    const [second] = yield* groupByUser(record, events, Unsuccessful.secondLogin);
+    const isWrong = ({ ref }: TimedEvent): boolean =>
+      record.tableOf(ref).responseCode(rowOf(ref)) === wrongPasswordCode;
     const attempts = new Map<string, readonly TimedEvent[]>();
     for (const [user, own] of byUser)
       if (own.some(isWrong)) attempts.set(user, own.filter(isWrong));
-    const [mixed] = yield* byName(record, events, ...(record.isMixed ? ['CN_LOGIN'] : []));
+    const [mixed] = yield* groupByUser(record, events, ...(record.isMixed ? ['CN_LOGIN'] : []));
     const logins = new Map<string, Float64Array>();
     for (const [user, own] of record.logins.timesOf(byUser.keys()))
       if (own.length > 0) logins.set(user, own.values());
-    for (const [user, own] of mixed) logins.set(user, Float64Array.from(timesOf(own)));
+    for (const [user, own] of mixed) logins.set(user, Float64Array.from(itemTimes(own)));
     return new RefusedLogins(byUser, attempts, logins, total, second, mixed);
   }
 
@@ -62,16 +62,16 @@ export class RefusedLogins {
   }
 
   /** A user's wrong passwords before a login, since the previous one or the account's creation. Unix µs. */
-  before(user: string, login: number, created: () => number): Failures {
+  before(user: string, login: number, created: () => number): WrongPasswords {
     const attempts = this.attempts.get(user);
-    if (attempts === undefined) return noFailures;
+    if (attempts === undefined) return noWrongPasswords;
     const since = Math.max(this.loginBefore(user, login), created());
     const [from, to] = [indexAt(attempts, since + 1), indexAt(attempts, login + 1)];
-    if (from >= to) return noFailures;
+    if (from >= to) return noWrongPasswords;
     return {
       count: (within = Infinity) => to - Math.max(from, indexAt(attempts, login - within)),
       first: attempts[from]?.time,
-      events: attempts.slice(Math.max(from, to - maxEvents), to).map(({ place }) => place),
+      events: attempts.slice(Math.max(from, to - maxEvents), to).map(({ ref }) => ref),
     };
   }
 
@@ -84,7 +84,7 @@ export class RefusedLogins {
   }
 
   /** Lists a user's refusals of any cause between its last login and a time, Unix µs. */
-  unanswered(user: string, at: number): readonly TimedEvent[] {
+  unresolved(user: string, at: number): readonly TimedEvent[] {
     const { all, from, to } = this.during(user, this.loginBefore(user, at + 1) + 1, at);
     return all.slice(from, to);
   }
@@ -100,14 +100,13 @@ function indexAt(events: readonly TimedEvent[], time: number): number {
 }
 
 /** The events of some lists by user name, and their number. */
-function* byName(record: ClusterRecord, events: AuditedEvents, ...lists: (number | string)[]) {
-  const { places, times } = yield* events.originals(...lists);
+function* groupByUser(record: ClusterRecord, events: AuditedEvents, ...lists: (number | string)[]) {
+  const { refs, times } = yield* events.readOriginals(...lists);
   const byUser = new Map<string, TimedEvent[]>();
-  yield* eachInSteps(places.length, (at) => {
-    const [place = noEvent, time = 0] = [places[at], times[at]];
-    const user = record.tableOf(place).user(rowOf(place));
-    if (user !== undefined && !isMasked(user))
-      addTo(byUser, record.userName(user), { place, time });
+  yield* eachInSteps(refs.length, (at) => {
+    const [ref = noEvent, time = 0] = [refs[at], times[at]];
+    const user = record.tableOf(ref).user(rowOf(ref));
+    if (user !== undefined && !isMasked(user)) addTo(byUser, record.userName(user), { ref, time });
   });
-  return [byUser, places.length] as const;
+  return [byUser, refs.length] as const;
 }

@@ -1,6 +1,6 @@
 import type { EventRefs } from '../../record/recordLog';
 import type { Act } from './activity';
-import { doerOf, formatActivity } from './activityWords';
+import { nameDoer, formatActivity } from './activityWords';
 import type { AuditContext } from './auditContext';
 import { formatRoutineRate } from './rates';
 import { formatDoer } from './wording';
@@ -43,23 +43,23 @@ const objectOrder: readonly Routine['object'][] = [
   'cluster',
 ];
 
-export function routineOf(context: AuditContext): readonly Routine[] {
+export function listRoutines(context: AuditContext): readonly Routine[] {
   return context.routines
     .toSorted((one, other) => objectOrder.indexOf(one.object) - objectOrder.indexOf(other.object))
     .flatMap((activity) => {
-      const shown = context.shownOf(activity);
-      const { user, verb, object, count, first, last, perDay, places } = shown;
+      const usual = context.withoutIncidentLogins(activity);
+      const { user, verb, object, count, first, last, perDay, refs } = usual;
       // Incidents may leave too little of it to be a routine.
       if (count < activity.count && perDay.length < 2) return [];
-      const words = {
-        who: formatDoer(doerOf(activity), true),
-        laterWho: formatDoer(doerOf(activity)),
+      const phrases = {
+        who: formatDoer(nameDoer(activity), true),
+        laterWho: formatDoer(nameDoer(activity)),
         what: formatActivity(activity),
-        howOften: formatRoutineRate(shown, activity.count),
+        howOften: formatRoutineRate(usual, activity.count),
       };
-      const events = places.values();
+      const events = refs.values();
       const isOf = (name: string | undefined): boolean =>
         context.subjectOf(name) === activity.subject;
-      return { user, isOf, verb, object, ...words, count, first, last, perDay, events };
+      return { user, isOf, verb, object, ...phrases, count, first, last, perDay, events };
     });
 }

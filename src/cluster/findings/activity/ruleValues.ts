@@ -1,17 +1,17 @@
 import * as l10n from '@vscode/l10n';
-import { opcodeName, opcodeNames } from '../../../log/cloudwatchSearch/opcodeInput';
+import { normaliseOpcode, opcodeNames } from '../../../log/cloudwatchSearch/opcodeInput';
 import { isGuessedName } from '../../../log/event/hsmId';
 import { userTypes } from '../../../log/reference/userTypes';
-import { exactNumberOf, hsmTest, mayBeGuessedName } from '../../../log/search/valueMatching';
+import { parseTypedNumber, hsmTest, mayBeGuessedName } from '../../../log/search/valueMatching';
 import { editDistance } from '../../../log/text/editDistance';
 import { quoted } from '../../../log/text/printable';
-import { roleOf } from '../../record/clusterState';
+import { roleOfUserType } from '../../record/clusterState';
 import { documentedName } from '../../record/commands';
 import { tableSchemas } from '../rules/tableSchemas';
 import {
   isList,
-  literal,
-  testOf,
+  escapeWildcards,
+  compileCondition,
   type ColumnKind,
   type Condition,
   type Where,
@@ -34,8 +34,8 @@ export function resolveWhere(written: Where, table: string, facts: RecordFacts):
   for (const [column, condition] of Object.entries(written)) {
     const kind = tableSchemas[table]?.columns[column]?.[0];
     const resolve = (typed: Typed): readonly Typed[] => {
-      const values = spellings(String(typed), kind, facts);
-      const mistake = values && mistakeIn(String(typed), values, kind, facts);
+      const values = resolveValue(String(typed), kind, facts);
+      const mistake = values && findMistake(String(typed), values, kind, facts);
       if (mistake !== undefined) mistakes.push(`${column}: ${mistake}`);
       return values ?? [typed];
     };
@@ -52,12 +52,12 @@ export function resolveWhere(written: Where, table: string, facts: RecordFacts):
 }
 
 /** Converts a value from a rules file to its spellings in the tables; undefined if it is compared as written. */
-function spellings(
+function resolveValue(
   text: string,
   kind: ColumnKind | undefined,
   facts: RecordFacts,
 ): readonly string[] | undefined {
-  const number = exactNumberOf(text.trim());
+  const number = parseTypedNumber(text.trim());
   switch (kind) {
     case 'key':
       return [number?.toString() ?? text];
@@ -66,7 +66,7 @@ function spellings(
       const printed = [...facts.events.opcodes].filter(
         ([, code]) => number !== undefined && code === number,
       );
-      const name = opcodeName(text);
+      const name = normaliseOpcode(text);
       const isKnown = opcodeNames.includes(name);
       return printed.length > 0
         ? printed.map(([own]) => own)
@@ -95,7 +95,7 @@ function resolveHsmName(text: string, { record }: RecordFacts): readonly string[
   const names = record.hsms.map(({ name }) => name);
   if (text === '' || names.includes(text)) return undefined;
   const term = { text, isQuoted: false };
-  const isMeant = text.includes('*') ? testOf(text) : hsmTest([term]);
+  const isMeant = text.includes('*') ? compileCondition(text) : hsmTest([term]);
   const aliasesOf = (name: string): string[] => {
     const takesAll = isGuessedName(name) || mayBeGuessedName(term);
     const former = record.formerNames.of(name).filter((one) => takesAll || one === text);
@@ -104,11 +104,11 @@ function resolveHsmName(text: string, { record }: RecordFacts): readonly string[
   };
   const exact = names.filter((name) => aliasesOf(name).includes(text));
   const meant = exact.length > 0 ? exact : names.filter((name) => aliasesOf(name).some(isMeant));
-  return [text, ...meant.map(literal)];
+  return [text, ...meant.map(escapeWildcards)];
 }
 
 /** Every value that a column can have; undefined if there is no such list. */
-function vocabularyOf(
+function listKnownValues(
   kind: ColumnKind | undefined,
   { events, record }: RecordFacts,
 ): readonly string[] | undefined {
@@ -118,7 +118,7 @@ function vocabularyOf(
     case 'role':
       return distinct([
         ...userTypes.map(({ role }) => role),
-        ...record.users.map(({ type }) => roleOf(type) ?? undefined),
+        ...record.users.map(({ type }) => roleOfUserType(type) ?? undefined),
       ]);
     case 'keyKind':
       return ['token', 'session'];
@@ -132,7 +132,7 @@ function vocabularyOf(
 /** Only the start of a long value is compared. */
 const maxCompared = 64;
 
-function mistakeIn(
+function findMistake(
   typed: string,
   values: readonly string[],
   kind: ColumnKind | undefined,
@@ -142,8 +142,8 @@ function mistakeIn(
     if (/^[\d*]+$/.test(values.join())) return undefined;
     return l10n.t('{0} is not a key handle. Write it as 262152 or 0x40008.', quoted(typed));
   }
-  const known = vocabularyOf(kind, facts);
-  if (known === undefined || known.some(testOf(values))) return undefined;
+  const known = listKnownValues(kind, facts);
+  if (known === undefined || known.some(compileCondition(values))) return undefined;
   const bare = (name: string): string =>
     name.slice(0, maxCompared).toLowerCase().replace(/^cn_/, '');
   const [closest] = known

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { getOrAdd } from '../../../log/maps';
 import type { ClusterRecord } from '../../record/clusterRecord';
-import { logOf, rowOf, type Place } from '../../record/recordLog';
+import { logOf, rowOf, type EventRef } from '../../record/recordLog';
 import { formatName } from '../phrases';
 
 /**
@@ -11,18 +11,18 @@ import { formatName } from '../phrases';
 export type Sender = string | symbol | undefined;
 
 /** Says who sent a command. A sender without a name always gets the same symbol. */
-export class Senders {
+export class SenderIds {
   /** Keyed by the boot of an HSM, because connection numbers restart at each. User ids use the key `undefined`. */
   private readonly unnamed = new Map<object | undefined, Map<string, symbol>>();
 
   constructor(private readonly record: ClusterRecord) {}
 
-  of(event: Place): Sender {
-    const { name } = this.record.by(logOf(event), rowOf(event), false);
-    const trace = name === undefined ? this.record.traceOf(event) : undefined;
+  of(event: EventRef): Sender {
+    const { name } = this.record.senderAt(logOf(event), rowOf(event), false);
+    const trace = name === undefined ? this.record.senderTraceOf(event) : undefined;
     if (trace === undefined) return name;
     const isId = typeof trace === 'string';
-    const known = getOrAdd(this.unnamed, isId ? undefined : trace.start, () => new Map());
+    const known = getOrAdd(this.unnamed, isId ? undefined : trace.boot, () => new Map());
     return getOrAdd(known, isId ? trace : `${trace.connection} ${trace.number}`, () =>
       Symbol(
         isId

@@ -1,9 +1,9 @@
 /** Warns of logs from two clusters. Clients log in to every HSM of a cluster, so its HSMs share their logins. */
 import * as l10n from '@vscode/l10n';
-import { groupedBy } from '../../../log/maps';
+import { groupBy } from '../../../log/maps';
 import { partitionPoint } from '../../../log/ordering/binarySearch';
 import { streamsOf } from '../../../log/table/pieceTally';
-import { logOf, noEvent, type Place } from '../../record/recordLog';
+import { logOf, noEvent, type EventRef } from '../../record/recordLog';
 import { formatName } from '../phrases';
 import { hour } from '../series';
 import type { RecordFacts } from './recordFacts';
@@ -11,7 +11,7 @@ import type { RecordFacts } from './recordFacts';
 /** How many logins of an HSM are compared, at least and at most. */
 const [minLogins, maxLogins] = [10, 200];
 
-export function severalClustersNotes(facts: RecordFacts): readonly string[] {
+export function warnOfSeveralClusters(facts: RecordFacts): readonly string[] {
   const { record, events } = facts;
   if (record.isMixed || record.hsms.length < 2 || record.logs.every(({ cluster }) => cluster))
     return [];
@@ -20,9 +20,9 @@ export function severalClustersNotes(facts: RecordFacts): readonly string[] {
     const [stream = name, ...others] = streamsOf(table);
     return streamOf === undefined && others.length === 0 ? stream : undefined;
   });
-  const hsmOf = (event: Place): string => only[logOf(event)] ?? facts.hsmOf(event);
-  const logins = groupedBy(events.ofCommand('login'), hsmOf);
-  const between = (hsm: string, from: number, to: number): readonly Place[] => {
+  const hsmOf = (event: EventRef): string => only[logOf(event)] ?? facts.hsmOf(event);
+  const logins = groupBy(events.ofCommand('login'), hsmOf);
+  const between = (hsm: string, from: number, to: number): readonly EventRef[] => {
     const own = logins.get(hsm) ?? [];
     const indexAt = (time: number): number =>
       partitionPoint(own.length, (at) => record.timeOf(own[at] ?? noEvent) < time);

@@ -4,12 +4,12 @@ import { atOnce, type Steps } from '../../../log/slices';
 import { inventoryAtEnd, type InventoryUser } from '../../names/inventory';
 import { lockoutThreshold } from '../../record/lockouts';
 import { joinNames } from '../phrases';
-import { endOf, longestPause, timesOf, week } from '../series';
+import { endOf, longestPause, itemTimes, week } from '../series';
 import type { AuditContext } from './auditContext';
 import type { RecordFacts } from './recordFacts';
 
 /** Lists the users who are locked, or probably locked, at the end of the period. */
-export function lockedAtEnd(facts: RecordFacts): readonly InventoryUser[] {
+export function listLockedAtEnd(facts: RecordFacts): readonly InventoryUser[] {
   return atOnce(facts.shared(readLocked, facts));
 }
 
@@ -18,7 +18,7 @@ function* readLocked(facts: RecordFacts): Steps<readonly InventoryUser[]> {
   // The state of a large cluster takes long to work out, and a lock is rare.
   const isPossible =
     record.names.usersAt(end).some(({ isLocked }) => isLocked) ||
-    record.users.some(({ name }) => refusedLogins.unanswered(name, end).length >= lockoutThreshold);
+    record.users.some(({ name }) => refusedLogins.unresolved(name, end).length >= lockoutThreshold);
   const users = isPossible ? (yield* inventoryAtEnd(facts)).users : [];
   return users.filter(({ locked, lockedOut }) => locked === true || lockedOut !== null);
 }
@@ -31,16 +31,16 @@ export function formatLocked(users: readonly InventoryUser[]): string {
 }
 
 /** The names whose latest logins were refused, and whose next attempt is not yet overdue. */
-export function refusedAtEnd({ facts, history, thresholds }: AuditContext): readonly string[] {
+export function listRefusedAtEnd({ facts, history, thresholds }: AuditContext): readonly string[] {
   const { refusedLogins, end } = facts;
   return [...refusedLogins.byUser.keys()].filter((name) => {
-    const refusals = refusedLogins.unanswered(name, end);
+    const refusals = refusedLogins.unresolved(name, end);
     if (refusals.length === 0) return false;
     if (facts.isLost(name)) return true;
     const last = endOf(refusals);
     const isMistyped = refusals.length === 1 && facts.usersNamed(name).length === 0;
     if (isMistyped && last < (history.loginTimes.at(-1) ?? last)) return false;
-    const due = Math.min(week, thresholds.alikeFactor * longestPause(timesOf(refusals)));
+    const due = Math.min(week, thresholds.alikeFactor * longestPause(itemTimes(refusals)));
     return end - last <= Math.max(thresholds.occasionPause, due);
   });
 }

@@ -3,7 +3,7 @@ import type { RuleId } from '../rules/rule';
 import { firstOfEach } from '../series';
 import type { Act, Activity } from './activity';
 import type { AuditContext } from './auditContext';
-import { idOf } from './keyWords';
+import { mentionId } from './keyWords';
 import type { ActionRow } from './tables/actionTable';
 
 export const keyRules = {
@@ -16,7 +16,7 @@ export const keyRules = {
 } as const satisfies Partial<Record<Act['verb'], RuleId>>;
 
 /** The rule for an act on persistent keys, users or the quorum; undefined for any other. */
-export function ruleOf({ verb, object }: Act): RuleId | undefined {
+export function ruleForAct({ verb, object }: Act): RuleId | undefined {
   switch (object) {
     case 'persistent keys':
       return keyRules[verb as keyof typeof keyRules];
@@ -62,11 +62,11 @@ export function mergeKeyOf(activity: Activity): string | undefined {
 const verbOrder: readonly Act['verb'][] = ['export', 'import', 'create', 'copy', 'login', 'delete'];
 
 /** Sorts acts by how well they describe a change, the best first. */
-export function weightOf({ verb, object }: Act): number {
-  const place = verbOrder.indexOf(verb);
+export function rankAct({ verb, object }: Act): number {
+  const position = verbOrder.indexOf(verb);
   // To share or change a persistent key comes between its export and its import.
-  if (object === 'persistent keys') return (place < 0 ? 0.5 : place) - verbOrder.length;
-  return place < 0 ? verbOrder.length : place;
+  if (object === 'persistent keys') return (position < 0 ? 0.5 : position) - verbOrder.length;
+  return position < 0 ? verbOrder.length : position;
 }
 
 /** Whether the sender created each key so recently that little can depend on it yet. */
@@ -75,9 +75,10 @@ export function isOnOwnNewKeys(
   { facts, thresholds }: AuditContext,
 ): boolean {
   return rows.every(({ key, sender, time }) => {
-    if (key?.made === undefined || sender === undefined) return false;
+    if (key?.created === undefined || sender === undefined) return false;
     return (
-      time - key.made.time < thresholds.newKeyAge && facts.senders.of(key.made.event) === sender
+      time - key.created.time < thresholds.newKeyAge &&
+      facts.senders.of(key.created.event) === sender
     );
   });
 }
@@ -86,6 +87,6 @@ export function isOnOwnNewKeys(
 export const manyKeys = 3;
 
 /** Keeps the first command on each key. */
-export function furtherKeys(rows: readonly ActionRow[]): readonly ActionRow[] {
-  return firstOfEach(rows, ({ labelledKeys }) => labelledKeys.map(idOf)[0]);
+export function firstPerKey(rows: readonly ActionRow[]): readonly ActionRow[] {
+  return firstOfEach(rows, ({ labelledKeys }) => labelledKeys.map(mentionId)[0]);
 }

@@ -1,18 +1,18 @@
 /** Builds the context of an audit, merging activities by subject: an account, a family or an unnamed sender. */
-import { groupedBy } from '../../../log/maps';
+import { groupBy } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
-import { thresholdsOf, type RuleSet } from '../rules/rule';
+import { resolveThresholds, type RuleSet } from '../rules/rule';
 import { day, hour, longestPause } from '../series';
 import { Activity } from './activity';
 import { AuditContext } from './auditContext';
-import { familiesOf } from './families';
-import { readHistory, readOtherActivities } from './history';
+import { findFamilies } from './families';
+import { readActivityHistory, readOtherActivities } from './history';
 import type { RecordFacts } from './recordFacts';
 import { isOnOwnNewKeys } from './stakes';
 import type { ActionRow } from './tables/actionTable';
 
 /** A key that is destroyed this soon after a gap may be a session key from within it. */
-const sessionKeyLife = hour;
+const sessionKeyLifeUsecs = hour;
 
 /** @param readAt when a log group was read, Unix µs */
 export function* readContext(
@@ -20,24 +20,24 @@ export function* readContext(
   rules: RuleSet,
   readAt?: number,
 ): Steps<AuditContext> {
-  const history = yield* readHistory(facts);
-  const families = yield* familiesOf(facts, history, thresholdsOf(rules));
+  const history = yield* readActivityHistory(facts);
+  const families = yield* findFamilies(facts, history, resolveThresholds(rules));
   const input = { facts, history, rules, families, readAt };
   const context = new AuditContext(input);
-  const work = yield* bySubject(history.activities, context);
-  const logins = yield* bySubject([...history.logins.values()], context);
-  const others = yield* bySubject(yield* readOtherActivities(facts), context);
+  const work = yield* mergeBySubject(history.activities, context);
+  const logins = yield* mergeBySubject([...history.logins.values()], context);
+  const others = yield* mergeBySubject(yield* readOtherActivities(facts), context);
   const listed = [...work, ...logins, history.backups];
   const routines = listed.filter((activity) => context.isRoutine(activity));
-  const all = yield* withoutLogEffects([...listed, ...others], context);
-  return new AuditContext(input, all.map(withoutCopies), routines);
+  const all = yield* correctForGaps([...listed, ...others], context);
+  return new AuditContext(input, all.map(dropCopies), routines);
 }
 
 /** Drops the copies of an unknown command, which the replay does not pair: the same on another HSM within a second. */
-function withoutCopies(activity: Activity): Activity {
+function dropCopies(activity: Activity): Activity {
   if (!activity.isOfUnknownCommand) return activity;
   let first = { time: -Infinity, hsms: new Set<string>() };
-  return activity.filtered((at) => {
+  return activity.filter((at) => {
     const { time, hsm } = activity.rowAt(at);
     const isCopy = time - first.time <= 1e6 && !first.hsms.has(hsm);
     if (isCopy) first.hsms.add(hsm);
@@ -47,14 +47,14 @@ function withoutCopies(activity: Activity): Activity {
 }
 
 /** Joins the activities of each family's accounts. */
-function* bySubject(
+function* mergeBySubject(
   activities: readonly Activity[],
   context: AuditContext,
 ): Steps<readonly Activity[]> {
   const joined: Activity[] = [];
-  for (const [subject, own] of groupedBy(activities, (one) => context.subjectOf(one.subject))) {
-    for (const alike of groupedBy(own, ({ kind }) => kind).values())
-      joined.push(yield* Activity.merged(alike, subject));
+  for (const [subject, own] of groupBy(activities, (one) => context.subjectOf(one.subject))) {
+    for (const alike of groupBy(own, ({ kind }) => kind).values())
+      joined.push(yield* Activity.merge(alike, subject));
   }
   return joined.sort((one, other) => one.first - other.first);
 }
@@ -63,7 +63,7 @@ function* bySubject(
  * Corrects for what the start of a log or a gap hides, so that missing events do not look like a change
  * in behaviour.
  */
-function* withoutLogEffects(
+function* correctForGaps(
   activities: readonly Activity[],
   context: AuditContext,
 ): Steps<readonly Activity[]> {
@@ -78,7 +78,7 @@ function* withoutLogEffects(
       typeof subject === 'object' &&
       subject.isShortLived &&
       ofSessions.some((one) => one.subject === subject && one.verb === verb);
-    const own = activity.filtered((at) => {
+    const own = activity.filter((at) => {
       const row = activity.rowAt(at);
       const isOwn = isOfFamily && row.keyKind === undefined && isOnOwnNewKeys([row], context);
       return !isOwn && !isStraySessionKey(row, context);
@@ -86,18 +86,18 @@ function* withoutLogEffects(
     return own.count === 0 ? [] : own;
   });
   const all: Activity[] = [];
-  for (const alike of groupedBy(kept, ({ kind }) => kind).values()) {
+  for (const alike of groupBy(kept, ({ kind }) => kind).values()) {
     const named = alike
       .filter((one) => !one.isUnnamed)
       .sort((one, other) => other.count - one.count);
-    const hosts = new Map(alike.map((one) => [one, continuedRoutine(one, named, context)]));
-    const pools = poolsOf(
+    const hosts = new Map(alike.map((one) => [one, findContinuedRoutine(one, named, context)]));
+    const pools = findPools(
       alike.filter((one) => !hosts.get(one)),
       context,
     );
     const hostOf = (one: Activity): Activity => hosts.get(one) ?? pools.get(one) ?? one;
-    for (const [host, parts] of groupedBy(alike, hostOf))
-      all.push(yield* Activity.merged(parts, pools.has(host) ? undefined : host.subject));
+    for (const [host, parts] of groupBy(alike, hostOf))
+      all.push(yield* Activity.merge(parts, pools.has(host) ? undefined : host.subject));
   }
   return all;
 }
@@ -106,14 +106,14 @@ function* withoutLogEffects(
  * Connections that briefly do the same at the same time may be one client's pool, so their acts are
  * counted together. Maps each member of a pool to its first.
  */
-function poolsOf(
+function findPools(
   alike: readonly Activity[],
   context: AuditContext,
 ): ReadonlyMap<Activity, Activity | undefined> {
   const brief = alike
     .filter(({ knownBy, first, last }) => knownBy === 'connection' && last - first < day)
     .map((activity) => ({ activity, time: activity.first, last: activity.last }));
-  const pools = context.occasionsOf(brief).filter(({ length }) => length > 1);
+  const pools = context.splitOccasions(brief).filter(({ length }) => length > 1);
   return new Map(
     pools.flatMap((pool) => pool.map(({ activity }) => [activity, pool[0]?.activity])),
   );
@@ -125,9 +125,10 @@ function poolsOf(
  */
 function isStraySessionKey(row: ActionRow, { facts }: AuditContext): boolean {
   const { key } = row;
-  if (key?.ended === undefined || row.keyKind !== undefined || key.made !== undefined) return false;
+  if (key?.ended === undefined || row.keyKind !== undefined || key.created !== undefined)
+    return false;
   const { time } = key.ended;
-  const since = time - sessionKeyLife;
+  const since = time - sessionKeyLifeUsecs;
   if (time >= facts.to || (key.marks[0]?.time ?? time) < since) return false;
   return facts.first >= since || facts.gapsBetween(since, time, row.hsm).length > 0;
 }
@@ -138,13 +139,13 @@ function isStraySessionKey(row: ActionRow, { facts }: AuditContext): boolean {
  * finding attributes them to that user.
  * @param named the activities of the same kind whose senders have names, the largest first
  */
-function continuedRoutine(
+function findContinuedRoutine(
   unknown: Activity,
   named: readonly Activity[],
   context: AuditContext,
 ): Activity | undefined {
   const { facts, thresholds } = context;
-  const { first, last, places } = unknown;
+  const { first, last, refs } = unknown;
   if (!unknown.isUnnamed || unknown.verb === 'fail') return undefined;
   // A sender with a user id is none of the named users, or the replay would have named it.
   if (unknown.knownBy === 'id') return undefined;
@@ -152,7 +153,7 @@ function continuedRoutine(
   const isRoutine = context.isRegular(unknown.times);
   // The log may have this login, although a gap has made its user uncertain.
   const mayBeNamed =
-    unknown.subject === undefined || facts.record.hsmLoginOf(places.at(0)) !== undefined;
+    unknown.subject === undefined || facts.record.hsmLoginOf(refs.at(0)) !== undefined;
   return named.find((host) => {
     // An unnamed connection can continue a routine only just after the log's start or a gap.
     const since = first - Math.max(pause, (host.last - host.first) / host.count);

@@ -2,42 +2,43 @@
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../log/slices';
 import { formatUtcDay } from '../../../log/time/moments';
-import { noEvent, type Place } from '../../record/recordLog';
-import { copyDelay } from '../../record/tables/copies';
+import { noEvent, type EventRef } from '../../record/recordLog';
+import { copyDelayUsecs } from '../../record/tables/copies';
 import { eachInSteps } from '../series';
 import type { RecordFacts } from './recordFacts';
 
 /** The times of such copies, ascending, in Unix µs. */
-export function* copiesOfUnseenHsms(facts: RecordFacts): Steps<readonly number[]> {
+export function* findUnseenCopies(facts: RecordFacts): Steps<readonly number[]> {
   const { record, events } = facts;
   if (facts.isPart || !facts.canCompareHsms) return [];
-  const loginOf = (event: Place): Place | undefined => record.hsmLoginOf(event)?.login.event;
-  const each = (events: ArrayLike<Place>, visit: (event: Place) => unknown): Steps<void> =>
+  const loginOf = (event: EventRef): EventRef | undefined => record.hsmLoginOf(event)?.login.event;
+  const each = (events: ArrayLike<EventRef>, visit: (event: EventRef) => unknown): Steps<void> =>
     eachInSteps(events.length, (at) => visit(events[at] ?? noEvent));
-  const found: Place[] = [];
-  yield* each(facts.newKeysOut, (event) => {
-    if (!facts.takenIn.has(event) && facts.membersAt(record.timeOf(event)).length === 1)
+  const found: EventRef[] = [];
+  yield* each(facts.newKeyExtractions, (event) => {
+    if (!facts.receivedCopies.has(event) && facts.hsmsAt(record.timeOf(event)).length === 1)
       found.push(event);
   });
-  const inserted = new Set(facts.takenIn);
+  const inserted = new Set(facts.receivedCopies);
   yield* each(events.ofCommand('extract-key'), (event) => inserted.delete(event));
   // Only the HSM that executes a client's commands logs its logout. If these logs have it, no HSM is missing, and
   // the key is from another cluster.
-  const ended = new Set<Place | undefined>();
+  const ended = new Set<EventRef | undefined>();
   if (inserted.size > 0)
     yield* each(events.ofCommand('logout'), (event) => ended.add(loginOf(event)));
   ended.delete(undefined);
   yield* each([...inserted], (event) => {
-    if (facts.keyOf(event)?.made === undefined && !ended.has(loginOf(event))) found.push(event);
+    if (facts.findKey(event)?.created === undefined && !ended.has(loginOf(event)))
+      found.push(event);
   });
   return found
     .map((event) => facts.record.timeOf(event))
     .filter((time) => time <= facts.caughtUp)
-    .filter((time) => facts.gapsBetween(time - copyDelay, time + copyDelay).length === 0)
+    .filter((time) => facts.gapsBetween(time - copyDelayUsecs, time + copyDelayUsecs).length === 0)
     .sort((one, other) => one - other);
 }
 
-export function unseenHsmNotes(times: readonly number[]): readonly string[] {
+export function warnOfUnseenHsms(times: readonly number[]): readonly string[] {
   const [first, last] = [times[0], times.at(-1)];
   if (first === undefined || last === undefined) return [];
   const [from = '', to = ''] = [first, last].map(formatUtcDay);

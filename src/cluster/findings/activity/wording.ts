@@ -1,5 +1,5 @@
 import { capitalised } from '../../../log/text/printable';
-import type { Place } from '../../record/recordLog';
+import type { EventRef } from '../../record/recordLog';
 import type { Guidance } from '../rules/ruleWords';
 
 /** One line in the story of an incident. */
@@ -10,9 +10,9 @@ export interface IncidentStep {
   /** Why this step stands out, and what led up to it. */
   readonly why?: string | undefined;
   /** The evidence, in time order. */
-  readonly events: readonly Place[];
+  readonly events: readonly EventRef[];
   /** The event that it is about. Something that was observed outside the events may have none. */
-  readonly event: Place | undefined;
+  readonly event: EventRef | undefined;
   readonly sure: 'recorded' | 'inferred';
 }
 
@@ -28,17 +28,17 @@ export interface Wording {
   readonly sentence: string;
   /** The subject and the predicate of the headline: `alice` and `exported key 7`. */
   readonly who?: string;
-  readonly did?: string;
+  readonly action?: string;
   /** `who` in the middle of a sentence, if that differs: `someone`. */
   readonly laterWho?: string;
   /** A shorter `action`, for a headline that also gives the change to the user. */
-  readonly didAfterChange?: string;
+  readonly actionAfterChange?: string;
   /** What follows “after” in a headline about the same user: `4 refused logins`. */
   readonly asCause?: string;
   /** Whether the headline already covers the incident's other findings of the same rule. */
   readonly isOfAll?: boolean;
   /** By default, the evidence of the first and the last row. */
-  readonly events?: readonly Place[];
+  readonly events?: readonly EventRef[];
   /** By default, one step with the sentence. */
   readonly steps?: readonly IncidentStep[];
   /** Replaces the advice or the innocent explanation of the rule where those do not fit. */
@@ -54,7 +54,7 @@ export function formatDoer(doer: Doer, isFirst = false): string {
 }
 
 /** Builds the wording of a finding whose sentence is the same as its headline. */
-export function describeClause(doer: Doer, did: string): Wording {
+export function describeClause(doer: Doer, action: string): Wording {
   const [who, laterWho] = [formatDoer(doer, true), formatDoer(doer)];
-  return { who, laterWho, did, headline: `${who} ${did}`, sentence: `${who} ${did}.` };
+  return { who, laterWho, action, headline: `${who} ${action}`, sentence: `${who} ${action}.` };
 }

@@ -5,33 +5,33 @@ import { describeActions } from '../activity/actionWords';
 import type { AuditContext } from '../activity/auditContext';
 import type { RecordFacts } from '../activity/recordFacts';
 import { resolveWhere } from '../activity/ruleValues';
-import { ActionRow, actionRows, actionsIn } from '../activity/tables/actionTable';
-import { clusterRows } from '../activity/tables/clusterTable';
-import { currentKeyRows } from '../activity/tables/currentKeyTable';
+import { ActionRow, readActionRows, actionsIn } from '../activity/tables/actionTable';
+import { readClusterRows } from '../activity/tables/clusterTable';
+import { readCurrentKeyRows } from '../activity/tables/currentKeyTable';
 import type { FactRow, TableRows } from '../activity/tables/factRow';
-import { keyRows } from '../activity/tables/keyTable';
-import { LoginRow, loginRows } from '../activity/tables/loginTable';
-import { userRows } from '../activity/tables/userTable';
+import { readKeyRows } from '../activity/tables/keyTable';
+import { LoginRow, readLoginRows } from '../activity/tables/loginTable';
+import { readUserRows } from '../activity/tables/userTable';
 import { describeClause, type Wording } from '../activity/wording';
 import { formatLength, formatName, formatTimes } from '../phrases';
-import { gradeOf } from '../rules/levels';
+import { gradeFinding } from '../rules/levels';
 import { isRule, usesCondition, type Rule } from '../rules/rule';
 import { ruleText } from '../rules/ruleWords';
-import { rowTest, type Where } from '../rules/values';
+import { compileWhere, type Where } from '../rules/values';
 import { byTime, endOf, lengthOf, visitInSteps } from '../series';
-import type { Search } from './detector';
+import type { DetectorRun } from './detector';
 import type { Finding, Reasons } from './finding';
 import type { NotTested } from './needs';
-import { undecided } from './notTested';
+import { explainUndecided } from './notTested';
 
 /** Reads each table of `tableSchemas` from a record. A table may skip the rows that cannot match `where`. */
 const factTables: Readonly<Record<string, (facts: RecordFacts, where: Where) => TableRows>> = {
-  logins: loginRows,
-  actions: actionRows,
-  users: userRows,
-  keys: keyRows,
-  cluster: clusterRows,
-  currentKeys: currentKeyRows,
+  logins: readLoginRows,
+  actions: readActionRows,
+  users: readUserRows,
+  keys: readKeyRows,
+  cluster: readClusterRows,
+  currentKeys: readCurrentKeyRows,
 };
 
 const rowsPerStep = 256;
@@ -48,13 +48,14 @@ export function* applyConditions(
       notTested.push({ rule: written, cause: 'rule', reason: mistakes.join(' ') });
       continue;
     }
-    const reason = yield* undecided(rule, context);
+    const reason = yield* explainUndecided(rule, context);
     if (reason !== undefined) notTested.push({ rule: written, ...reason });
     // A team's rule may still match on what the log does show, and a lost user needs no names of HSMs.
     const mayMatch = rule.method === undefined || rule.id === 'user-on-some-hsms';
     if (!usesCondition(rule) || (reason !== undefined && !mayMatch)) continue;
-    const rows = yield* matchingRows(rule, context);
-    const search = rule.method === undefined ? byRow(rule, rows) : byOccasion(rule, rows, context);
+    const rows = yield* findMatchingRows(rule, context);
+    const search =
+      rule.method === undefined ? reportRows(rule, rows) : reportOccasions(rule, rows, context);
     for (const finding of search)
       if (finding === undefined || findings.push(finding) % 1024 === 0) yield;
   }
@@ -77,8 +78,8 @@ function resolveRule(
 }
 
 /** A team's rule has one finding for each row. */
-function* byRow(rule: Rule, rows: readonly FactRow[]): Search<Finding> {
-  const isRaised = rowTest(rule.raise?.where ?? {});
+function* reportRows(rule: Rule, rows: readonly FactRow[]): DetectorRun<Finding> {
+  const isRaised = compileWhere(rule.raise?.where ?? {});
   const describe = ([row]: readonly FactRow[]): Wording => {
     const title = ruleText(rule.title);
     const headline = row?.subject ? l10n.t('{0}: {1}', title, row.subject.name) : title;
@@ -86,24 +87,28 @@ function* byRow(rule: Rule, rows: readonly FactRow[]): Search<Finding> {
   };
   for (const row of rows) {
     const anchor = row.subject && { subject: row.subject.id, isDated: false };
-    const grade = gradeOf(rule, [], isRaised(row) ? rule.raise?.level : undefined);
+    const grade = gradeFinding(rule, [], isRaised(row) ? rule.raise?.level : undefined);
     yield { ...grade, rows: [row], isByCondition: true, anchor, describe };
   }
 }
 
 /** A built-in rule has one finding for each occasion of each subject. */
-function* byOccasion(rule: Rule, rows: readonly FactRow[], context: AuditContext): Search<Finding> {
+function* reportOccasions(
+  rule: Rule,
+  rows: readonly FactRow[],
+  context: AuditContext,
+): DetectorRun<Finding> {
   const subjects = new Map<string, FactRow[]>();
-  yield* visitInSteps(rows, (row) => addTo(subjects, subjectOf(row), row), rowsPerStep);
+  yield* visitInSteps(rows, (row) => addTo(subjects, subjectKey(row), row), rowsPerStep);
   const why = (): Reasons =>
     rule.method === 'both' ? l10n.t('The rules file asks for every such finding.') : undefined;
   const describe = (own: readonly FactRow[]): Wording => describeRows(rule, own);
   for (const [subject, own] of subjects) {
-    for (const occasion of context.occasionsOf(own.sort(byTime))) {
-      const isSetUp = rule.isNormalInSetUp === true && context.isSetUp(endOf(occasion));
+    for (const occasion of context.splitOccasions(own.sort(byTime))) {
+      const isSetUp = rule.isNormalInSetUp === true && context.isInSetUp(endOf(occasion));
       const [first] = occasion;
       yield {
-        ...gradeOf(rule, [isSetUp && 'set-up']),
+        ...gradeFinding(rule, [isSetUp && 'set-up']),
         rows: occasion,
         began: first?.since,
         isByCondition: true,
@@ -116,19 +121,22 @@ function* byOccasion(rule: Rule, rows: readonly FactRow[], context: AuditContext
   }
 }
 
-function* matchingRows({ table, where }: Rule, { facts }: AuditContext): Steps<readonly FactRow[]> {
-  const isFound = rowTest(where);
+function* findMatchingRows(
+  { table, where }: Rule,
+  { facts }: AuditContext,
+): Steps<readonly FactRow[]> {
+  const isFound = compileWhere(where);
   const rows: FactRow[] = [];
   let tested = 0;
   for (const row of factTables[table]?.(facts, where) ?? []) {
     if (row === undefined || ++tested % rowsPerStep === 0) yield;
-    if (row !== undefined && isFound(row)) rows.push(row.shownFor?.(where) ?? row);
+    if (row !== undefined && isFound(row)) rows.push(row.adaptTo?.(where) ?? row);
   }
   return rows;
 }
 
 /** The key by which rows are grouped before they are split into occasions. */
-function subjectOf(row: FactRow): string {
+function subjectKey(row: FactRow): string {
   if (!(row instanceof ActionRow)) return row.involved.users?.[0] ?? '';
   return JSON.stringify([row.sender?.toString(), kindOf(row), row.verb ?? row.hsm]);
 }
@@ -142,13 +150,13 @@ function describeRows(rule: Rule, rows: readonly FactRow[]): Wording {
   if (first instanceof ActionRow) {
     const wording = describeActions(actionsIn(rows));
     if (!isRule(rule, 'user-without-quorum')) return wording;
-    const did = l10n.t('{0} without quorum approval', wording.did ?? '');
-    return { ...wording, did, headline: `${wording.who ?? ''} ${did}` };
+    const action = l10n.t('{0} without quorum approval', wording.action ?? '');
+    return { ...wording, action, headline: `${wording.who ?? ''} ${action}` };
   }
   const { clause, sentence = '', guidance } = first ?? {};
   // `who` is set even if the headline is the rule's title, so that a joined headline does not repeat the user.
   const wording = clause
-    ? describeClause(clause.who, clause.did)
+    ? describeClause(clause.who, clause.action)
     : {
         headline: ruleText(rule.title),
         ...(first instanceof LoginRow && { who: formatName(first.user) }),

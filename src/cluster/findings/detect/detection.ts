@@ -3,15 +3,15 @@ import type { Steps } from '../../../log/slices';
 import type { AuditContext } from '../activity/auditContext';
 import { formatKeys } from '../activity/keyWords';
 import type { RecordFacts } from '../activity/recordFacts';
-import { mergeKeyOf, ruleOf } from '../activity/stakes';
+import { mergeKeyOf, ruleForAct } from '../activity/stakes';
 import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
-import { gradeOf } from '../rules/levels';
+import { gradeFinding } from '../rules/levels';
 import { atLeast } from '../rules/rule';
 import { ruleText } from '../rules/ruleWords';
 import { endOf } from '../series';
 import type { Detection, Detector } from './detector';
 import type { Finding } from './finding';
-import { unmetNeed } from './needs';
+import { findUnmetNeed } from './needs';
 import { detectors } from './registry';
 
 /** Runs every detector that has what it needs. The findings are in the order of the registry. */
@@ -19,9 +19,9 @@ export function* runDetectors(context: AuditContext): Steps<readonly Finding[]> 
   const findings: Finding[] = [];
   for (const detector of detectors) {
     const isWanted = detector.rules.some((id) => context.rule(id) !== undefined);
-    if (!isWanted || unmetNeed(detector.needs, context) !== undefined) continue;
+    if (!isWanted || findUnmetNeed(detector.needs, context) !== undefined) continue;
     for (const found of detector.find(context)) {
-      const finding = found && findingOf(detector, found, context);
+      const finding = found && toFinding(detector, found, context);
       if (finding === undefined || findings.push(finding) % 256 === 0) yield;
     }
   }
@@ -29,7 +29,7 @@ export function* runDetectors(context: AuditContext): Steps<readonly Finding[]> 
 }
 
 /** Adds the level, and lowers it during the cluster's set-up. Undefined if the rule is off. */
-function findingOf(
+function toFinding(
   detector: Detector,
   found: Detection,
   context: AuditContext,
@@ -37,11 +37,11 @@ function findingOf(
   const rule = context.rule(found.rule);
   if (rule === undefined) return undefined;
   const { activity, lowered = [], isOngoing = false } = found;
-  const ruleOfAct = activity && ruleOf(activity);
+  const ruleOfAct = activity && ruleForAct(activity);
   const isExport = ruleOfAct === 'key-exported';
   const isSetUp =
-    activity !== undefined && !isExport && !isOngoing && context.isSetUp(endOf(found.rows));
-  const grade = gradeOf(rule, [...lowered, isSetUp && 'set-up'], found.level);
+    activity !== undefined && !isExport && !isOngoing && context.isInSetUp(endOf(found.rows));
+  const grade = gradeFinding(rule, [...lowered, isSetUp && 'set-up'], found.level);
   const isRaised = isOngoing && rule.isLevelSet !== true;
   return {
     alsoExcusedBy: ruleOfAct,
@@ -53,7 +53,7 @@ function findingOf(
     why(rows) {
       if (isSetUp && ruleOfAct !== undefined) return l10n.t('It is part of the cluster’s set-up.');
       const reasons = found.why?.(rows) ?? ruleText(rule.description);
-      return [reasons, isExport && exposureOf(actionsIn(rows), context.facts)].flat();
+      return [reasons, isExport && describeExposure(actionsIn(rows), context.facts)].flat();
     },
   };
 }
@@ -63,7 +63,7 @@ function findingOf(
  * That is the default for a new key, so it is no finding by itself.
  * Source: AWS CloudHSM User Guide, cloudhsm_cli-key-attributes-table.
  */
-function exposureOf(rows: readonly ActionRow[], { record }: RecordFacts): string | undefined {
+function describeExposure(rows: readonly ActionRow[], { record }: RecordFacts): string | undefined {
   const exposed = rows.filter(({ key, time }) => {
     const listed = key && record.names.key(key.handle, time);
     return listed?.isExtractable === true && listed.needsTrustedWrap === false;

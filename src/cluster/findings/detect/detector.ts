@@ -16,7 +16,7 @@ export interface Detection<Row extends FactRow = FactRow> extends Omit<Finding<R
 }
 
 /** Yields what it finds, with undefined between steps of about a millisecond. */
-export type Search<Found> = Generator<Found | undefined, void, undefined>;
+export type DetectorRun<Found> = Generator<Found | undefined, void, undefined>;
 
 /** One way to find things. It runs only if the log has all that it needs. */
 export interface Detector<Row extends FactRow = FactRow> {
@@ -24,7 +24,7 @@ export interface Detector<Row extends FactRow = FactRow> {
   readonly needs: readonly Need[];
   /** See `Finding.isCircumstantial`. */
   readonly isCircumstantial?: boolean;
-  find(context: AuditContext): Search<Detection<Row>>;
+  find(context: AuditContext): DetectorRun<Detection<Row>>;
   /** Describes the cases that it could not decide, so that its rules count as not fully tested. */
   undecided?(context: AuditContext): Steps<string | undefined>;
 }

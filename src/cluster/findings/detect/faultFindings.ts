@@ -1,12 +1,12 @@
 /** Turns the faults in the data into findings: one for each kind and HSM. */
 import * as l10n from '@vscode/l10n';
-import { nameInPath } from '../../../log/containers/streamNames';
+import { lastPathPart } from '../../../log/containers/streamNames';
 import { hsmIdIn, isGuessedName } from '../../../log/event/hsmId';
-import { groupedBy } from '../../../log/maps';
+import { groupBy } from '../../../log/maps';
 import type { AuditContext } from '../activity/auditContext';
 import type { Fault } from '../activity/faults';
 import type { FactRow } from '../activity/tables/factRow';
-import { gradeOf } from '../rules/levels';
+import { gradeFinding } from '../rules/levels';
 import type { ColumnOf } from '../rules/tableSchemas';
 import { byTime, dayOf, distinct } from '../series';
 import { describeFaults } from './faultWords';
@@ -21,7 +21,7 @@ import {
 type FaultRow = FactRow<ColumnOf<'faults'>> & { readonly fault: RenamedFault };
 
 /** @param exceptionOf applied here, because a finding counts only the days of its own rows */
-export function faultFindings(
+export function reportFaults(
   context: AuditContext,
   exceptionOf: ExceptionLookup,
 ): readonly Finding[] {
@@ -68,14 +68,14 @@ function groupFaults(
   const { facts } = context;
   const rule = context.rule('not-audited');
   if (rule === undefined) return [];
-  const rows = faults.flatMap((one) => ((one.time ?? 0) < facts.to ? rowOf(one, facts) : []));
-  const groups = groupedBy(rows.sort(byTime), ({ fault }) => groupKeyOf(fault));
+  const rows = faults.flatMap((one) => ((one.time ?? 0) < facts.to ? toFaultRow(one, facts) : []));
+  const groups = groupBy(rows.sort(byTime), ({ fault }) => groupKeyOf(fault));
   return [...groups].flatMap(([key, all]) => {
     const { kind, hsm = '' } = all[0].fault;
     const files = distinct(all.map(({ fault }) => (hsmOf(fault) ? undefined : fileOf(fault))));
     const isGuess = kind === 'mixed-hsms' || (kind === 'renumbered' && isGuessedName(hsm));
     const finding: Finding<FaultRow> = {
-      ...gradeOf(rule, [isGuess && 'excerpt']),
+      ...gradeFinding(rule, [isGuess && 'excerpt']),
       fault: kind,
       rows: all,
       joins: 'none',
@@ -83,31 +83,32 @@ function groupFaults(
       describe: (some) => describeFaults(some.map(({ fault }) => fault)),
       why: () => l10n.t('It could hide a command, since no rule can see it.'),
     };
-    const parts = groupedBy(
+    const parts = groupBy(
       all,
       (row) =>
-        exceptionOf(finding, row) ?? exceptionOf(finding, rowOf(toFormerFault(row.fault), facts)),
+        exceptionOf(finding, row) ??
+        exceptionOf(finding, toFaultRow(toFormerFault(row.fault), facts)),
     );
     return Array.from(parts, ([exception, own]) => {
       const content = own
         .map(({ fault }) => fault.sha256 ?? '')
         .sort()
         .join('');
-      return { ...finding, exception, content, rows: counted(own) };
+      return { ...finding, exception, content, rows: addDailyCounts(own) };
     });
   });
 }
 
 function hsmOf({ hsm, file = '' }: Fault): string | undefined {
-  return hsmIdIn(hsm ?? nameInPath(file));
+  return hsmIdIn(hsm ?? lastPathPart(file));
 }
 
 /** The file's name without its folder, which differs between the editor and the command line. */
 function fileOf({ hsm, file = hsm }: Fault): string | undefined {
-  return file && nameInPath(file);
+  return file && lastPathPart(file);
 }
 
-function rowOf(fault: Fault, { first, end }: AuditContext['facts']): FaultRow {
+function toFaultRow(fault: Fault, { first, end }: AuditContext['facts']): FaultRow {
   const { kind, opcode, label, event, time = end } = fault;
   const hsm = hsmOf(fault);
   const values = { kind, opcode, label, hsm, file: fault.file && fileOf(fault) };
@@ -119,7 +120,7 @@ function rowOf(fault: Fault, { first, end }: AuditContext['facts']): FaultRow {
 }
 
 /** Counts one fault for each day, so that a growing fault reopens a review or a baseline only once a day. */
-function counted(rows: readonly FaultRow[]): readonly FaultRow[] {
+function addDailyCounts(rows: readonly FaultRow[]): readonly FaultRow[] {
   return rows.map((row, at) => {
     const { time, count = 1 } = row.fault;
     const isNewDay = dayOf(row.time) !== dayOf(rows[at - 1]?.fault.time ?? NaN);

@@ -1,17 +1,17 @@
 import * as l10n from '@vscode/l10n';
-import { nameInPath } from '../../../log/containers/streamNames';
+import { lastPathPart } from '../../../log/containers/streamNames';
 import { hsmIdIn } from '../../../log/event/hsmId';
 import { printable } from '../../../log/text/printable';
-import { eventCount } from '../../../log/text/quantities';
+import { formatEventCount } from '../../../log/text/quantities';
 import type { Fault, FaultKind } from '../activity/faults';
 import type { Wording } from '../activity/wording';
 import { formatNames, formatSome, joinSentences } from '../phrases';
 import { distinct } from '../series';
 
 /** The cause of a fault, as a clause. Faults of single events have no advice, and use that of the rule. */
-type Words = readonly [cause: string, advice?: string, innocent?: string];
+type FaultText = readonly [cause: string, advice?: string, innocent?: string];
 
-const words: Readonly<Record<FaultKind, Words>> = {
+const faultTexts: Readonly<Record<FaultKind, FaultText>> = {
   'no-command': ['the command cannot be read'],
   'no-time': ['the time cannot be read'],
   'no-result': ['the result cannot be read'],
@@ -80,30 +80,35 @@ const words: Readonly<Record<FaultKind, Words>> = {
 /** The cause of the first fault as a clause, and whether there are other kinds. */
 export function formatFaults(faults: readonly Fault[]): string {
   const [first = 'damaged-file', ...others] = distinct(faults.map(({ kind }) => kind));
-  const [cause, advice] = words[first];
+  const [cause, advice] = faultTexts[first];
   const own = faults.filter(({ kind }) => kind === first);
-  const where = advice === undefined ? eventsOf(own) : placesOf(own);
+  const where = advice === undefined ? formatFaultyEvents(own) : formatSources(own);
   const clause = l10n.t('in {0}, {1}', where || l10n.t('the log'), l10n.t(cause));
   return others.length === 0 ? clause : l10n.t('{0}, among other faults', clause);
 }
 
-function eventsOf(faults: readonly Fault[]): string {
-  return eventCount(faults.reduce((sum, { count = 1 }) => sum + count, 0));
+function formatFaultyEvents(faults: readonly Fault[]): string {
+  return formatEventCount(faults.reduce((sum, { count = 1 }) => sum + count, 0));
 }
 
-function placesOf(faults: readonly Fault[]): string {
-  const names = distinct(faults.map(({ file, hsm = file }) => hsm && nameInPath(hsm)));
+function formatSources(faults: readonly Fault[]): string {
+  const names = distinct(faults.map(({ file, hsm = file }) => hsm && lastPathPart(hsm)));
   return formatSome(names, (name) => printable(name, 64));
 }
 
 /** @param faults of one kind, at least one */
 export function describeFaults(faults: readonly Fault[]): Wording {
-  const [cause, advice, innocent] = words[faults[0]?.kind ?? 'damaged-file'];
-  const where = placesOf(faults) || l10n.t('The log');
+  const [cause, advice, innocent] = faultTexts[faults[0]?.kind ?? 'damaged-file'];
+  const where = formatSources(faults) || l10n.t('The log');
   const log = hsmIdIn(where) === where ? l10n.t('The log of {0}', where) : where;
   const headline =
     advice === undefined
-      ? l10n.t('{0} of {1} could not be audited: {2}', eventsOf(faults), where, l10n.t(cause))
+      ? l10n.t(
+          '{0} of {1} could not be audited: {2}',
+          formatFaultyEvents(faults),
+          where,
+          l10n.t(cause),
+        )
       : l10n.t('{0} could not be fully audited: {1}', log, l10n.t(cause));
   const opcodes = distinct(faults.map(({ opcode }) => opcode)).filter((one) => one !== '');
   const labels = distinct(faults.map(({ label }) => label));

@@ -1,10 +1,10 @@
-import type { Place } from '../../record/recordLog';
+import type { EventRef } from '../../record/recordLog';
 import type { Activity } from '../activity/activity';
 import type { FaultKind } from '../activity/faults';
 import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
 import type { FactRow, LoginEvent } from '../activity/tables/factRow';
 import type { Wording } from '../activity/wording';
-import { gradeOf, type Grade } from '../rules/levels';
+import { gradeFinding, type Grade } from '../rules/levels';
 import {
   isSerious,
   isUrgent,
@@ -17,7 +17,7 @@ import { ruleText } from '../rules/ruleWords';
 import { day, distinct, startOf } from '../series';
 
 /** The ways in which an activity can depart from its past. */
-export type Question =
+export type Departure =
   | 'new'
   | 'more'
   | 'stopped'
@@ -42,7 +42,7 @@ export interface Measure {
 /** Sentences that say why a finding stands out. A story leaves out any that it has already given. */
 export type Reasons = string | readonly (string | false | undefined)[] | undefined;
 
-export interface Alias {
+export interface FindingAlias {
   readonly rule: string;
   readonly time: number;
 }
@@ -56,7 +56,7 @@ export interface Finding<Row extends FactRow = FactRow> extends Grade {
   /** The activity that the rows come from. */
   readonly activity?: Activity | undefined;
   /** How it departs from the past; undefined for a rule that states a fact. */
-  readonly question?: Question | undefined;
+  readonly question?: Departure | undefined;
   readonly measure?: Measure | undefined;
   /** When it began, if that is not the time of the first row. Unix µs. */
   readonly began?: number | undefined;
@@ -71,7 +71,7 @@ export interface Finding<Row extends FactRow = FactRow> extends Grade {
   /** Whether it is routine work, which is shown only as a step of an incident. */
   readonly isContext?: boolean;
   /** Other rules that matched its first command, now or in an earlier version. Baselines recognise it by them. */
-  readonly aliases?: readonly Alias[] | undefined;
+  readonly aliases?: readonly FindingAlias[] | undefined;
   /** A rule on the same table whose exceptions also cover this finding. */
   readonly alsoExcusedBy?: RuleId | undefined;
 
@@ -95,7 +95,7 @@ export interface Finding<Row extends FactRow = FactRow> extends Grade {
   /** Findings with the same cause are one incident, if each begins at most a pause after another's `until`. */
   readonly cause?: { readonly key: string; readonly until: number } | undefined;
   /** The earlier command that explains it, such as a deletion. It joins that command's findings, however late. */
-  readonly causedBy?: Place | undefined;
+  readonly causedBy?: EventRef | undefined;
   /** For a finding whose incident is named after a subject, not a time: that subject, and whether it has a time. */
   readonly anchor?:
     | { readonly subject: string; readonly isDated: boolean; readonly isGroup?: boolean }
@@ -141,11 +141,11 @@ export function withRows(finding: Finding, rows: readonly FactRow[]): Finding {
 
 /** The level that a finding keeps once it is over. */
 export function lastingLevelOf({ rule, level, lowered, isOngoing }: Finding): Level {
-  return isOngoing === true ? gradeOf(rule, lowered).level : level;
+  return isOngoing === true ? gradeFinding(rule, lowered).level : level;
 }
 
 /** When a finding began, Unix µs. For a state without a known start, the end of the period. */
-export function timeOf({ began, rows }: Finding): number {
+export function findingTime({ began, rows }: Finding): number {
   return began ?? startOf(rows);
 }
 
@@ -178,9 +178,10 @@ export function isNotable({ level, lowered }: Finding): boolean {
 }
 
 /** Weighs a finding as `Rule.weight` describes. Deleting a key that is less than a day old counts as harmless. */
-export function harmOf(finding: Finding): number {
+export function weighHarm(finding: Finding): number {
   const { rule, lowered, activity } = finding;
-  const isNew = ({ key, time }: ActionRow): boolean => time - (key?.made?.time ?? -Infinity) < day;
+  const isNew = ({ key, time }: ActionRow): boolean =>
+    time - (key?.created?.time ?? -Infinity) < day;
   const isTidying = activity?.verb === 'delete' && actsOf(finding).every(isNew);
   const { weight = Number(isUrgent(rule.level)) } = rule;
   return Math.min(weight, isTidying || lowered.includes('harmless') ? 0 : Infinity);
@@ -198,22 +199,22 @@ export function allRowsOf(finding: Finding): readonly FactRow[] {
 }
 
 /** The first and the last row of a finding. */
-export function endsOf({ rows }: Finding): readonly FactRow[] {
+export function outerRows({ rows }: Finding): readonly FactRow[] {
   return distinct([rows[0], rows.at(-1)]);
 }
 
 /** The evidence for a finding's first and last row, in time order. */
-export function evidenceOf(finding: Finding): readonly Place[] {
-  return distinct(endsOf(finding).flatMap(({ events }) => events));
+export function evidenceOf(finding: Finding): readonly EventRef[] {
+  return distinct(outerRows(finding).flatMap(({ events }) => events));
 }
 
-export function reasonsOf(finding: Finding, rows = finding.rows): readonly string[] {
+export function listReasons(finding: Finding, rows = finding.rows): readonly string[] {
   const reasons = [finding.why?.(rows) ?? ruleText(finding.rule.description)].flat();
   return reasons.flatMap((one) => (typeof one === 'string' && one !== '' ? one : []));
 }
 
 /** Who and what a finding is about. */
-export interface Involvement {
+export interface InvolvedParties {
   readonly users: readonly string[];
   /** Key handles in decimal, wrapping keys included. */
   readonly keys: readonly string[];
@@ -221,7 +222,7 @@ export interface Involvement {
   readonly logins: readonly LoginEvent[];
 }
 
-export function involvedIn({ rows }: Pick<Finding, 'rows'>): Involvement {
+export function listInvolved({ rows }: Pick<Finding, 'rows'>): InvolvedParties {
   const all = rows.map(({ involved }) => involved);
   const logins = new Map(all.map(({ login }) => [login?.event, login]));
   return {

@@ -1,38 +1,38 @@
 /** Minimum levels for harmful activity. Learning what is routine may fold it into one finding, but never hide it. */
 import * as l10n from '@vscode/l10n';
-import { groupedBy } from '../../../log/maps';
+import { groupBy } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
 import { formatInteger } from '../../../log/text/quantities';
 import { describeActions } from '../activity/actionWords';
 import type { Activity } from '../activity/activity';
 import type { AuditContext } from '../activity/auditContext';
 import { formatKeys } from '../activity/keyWords';
-import { furtherKeys, manyKeys, ruleOf } from '../activity/stakes';
+import { firstPerKey, manyKeys, ruleForAct } from '../activity/stakes';
 import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
 import type { FactRow } from '../activity/tables/factRow';
 import { formatLength } from '../phrases';
-import { gradeOf } from '../rules/levels';
+import { gradeFinding } from '../rules/levels';
 import { isSerious, rankOf } from '../rules/rule';
-import { byTime, day, distinct, eachInSteps, runsOf, startOf, visitInSteps } from '../series';
+import { byTime, day, distinct, eachInSteps, splitRuns, startOf, visitInSteps } from '../series';
 import type { Detection } from './detector';
 import { describeSpray } from './events/refusalWords';
-import { Refusal, refusalSeries } from './events/refusals';
+import { Refusal, findRefusalSeries } from './events/refusals';
 import { allRowsOf, isNotable, type Finding } from './finding';
-import { lackOf } from './needs';
+import { explainLack } from './needs';
 
 type Found<Row extends FactRow> = Steps<readonly Omit<Detection<Row>, 'rule'>[]>;
 /** Whether no other finding reports a row at the level of the floor. */
-type IsUntold = (row: FactRow) => boolean;
+type IsUnreported = (row: FactRow) => boolean;
 
 /** A habit gets one medium finding for all its occasions. Other floors give each occasion the rule's level. */
 const floors = [
-  { id: 'key-exported', isHabit: false, find: exportsAfterGuesses },
-  { id: 'key-exported', isHabit: true, find: exportsOfOlderKeys },
-  { id: 'password-spray', isHabit: true, find: strangeNames },
+  { id: 'key-exported', isHabit: false, find: findExportsAfterGuesses },
+  { id: 'key-exported', isHabit: true, find: findOlderKeyExports },
+  { id: 'password-spray', isHabit: true, find: findSprayedNames },
 ] as const;
 
 /** The time within which refused names add up, in µs. */
-const sprayWindow = 30 * day;
+const sprayWindowUsecs = 30 * day;
 
 const eventsOf = (rows: readonly FactRow[]) => new Set(rows.map(({ event }) => event));
 const describe = (rows: readonly FactRow[]) => describeActions(actionsIn(rows));
@@ -45,16 +45,16 @@ export function* applyFloors(
   let findings = given;
   for (const { id, isHabit, find } of floors) {
     const rule = context.rule(id);
-    if (rule === undefined || lackOf(context.facts, 'whole log') !== undefined) continue;
-    const grade = gradeOf(rule, [isHabit && 'habit']);
+    if (rule === undefined || explainLack(context.facts, 'whole log') !== undefined) continue;
+    const grade = gradeFinding(rule, [isHabit && 'habit']);
     const alike = findings.filter(
       (one) => (one.rule === rule || one.alsoExcusedBy === id) && one.question !== 'stopped',
     );
     const enough = alike.filter(
       (one) => rankOf(one.level) >= rankOf(grade.level) || (isHabit && isNotable(one)),
     );
-    const told = eventsOf(enough.flatMap((one) => (isHabit ? allRowsOf(one) : one.rows)));
-    const found = yield* find(context, ({ event }) => !told.has(event), enough);
+    const reported = eventsOf(enough.flatMap((one) => (isHabit ? allRowsOf(one) : one.rows)));
+    const found = yield* find(context, ({ event }) => !reported.has(event), enough);
     const taken = eventsOf(found.flatMap<FactRow>(({ rows }) => rows));
     const replaced = new Set(
       alike.filter(
@@ -71,9 +71,9 @@ export function* applyFloors(
 }
 
 /** The exports of persistent keys that pass a test, by activity. */
-function* exportsWhere(context: AuditContext, test: (row: ActionRow) => boolean) {
+function* findExports(context: AuditContext, test: (row: ActionRow) => boolean) {
   const all: { readonly activity: Activity; readonly rows: ActionRow[] }[] = [];
-  for (const activity of context.activities.filter((one) => ruleOf(one) === 'key-exported')) {
+  for (const activity of context.activities.filter((one) => ruleForAct(one) === 'key-exported')) {
     const rows: ActionRow[] = [];
     const visit = (row: ActionRow): unknown => test(row) && rows.push(row);
     yield* eachInSteps(activity.count, (at) => visit(activity.rowAt(at)), 256);
@@ -82,12 +82,18 @@ function* exportsWhere(context: AuditContext, test: (row: ActionRow) => boolean)
   return all;
 }
 
-function* exportsAfterGuesses(context: AuditContext, isUntold: IsUntold): Found<ActionRow> {
+function* findExportsAfterGuesses(
+  context: AuditContext,
+  isUnreported: IsUnreported,
+): Found<ActionRow> {
   const limit = context.thresholds.refusalsBeforeLogin;
   if (context.facts.refusedLogins.total < limit) return [];
-  const all = yield* exportsWhere(context, (row) => row.failures.count() >= limit && isUntold(row));
+  const all = yield* findExports(
+    context,
+    (row) => row.failures.count() >= limit && isUnreported(row),
+  );
   return all.flatMap(({ activity, rows: own }) =>
-    Array.from(groupedBy(own, ({ login }) => login?.event).values(), (rows) => {
+    Array.from(groupBy(own, ({ login }) => login?.event).values(), (rows) => {
       const measured = rows[0].failures.count();
       const why = () =>
         l10n.t('That login came after {0} wrong passwords.', formatInteger(measured));
@@ -96,18 +102,18 @@ function* exportsAfterGuesses(context: AuditContext, isUntold: IsUntold): Found<
   );
 }
 
-function* exportsOfOlderKeys(context: AuditContext, isUntold: IsUntold): Found<ActionRow> {
+function* findOlderKeyExports(context: AuditContext, isUnreported: IsUnreported): Found<ActionRow> {
   const occasionsOf = (rows: readonly ActionRow[]) =>
-    runsOf(rows, context.thresholds.occasionPause, day);
-  const all = yield* exportsWhere(context, (row) => !row.isOnKeyOfLogin);
-  const untoldKeys = all.map(({ rows }) => furtherKeys(rows.filter(isUntold)));
+    splitRuns(rows, context.thresholds.occasionPause, day);
+  const all = yield* findExports(context, (row) => !row.isOnKeyOfLogin);
+  const unreportedKeys = all.map(({ rows }) => firstPerKey(rows.filter(isUnreported)));
   // Accounts that each stay below the limit are counted together.
   const isSpread =
-    furtherKeys(untoldKeys.filter(({ length }) => length < manyKeys).flat()).length >= manyKeys;
+    firstPerKey(unreportedKeys.filter(({ length }) => length < manyKeys).flat()).length >= manyKeys;
   return all.flatMap(({ activity, rows: own }, at) => {
-    const keys = untoldKeys[at] ?? [];
+    const keys = unreportedKeys[at] ?? [];
     if (keys.length < (isSpread ? 1 : manyKeys)) return [];
-    const [rows = [], ...later] = occasionsOf(own.filter(isUntold));
+    const [rows = [], ...later] = occasionsOf(own.filter(isUnreported));
     const why = (): string =>
       l10n.t(
         'In all, this routine has exported {0}, which it did not create in the same login. A patient theft looks the same.',
@@ -123,19 +129,19 @@ function* exportsOfOlderKeys(context: AuditContext, isUntold: IsUntold): Found<A
 }
 
 /** Refused names that never logged in and were not created later. */
-function* strangeNames(
+function* findSprayedNames(
   context: AuditContext,
-  isUntold: IsUntold,
+  isUnreported: IsUnreported,
   sprays: readonly Finding[],
 ): Found<Refusal> {
   const { facts, thresholds } = context;
   const limit = thresholds.sprayNames;
   const isStrange = ({ user, time }: Refusal): boolean =>
     facts.lastLoginOf(user) === undefined &&
-    facts.usersNamed(user).every(({ made }) => !made || made.time < time);
-  const all = [...(yield* context.shared(refusalSeries)).values()]
+    facts.usersNamed(user).every(({ created }) => !created || created.time < time);
+  const all = [...(yield* context.shared(findRefusalSeries)).values()]
     .flatMap((own) =>
-      own.flatMap(({ rows }) => rows.filter((row) => isUntold(row) && isStrange(row))),
+      own.flatMap(({ rows }) => rows.filter((row) => isUnreported(row) && isStrange(row))),
     )
     .sort(byTime);
   /** The names in the window that ends with a refusal, each with its latest refusal. */
@@ -145,7 +151,7 @@ function* strangeNames(
   let taken = 0;
   yield* visitInSteps(all, (row, at) => {
     names.set(row.user, row);
-    for (let old = all[start]; old && row.time - old.time > sprayWindow; old = all[++start])
+    for (let old = all[start]; old && row.time - old.time > sprayWindowUsecs; old = all[++start])
       if (names.get(old.user) === old) names.delete(old.user);
     if (names.size < limit) return;
     for (const one of all.slice(Math.max(start, taken), (taken = at + 1))) sprayed.push(one);
@@ -156,9 +162,9 @@ function* strangeNames(
   const starts = new Set(surges.map(([first]) => first));
   const partsOf = (rows: readonly Refusal[]) => rows.filter((row) => starts.has(row));
   const isCutUp = (rows: readonly Refusal[]): boolean =>
-    partsOf(rows).length > 1 && runsOf(rows, thresholds.spreeWindow).length === 1;
-  const runs = runsOf([...slow, ...sprayed].sort(byTime), sprayWindow);
-  const lasting = runs.filter((rows) => rows.some(isUntold) || isCutUp(rows));
+    partsOf(rows).length > 1 && splitRuns(rows, thresholds.spreeWindow).length === 1;
+  const runs = splitRuns([...slow, ...sprayed].sort(byTime), sprayWindowUsecs);
+  const lasting = runs.filter((rows) => rows.some(isUnreported) || isCutUp(rows));
   return lasting.map((rows) => ({
     rows,
     aliases: partsOf(rows).map(({ time }) => ({ rule: 'password-spray', time })),
@@ -169,7 +175,7 @@ function* strangeNames(
       l10n.t(
         'At least {0} of these names were refused within {1}, have no login in the log and were not created afterwards.',
         limit,
-        formatLength(sprayWindow),
+        formatLength(sprayWindowUsecs),
       ),
   }));
 }

@@ -5,18 +5,18 @@ import { formatLength } from '../phrases';
 import type { Rule, Thresholds } from '../rules/rule';
 
 /** What a test may need from the logs. Each gives the reason why it cannot run, or false if it can. */
-const lacks = {
+const needChecks = {
   'whole log': ({ isPart }) =>
     isPart && l10n.t('It needs the whole log, and only a part is loaded.'),
   'separate HSMs': ({ record }) => record.isMixed && mixedReason(),
   'named HSMs': ({ canCompareHsms }) => !canCompareHsms && mixedReason(),
   'two HSMs': ({ record }) =>
     record.hsms.length < 2 && l10n.t('It needs the logs of at least two HSMs.'),
-  'first day': ({ isWhole }) => !isWhole && firstDayReason(),
+  'first day': ({ showsAllUsers }) => !showsAllUsers && firstDayReason(),
 } satisfies Record<string, (facts: RecordFacts) => string | false>;
 
 /** What a detector cannot do without. A function gives the length that the log must have, in µs. */
-export type Need = keyof typeof lacks | 'all HSMs' | ((thresholds: Thresholds) => number);
+export type Need = keyof typeof needChecks | 'all HSMs' | ((thresholds: Thresholds) => number);
 
 /** A rule that could not be applied, wholly or in part. */
 export interface NotTested {
@@ -32,20 +32,20 @@ export interface NotTested {
 }
 
 /** The reason for the first of these needs that the logs do not meet; undefined if they meet all. */
-export function lackOf(
+export function explainLack(
   facts: RecordFacts,
-  ...needs: readonly (keyof typeof lacks)[]
+  ...needs: readonly (keyof typeof needChecks)[]
 ): string | undefined {
-  return needs.map((need) => lacks[need](facts)).find((reason) => reason !== false);
+  return needs.map((need) => needChecks[need](facts)).find((reason) => reason !== false);
 }
 
 /** Why a detector cannot run; undefined if it can. */
-export function unmetNeed(needs: readonly Need[], context: AuditContext): string | undefined {
+export function findUnmetNeed(needs: readonly Need[], context: AuditContext): string | undefined {
   const { facts, thresholds, length } = context;
   const reasonOf = (need: Need): string | undefined => {
     if (typeof need === 'function') return lengthReason(need(thresholds), length);
-    if (need !== 'all HSMs') return lackOf(facts, need);
-    const hadSeveral = facts.record.hsms.some(({ first }) => facts.membersAt(first).length > 1);
+    if (need !== 'all HSMs') return explainLack(facts, need);
+    const hadSeveral = facts.record.hsms.some(({ first }) => facts.hsmsAt(first).length > 1);
     return hadSeveral || context.history.unseenCopies.length === 0 ? undefined : oneHsmReason();
   };
   return needs.map(reasonOf).find((reason) => reason !== undefined);

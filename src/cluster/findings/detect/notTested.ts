@@ -5,38 +5,39 @@ import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
 import type { AuditContext } from '../activity/auditContext';
 import type { RecordFacts } from '../activity/recordFacts';
-import { ruleOf } from '../activity/stakes';
-import { unseenHsmNotes } from '../activity/unseenHsms';
+import { ruleForAct } from '../activity/stakes';
+import { warnOfUnseenHsms } from '../activity/unseenHsms';
 import { formatLength, formatNames } from '../phrases';
 import { bundledThresholds, usesCondition, type Rule, type Thresholds } from '../rules/rule';
-import { amount, isList } from '../rules/values';
-import { lackOf, lengthReason, oneHsmReason, unmetNeed, type NotTested } from './needs';
+import { parseAmount, isList } from '../rules/values';
+import { explainLack, lengthReason, oneHsmReason, findUnmetNeed, type NotTested } from './needs';
 import { detectors } from './registry';
-import { undecidedKeys } from './undecidedKeys';
+import { explainUndecidedKeys } from './undecidedKeys';
 
 /** Why the log cannot decide a rule, wholly or in part; undefined if it can. */
-export function* undecided(
+export function* explainUndecided(
   rule: Rule,
   context: AuditContext,
 ): Steps<Pick<NotTested, 'cause' | 'reason'> | undefined> {
-  if (rule.table === 'currentKeys') return yield* undecidedKeys(rule, context.facts);
-  const reason = yield* lackOfLog(rule, context);
+  if (rule.table === 'currentKeys') return yield* explainUndecidedKeys(rule, context.facts);
+  const reason = yield* explainLogLimit(rule, context);
   return reason === undefined ? undefined : { cause: 'log', reason };
 }
 
-function* lackOfLog(rule: Rule, context: AuditContext): Steps<string | undefined> {
+function* explainLogLimit(rule: Rule, context: AuditContext): Steps<string | undefined> {
   const { facts, history } = context;
   let reason: string | undefined;
   if (usesCondition(rule)) {
-    for (const column of Object.keys(rule.where)) reason ??= undecidedColumn(rule, column, facts);
+    for (const column of Object.keys(rule.where)) reason ??= explainColumn(rule, column, facts);
     return reason;
   }
   for (const one of detectors.filter(({ rules }) => rules.some((id) => id === rule.id)))
-    reason ??= unmetNeed(one.needs, context) ?? (one.undecided && (yield* one.undecided(context)));
+    reason ??=
+      findUnmetNeed(one.needs, context) ?? (one.undecided && (yield* one.undecided(context)));
   if (reason === undefined || !facts.isPart) return reason;
   const commands = history.activities
-    .filter((one) => one.object === 'persistent keys' && ruleOf(one) === rule.id)
-    .reduce((sum, one) => sum + one.between(facts.from, Infinity), 0);
+    .filter((one) => one.object === 'persistent keys' && ruleForAct(one) === rule.id)
+    .reduce((sum, one) => sum + one.countBetween(facts.from, Infinity), 0);
   if (commands === 0) return reason;
   return l10n.t(
     'Only the whole log can show whether this is routine. Such commands in the loaded part: {0}.',
@@ -44,7 +45,7 @@ function* lackOfLog(rule: Rule, context: AuditContext): Steps<string | undefined
   );
 }
 
-function undecidedColumn(
+function explainColumn(
   { where, table }: Rule,
   column: string,
   facts: RecordFacts,
@@ -52,28 +53,28 @@ function undecidedColumn(
   const { record, end } = facts;
   const condition = where[column];
   const isRange = typeof condition === 'object' && !isList(condition);
-  const least = isRange ? amount(condition.atLeast ?? 0) : 0;
+  const least = isRange ? parseAmount(condition.atLeast ?? 0) : 0;
   switch (column) {
     case 'silence':
       return (
-        lackOf(facts, 'separate HSMs', 'whole log') ??
-        lengthReason(least, end - Math.max(facts.first, facts.wholeSince))
+        explainLack(facts, 'separate HSMs', 'whole log') ??
+        lengthReason(least, end - Math.max(facts.first, facts.completeSince))
       );
     case 'officers':
-      return lackOf(facts, 'separate HSMs', 'whole log', 'first day');
+      return explainLack(facts, 'separate HSMs', 'whole log', 'first day');
     case 'hsms':
-      return lackOf(facts, 'named HSMs', 'whole log');
+      return explainLack(facts, 'named HSMs', 'whole log');
     case 'missingOn':
       if (table === 'users' && record.users.some(({ name }) => facts.isLost(name)))
-        return lackOf(facts, 'named HSMs');
-      return lackOf(facts, 'named HSMs', 'two HSMs');
+        return explainLack(facts, 'named HSMs');
+      return explainLack(facts, 'named HSMs', 'two HSMs');
     case 'takenIn':
       return (
-        lackOf(facts, 'named HSMs', 'whole log') ??
+        explainLack(facts, 'named HSMs', 'whole log') ??
         (record.hsms.length < 2 && facts.lacksOtherHsms(end) ? oneHsmReason() : undefined)
       );
     case 'approvals':
-      return lackOf(facts, 'separate HSMs');
+      return explainLack(facts, 'separate HSMs');
     case 'quorumAge':
       return facts.firstQuorum <= end
         ? undefined
@@ -86,12 +87,12 @@ function undecidedColumn(
 }
 
 /** Lists the notes on what limits the verdict as a whole. */
-export function notesOn(context: AuditContext): readonly string[] {
+export function listVerdictNotes(context: AuditContext): readonly string[] {
   const { facts, thresholds } = context;
   const expired = facts.record.hsms
     .filter((hsm) => facts.lacksBeginning(hsm) && !facts.record.isGuessed(hsm.name))
     .map(({ name }) => name);
-  const notes = [...unseenHsmNotes(context.history.unseenCopies)];
+  const notes = [...warnOfUnseenHsms(context.history.unseenCopies)];
   const note = (sentence: string, ...values: string[]) => notes.push(l10n.t(sentence, ...values));
   if (notes.length === 0 && !facts.isPart && facts.isOneOfSeveral)
     note(
@@ -102,7 +103,7 @@ export function notesOn(context: AuditContext): readonly string[] {
       'The log looks filtered, so findings may be missing or wrong. Audit an unfiltered export.',
     );
   const retired = Object.entries(bundledThresholds).flatMap(([name, { status }]) =>
-    status === 'retired' && context.isSet(name as keyof Thresholds) ? name : [],
+    status === 'retired' && context.hasThreshold(name as keyof Thresholds) ? name : [],
   );
   if (retired.length > 0)
     note('These thresholds no longer have an effect: {0}.', retired.join(', '));
@@ -117,7 +118,7 @@ export function notesOn(context: AuditContext): readonly string[] {
     );
   const unnamed = context.history.activities
     .filter(({ isUnnamed }) => isUnnamed)
-    .reduce((sum, one) => sum + one.between(facts.from, Infinity), 0);
+    .reduce((sum, one) => sum + one.countBetween(facts.from, Infinity), 0);
   if (unnamed === 1) note('The log does not show who sent 1 command on a key or user.');
   if (unnamed > 1)
     note('The log does not show who sent {0} commands on keys and users.', formatInteger(unnamed));

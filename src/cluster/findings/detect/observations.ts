@@ -1,10 +1,10 @@
 /** Findings that come from outside the events, such as a checkpoint or a log group's settings. */
-import type { Place } from '../../record/recordLog';
+import type { EventRef } from '../../record/recordLog';
 import type { AuditContext } from '../activity/auditContext';
 import type { Routine } from '../activity/routine';
 import type { FactRow } from '../activity/tables/factRow';
 import type { Wording } from '../activity/wording';
-import { gradeOf } from '../rules/levels';
+import { gradeFinding } from '../rules/levels';
 import type { Level, Rule } from '../rules/rule';
 import type { ColumnOf } from '../rules/tableSchemas';
 import { hashOf } from '../series';
@@ -12,7 +12,7 @@ import type { Finding } from './finding';
 import type { NotTested } from './needs';
 
 /** One of the things that an observation is about, such as a key or a user. */
-export interface Member extends Pick<FactRow, 'since' | 'amounts'> {
+export interface ObservedItem extends Pick<FactRow, 'since' | 'amounts'> {
   /**
    * A name that is the same on every run, which an exception can give as `subject`. Observations with the same
    * rule and subjects are one incident, whose id follows from them.
@@ -25,11 +25,11 @@ export interface Member extends Pick<FactRow, 'since' | 'amounts'> {
   readonly key?: string | undefined;
   readonly hsm?: string | undefined;
   /** Events that bear on it, in time order. */
-  readonly events?: readonly Place[] | undefined;
+  readonly events?: readonly EventRef[] | undefined;
 }
 
 /** What a rule of the method `observation` reports as one finding. Exceptions apply to each member. */
-export interface ObservationGroup<Item extends Member = Member> {
+export interface ObservationGroup<Item extends ObservedItem = ObservedItem> {
   /** The id of the rule. */
   readonly rule: string;
   /** By default the rule's description. */
@@ -43,12 +43,12 @@ export interface ObservationGroup<Item extends Member = Member> {
 }
 
 /** A group with one member, and its printable text. */
-export type Observation = Member &
+export type Observation = ObservedItem &
   Pick<ObservationGroup, 'rule' | 'why' | 'level'> &
   Pick<Wording, 'headline' | 'sentence'>;
 
 /** The result of checking one source outside the events, such as CloudTrail. */
-export interface Observed {
+export interface SourceCheck {
   /** The ids of the rules that it tests. A rule that no source tests is not part of the verdict. */
   readonly rules: readonly string[];
   /** @param found the findings in the events, which may explain what was observed */
@@ -66,13 +66,13 @@ export interface Observed {
 }
 
 /** @param rules the active rules; what a disabled rule observed is dropped */
-export function observedFindings(
-  observed: readonly Observed[],
+export function reportObservations(
+  observed: readonly SourceCheck[],
   rules: readonly Rule[],
   context: AuditContext,
   found: readonly Finding[],
 ): readonly Finding[] {
-  const rowOf = (one: Member, sure: FactRow['sure']): FactRow<ColumnOf<'observations'>> => ({
+  const rowOf = (one: ObservedItem, sure: FactRow['sure']): FactRow<ColumnOf<'observations'>> => ({
     time: one.time ?? context.facts.end,
     since: one.since,
     amounts: one.amounts,
@@ -87,11 +87,13 @@ export function observedFindings(
     const members = group.members.filter(({ time = -Infinity }) => time < context.facts.to);
     const [first] = members;
     if (rule === undefined || first === undefined) return [];
-    const byRow = new Map<FactRow, Member>(members.map((one) => [rowOf(one, group.sure), one]));
+    const byRow = new Map<FactRow, ObservedItem>(
+      members.map((one) => [rowOf(one, group.sure), one]),
+    );
     const subjects = members.map(({ subject }) => subject).sort();
     const subject = members.length === 1 ? first.subject : hashOf(subjects.join('\n'));
     return {
-      ...gradeOf(rule, [], group.level),
+      ...gradeFinding(rule, [], group.level),
       rows: [...byRow.keys()],
       describe: (rows) => group.describe(rows.flatMap((row) => byRow.get(row) ?? [])),
       why: () => group.why,
@@ -107,8 +109,8 @@ export function groupOfOne(observation: Observation): ObservationGroup {
   return { rule, why, level, members: [observation], sure: 'recorded', describe };
 }
 
-export function observedNotTested(
-  observed: readonly Observed[],
+export function listUntestedChecks(
+  observed: readonly SourceCheck[],
   rules: readonly Rule[],
 ): readonly NotTested[] {
   return observed

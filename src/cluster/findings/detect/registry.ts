@@ -1,16 +1,21 @@
 import { returningAccounts } from './departures/back';
-import { differing } from './departures/differing';
-import { failing } from './departures/failing';
+import { differingHsms } from './departures/differing';
+import { failingCommands } from './departures/failing';
 import { longLogins } from './departures/longer';
 import { bursts, floods, sprees } from './departures/more';
-import { firstOccasions, laterOccasions, newCommands, sessionKeys } from './departures/newActs';
+import {
+  firstOccasions,
+  laterOccasions,
+  newCommands,
+  firstSessionKeys,
+} from './departures/newActs';
 import { unusualHours } from './departures/offHours';
 import { outOfPattern } from './departures/outOfPattern';
-import { stopped } from './departures/stopped';
+import { stoppedWork } from './departures/stopped';
 import type { Detector } from './detector';
 import { deletedUserLogins, shortLivedUsers } from './events/accounts';
 import { changesOfControl } from './events/changesOfControl';
-import { fewHsms, hsmTurns } from './events/hsmChanges';
+import { fewHsms, hsmTransitions } from './events/hsmChanges';
 import { jumpingClocks } from './events/jumpingClocks';
 import { gapsInLogs } from './events/missing';
 import { refusedLogins } from './events/refusedLogins';
@@ -33,14 +38,14 @@ export const detectors: readonly Detector[] = [
   returningAccounts,
   unusualHours,
   longLogins,
-  failing,
+  failingCommands,
   floods,
   unknownCommands,
   insertedKeys,
   newCommands,
-  sessionKeys,
-  stopped,
-  differing,
+  firstSessionKeys,
+  stoppedWork,
+  differingHsms,
   refusedLogins,
   slowRefusals,
   shortLivedUsers,
@@ -48,7 +53,7 @@ export const detectors: readonly Detector[] = [
   gapsInLogs,
   silentHsms,
   stillSilentHsms,
-  hsmTurns,
+  hsmTransitions,
   jumpingClocks,
   fewHsms,
 ];

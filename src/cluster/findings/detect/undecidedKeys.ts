@@ -1,28 +1,37 @@
-/** Says for which keys the log and the lists cannot decide a rule on `currentKeys`. */
+/** Says for which keys the log and the lists cannot decide a rule on `listCurrentKeys`. */
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../log/slices';
 import type { ComparedListing } from '../../names/comparedListings';
-import { inventoryAtEnd, type Inventory } from '../../names/inventory';
-import { listCommand } from '../../names/listingNotes';
+import { inventoryAtEnd, type ClusterInventory } from '../../names/inventory';
+import { keyListCommand } from '../../names/listingNotes';
 import { formatKeys } from '../activity/keyWords';
 import type { RecordFacts } from '../activity/recordFacts';
-import { currentKeys, type CurrentKeyRow } from '../activity/tables/currentKeyTable';
+import { listCurrentKeys, type CurrentKeyRow } from '../activity/tables/currentKeyTable';
 import { joinSentences } from '../phrases';
 import type { Rule } from '../rules/rule';
-import { mayTest, rowTest, testOf, type Value, type Where } from '../rules/values';
+import {
+  compileMayMatch,
+  compileWhere,
+  compileCondition,
+  type FactValue,
+  type Where,
+} from '../rules/values';
 import { visitInSteps } from '../series';
 import type { NotTested } from './needs';
 
-export function* undecidedKeys(
+export function* explainUndecidedKeys(
   { where, raise }: Rule,
   facts: RecordFacts,
 ): Steps<Pick<NotTested, 'cause' | 'reason'> | undefined> {
-  const [openIn, openInRaise] = [openColumns(where), openColumns(raise?.where ?? {})];
-  const isMet = rowTest(where);
+  const [openIn, openInRaise] = [
+    compileUndecidedTest(where),
+    compileUndecidedTest(raise?.where ?? {}),
+  ];
+  const isMet = compileWhere(where);
   const keys: CurrentKeyRow[] = [];
   const open = new Set<string>();
   yield* visitInSteps(
-    yield* currentKeys(facts),
+    yield* listCurrentKeys(facts),
     (key) => {
       const own = isMet(key) ? openInRaise(key) : openIn(key);
       if (own.length > 0) keys.push(key);
@@ -32,12 +41,12 @@ export function* undecidedKeys(
   );
   const { listings } = facts.record.names;
   const lists = listings.filter((one) => one.isApplied && one.keys.length > 0);
-  const unseen = { least: 0, most: oldestUnseen(facts) };
+  const unseen = { least: 0, most: maxUnseenAge(facts) };
   const mayLackKeys =
     unseen.most >= 0 &&
-    (where.age === undefined || mayTest(where.age)(unseen)) &&
+    (where.age === undefined || compileMayMatch(where.age)(unseen)) &&
     !hasAllLists(lists, yield* inventoryAtEnd(facts), where, facts);
-  const lacksList = [...open].some(isListed);
+  const lacksList = [...open].some(needsKeyList);
   const reason = joinSentences(
     keys.length > 0 &&
       l10n.t('It cannot be decided for {0}.', formatKeys(keys.map(({ mention }) => mention))),
@@ -46,28 +55,28 @@ export function* undecidedKeys(
     open.has('lastExport') && l10n.t('Events that are not in the log may include an export.'),
     mayLackKeys && l10n.t('The cluster may have keys that no event in the log names.'),
     (lacksList || mayLackKeys) &&
-      l10n.t('It needs the output of “{0}” from each crypto user.', listCommand()),
+      l10n.t('It needs the output of “{0}” from each crypto user.', keyListCommand()),
   );
   if (reason === '') return undefined;
-  const needsList = lacksList || (mayLackKeys && Object.keys(where).some(isListed));
+  const needsList = lacksList || (mayLackKeys && Object.keys(where).some(needsKeyList));
   return { cause: needsList && lists.length === 0 ? 'input' : 'log', reason };
 }
 
 /** Whether a column needs a key list, at least for a key whose creation is not in the log. */
-function isListed(column: string): boolean {
+function needsKeyList(column: string): boolean {
   return !['key', 'age', 'lastExport'].includes(column);
 }
 
 /** Whether each crypto user that a rule is about has a whole list that is not older than the log. */
 function hasAllLists(
   listings: readonly ComparedListing[],
-  { users }: Inventory,
+  { users }: ClusterInventory,
   { owner = '*' }: Where,
   { first }: RecordFacts,
 ): boolean {
   const lists = listings.flatMap(({ time, lists: own }) => (time.at >= first ? own : []));
   const listed = new Set(lists.flatMap(({ isWhole, owners }) => (isWhole ? owners : [])));
-  const isWanted = testOf(owner);
+  const isWanted = compileCondition(owner);
   return (
     listed.size > 0 &&
     users.every(({ name, role }) => role !== 'crypto user' || listed.has(name) || !isWanted(name))
@@ -75,7 +84,7 @@ function hasAllLists(
 }
 
 /** How old a key can be that no event names, in µs; negative if there can be none. */
-function oldestUnseen(facts: RecordFacts): number {
+function maxUnseenAge(facts: RecordFacts): number {
   const { record, end } = facts;
   if (!record.isFromStart || facts.isPart || record.isMixed || facts.lacksOtherHsms(end))
     return Infinity;
@@ -88,11 +97,13 @@ function oldestUnseen(facts: RecordFacts): number {
  * Returns a function that lists the conditions that cannot be decided for a row. The list is empty if
  * the row certainly fails one.
  */
-function openColumns(where: Where): (row: { value(column: string): Value }) => readonly string[] {
+function compileUndecidedTest(
+  where: Where,
+): (row: { value(column: string): FactValue }) => readonly string[] {
   const tests = Object.entries(where).map(([column, condition]) => ({
     column,
-    isMet: rowTest({ [column]: condition }),
-    mayBeMet: mayTest(condition),
+    isMet: compileWhere({ [column]: condition }),
+    mayBeMet: compileMayMatch(condition),
   }));
   return (row) =>
     tests.every(({ column, mayBeMet }) => mayBeMet(row.value(column)))

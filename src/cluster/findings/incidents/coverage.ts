@@ -1,11 +1,11 @@
 /** Measures what findings involve, for a review or a baseline to record. */
 import type { AuditContext } from '../activity/auditContext';
-import { handleOfId, idOf } from '../activity/keyWords';
+import { handleOfId, mentionId } from '../activity/keyWords';
 import { isOnOwnNewKeys } from '../activity/stakes';
 import { ActionRow } from '../activity/tables/actionTable';
 import type { FactRow } from '../activity/tables/factRow';
 import { hasActs, isState, laterRowsOf, type Finding } from '../detect/finding';
-import type { Covers } from '../rules/rule';
+import type { ReviewCounts } from '../rules/rule';
 import { distinct } from '../series';
 
 export type FootprintKind = 'keys' | 'wrappingKeys' | 'users' | 'hsms' | 'roles' | 'quorum';
@@ -75,13 +75,13 @@ export class Footprint {
   private keyId(row: ActionRow, isHabit: boolean): string {
     if (isHabit && isOnOwnNewKeys([row], this.context)) return ownKey;
     // The event of a share may name no key.
-    return row.labelledKeys.map(idOf)[0] ?? (isHabit ? ownKey : `at ${row.time}`);
+    return row.labelledKeys.map(mentionId)[0] ?? (isHabit ? ownKey : `at ${row.time}`);
   }
 
   private wrappingKeyId(row: ActionRow): string | undefined {
     if (row.wrappingKey === undefined) return undefined;
-    const { origin, made } = row.wrappingLife ?? {};
-    const isNew = row.time - (made?.time ?? 0) < this.context.thresholds.newKeyAge;
+    const { origin, created } = row.wrappingEntry ?? {};
+    const isNew = row.time - (created?.time ?? 0) < this.context.thresholds.newKeyAge;
     const isFamily = typeof this.context.subjectOf(row.by) === 'object';
     return isFamily && isNew && origin === 'generated' ? ownKey : String(row.wrappingKey);
   }
@@ -93,7 +93,7 @@ export function uncutRowsOf(finding: Finding): readonly FactRow[] {
 }
 
 /** When each row of a finding ended, with the repeats of its habit. Unix µs; none for a state. */
-export function eventTimesOf(finding: Finding): readonly number[] {
+export function listRowEnds(finding: Finding): readonly number[] {
   const rows = isState(finding) ? [] : [...uncutRowsOf(finding), ...laterRowsOf(finding)];
   return rows.map(({ time, last = time }) => last);
 }
@@ -109,7 +109,7 @@ export function isOfRefusals(finding: Finding): boolean {
   return first !== undefined && amountsOf(finding, first).refusals !== undefined;
 }
 
-export function marksOf(findings: readonly Finding[], context: AuditContext): Footprint {
+export function collectFootprint(findings: readonly Finding[], context: AuditContext): Footprint {
   const footprint = new Footprint(context);
   for (const finding of findings)
     for (const row of uncutRowsOf(finding)) footprint.add(finding, row);
@@ -117,7 +117,7 @@ export function marksOf(findings: readonly Finding[], context: AuditContext): Fo
 }
 
 /** The counts that a review records for some findings, including the repeats of their habits. */
-export function coversOf(findings: readonly Finding[], context: AuditContext): Covers {
+export function countCovered(findings: readonly Finding[], context: AuditContext): ReviewCounts {
   const covers = { refusals: 0, missing: 0, retentionDays: 0 };
   for (const finding of findings) {
     for (const row of [...uncutRowsOf(finding), ...laterRowsOf(finding)]) {
@@ -127,7 +127,7 @@ export function coversOf(findings: readonly Finding[], context: AuditContext): C
       covers.retentionDays = retentionDays ?? covers.retentionDays;
     }
   }
-  const { keys, users, hsms } = marksOf(findings, context);
+  const { keys, users, hsms } = collectFootprint(findings, context);
   // Reviews count handles rather than keys, because released versions wrote them that way.
   const handles = new Set([...keys].map(handleOfId));
   const all = { keys: handles.size, users: users.size, hsms: hsms.size, ...covers };

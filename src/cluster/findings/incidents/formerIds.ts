@@ -3,17 +3,17 @@
  * another first event.
  */
 import type { AuditContext } from '../activity/auditContext';
-import { involvedIn, timeOf, type Finding } from '../detect/finding';
-import { timeOfId, type Review } from '../rules/rule';
-import { distinct, endOf, startOf, timesOf } from '../series';
-import { coversOf, eventTimesOf, isOfRefusals } from './coverage';
-import { idAfter, idAt } from './incidentIds';
+import { listInvolved, findingTime, type Finding } from '../detect/finding';
+import { incidentIdTime, type Review } from '../rules/rule';
+import { distinct, endOf, startOf, itemTimes } from '../series';
+import { countCovered, listRowEnds, isOfRefusals } from './coverage';
+import { idFromFinding, idFromTime } from './incidentIds';
 
 /** Limits the logins, and the acts on either side of the start of a surge, that are tried. */
 const maxNeighbours = 256;
 
 /** The ids of an incident that began with any of these findings, their logins, or an act near the start of a surge. */
-export function possibleIdsOf(
+export function listPossibleIds(
   findings: readonly Finding[],
   context: AuditContext,
 ): readonly string[] {
@@ -22,15 +22,15 @@ export function possibleIdsOf(
     const { activity, question, rows, measure } = finding;
     // Each series of refusals may have been an incident of its own.
     const parts = isOfRefusals(finding)
-      ? context.occasionsOf(rows).slice(0, maxNeighbours)
+      ? context.splitOccasions(rows).slice(0, maxNeighbours)
       : [rows];
     const times = [
       ...parts.map(startOf),
       ...(finding.aliases ?? []).map(({ time }) => time),
-      ...timesOf(involvedIn(finding).logins.slice(0, maxNeighbours)),
+      ...itemTimes(listInvolved(finding).logins.slice(0, maxNeighbours)),
     ];
     if (question === 'more' && activity !== undefined) {
-      const start = timeOf(finding);
+      const start = findingTime(finding);
       const at = activity.indexAt(start);
       const reach = measure?.unit === 'occasions' ? spreeWindow : burstWindow;
       for (let near = Math.max(0, at - maxNeighbours); near < at + maxNeighbours; near++) {
@@ -39,8 +39,8 @@ export function possibleIdsOf(
           times.push(time, activity.rowAt(near).login?.time ?? time);
       }
     }
-    const ids = [finding, { ...finding, content: '' }].map((one) => idAfter(one, context));
-    return [...ids, ...times.map((time) => idAt(time))];
+    const ids = [finding, { ...finding, content: '' }].map((one) => idFromFinding(one, context));
+    return [...ids, ...times.map((time) => idFromTime(time))];
   };
   return distinct(findings.flatMap(idsOf));
 }
@@ -50,28 +50,29 @@ export function possibleIdsOf(
  * same silence. Unrelated incidents can end in the same second, so a review must also count the same kinds
  * of things. Any other review that has lost a finding is not matched: its counts could hide unseen events.
  */
-export function idsEndingIn(
+export function matchReviewsByEnd(
   findings: readonly Finding[],
   reviews: readonly Review[],
   context: AuditContext,
 ): readonly string[] {
-  const silences = new Set(findings.flatMap((one) => silenceIdsOf(one, context)));
-  const times = findings.map(eventTimesOf);
+  const silences = new Set(findings.flatMap((one) => listSilenceIds(one, context)));
+  const times = findings.map(listRowEnds);
   return reviews.flatMap(({ incident, covers, through = NaN }) => {
-    const hasExpired = timeOfId(incident) < context.facts.expiredUntil;
+    const hasExpired = incidentIdTime(incident) < context.facts.expiredUntil;
     if (!hasExpired && !silences.has(incident)) return [];
     const isLast = (time: number): boolean => time < through && time >= through - 1e6;
     const isAlike = (one: Finding): boolean =>
-      covers === undefined || Object.keys(coversOf([one], context)).every((kind) => kind in covers);
+      covers === undefined ||
+      Object.keys(countCovered([one], context)).every((kind) => kind in covers);
     return findings.some((one, at) => times[at]?.some(isLast) && isAlike(one)) ? incident : [];
   });
 }
 
 /** A silence stops several kinds of a user's work, and may have been named after the last act of any. */
-function silenceIdsOf({ joins, activity, rule, rows }: Finding, context: AuditContext): string[] {
+function listSilenceIds({ joins, activity, rule, rows }: Finding, context: AuditContext): string[] {
   const middle = (startOf(rows) + endOf(rows)) / 2;
   const work = joins === 'start' ? context.workOf(activity?.subject) : [];
   return work
     .filter(({ first }) => first < middle)
-    .map((one) => idAt(one.timeAt(one.indexAt(middle) - 1), rule.id));
+    .map((one) => idFromTime(one.timeAt(one.indexAt(middle) - 1), rule.id));
 }

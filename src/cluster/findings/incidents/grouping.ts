@@ -1,20 +1,20 @@
 import * as l10n from '@vscode/l10n';
-import { groupedBy } from '../../../log/maps';
+import { groupBy } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
 import { formatUtc } from '../../../log/time/moments';
 import type { AuditContext } from '../activity/auditContext';
-import { isOpen, timeOf, type Finding } from '../detect/finding';
+import { isOpen, findingTime, type Finding } from '../detect/finding';
 import { isSerious, type Review } from '../rules/rule';
 import { distinct, flatMapInSteps, once } from '../series';
-import { idsEndingIn, possibleIdsOf } from './formerIds';
-import { idOf } from './incidentIds';
+import { matchReviewsByEnd, listPossibleIds } from './formerIds';
+import { buildIncidentId } from './incidentIds';
 import { byStart, linkFindings } from './links';
-import { recurrencesOf, type Part } from './recurrences';
+import { groupRecurrences, type IncidentPart } from './recurrences';
 import {
-  extentOf,
+  measureExtent,
   findFormerReviews,
-  reviewStateOf,
-  type Extent,
+  applyReviews,
+  type IncidentExtent,
   type ReviewState,
 } from './reviews';
 
@@ -26,7 +26,7 @@ export interface IncidentRecord extends ReviewState {
   readonly possibleIds: () => readonly string[];
   /** The possible ids that a review names, other than `id`. */
   readonly formerIds: readonly string[];
-  readonly extent: () => Extent;
+  readonly extent: () => IncidentExtent;
 }
 
 /**
@@ -39,15 +39,15 @@ export function* groupFindings(
   context: AuditContext,
 ): Steps<{ readonly findings: readonly Finding[]; readonly incidents: readonly IncidentRecord[] }> {
   const open = findings.filter(isOpen).sort(byStart);
-  const nearby: Part[][] = [];
+  const nearby: IncidentPart[][] = [];
   for (const near of (yield* linkFindings(open, context.thresholds, 'near')).filter(hasSerious))
     nearby.push(yield* linkFindings(near, context.thresholds));
   const parts = nearby.flat().filter(hasSerious);
   parts.sort(([one], [other]) => byStart(one, other));
-  const recurring = yield* recurrencesOf(parts, context);
+  const recurring = yield* groupRecurrences(parts, context);
 
   const singly = parts.map((part) => [part]);
-  const own = yield* recordsOf(singly, reviews, context);
+  const own = yield* buildRecords(singly, reviews, context);
   // A review applies to repeats or neighbours only if it counts more findings or time than the part that it names.
   const named = new Map([...own.values()].flatMap((one) => one.formerIds.map((id) => [id, one])));
   const wide = reviews.filter(({ incident, findings: count = 0, through = 0 }) => {
@@ -56,19 +56,20 @@ export function* groupFindings(
   });
   // For repeats it needs both limits: a time or a count alone could close repeats that nobody has seen.
   const exact = wide.filter((one) => one.findings !== undefined && one.through !== undefined);
-  const layers = [own, yield* recordsOf(nearby, wide, context)];
-  layers.push(yield* recordsOf(recurring, exact, context));
-  const recordsOn = (part: Part): IncidentRecord[] => layers.flatMap((one) => one.get(part) ?? []);
-  const reviewOf = (part: Part): Review | undefined =>
+  const layers = [own, yield* buildRecords(nearby, wide, context)];
+  layers.push(yield* buildRecords(recurring, exact, context));
+  const recordsOn = (part: IncidentPart): IncidentRecord[] =>
+    layers.flatMap((one) => one.get(part) ?? []);
+  const reviewOf = (part: IncidentPart): Review | undefined =>
     recordsOn(part).find(({ review }) => review)?.review;
 
   const marks = new Map<Finding, Partial<Finding>>();
-  const mark = (part: Part, more?: Partial<Finding>): void =>
+  const mark = (part: IncidentPart, more?: Partial<Finding>): void =>
     part.forEach((one) => marks.set(one, { review: reviewOf(part), ...more }));
   if (wide.length > 0) for (const part of nearby.flat()) mark(part);
   const incidents = yield* flatMapInSteps(recurring, (all): IncidentRecord[] => {
     const [id = ''] = all.flatMap((part) => own.get(part)?.id ?? []).sort();
-    for (const part of all) mark(part, { incident: id, occasion: timeOf(part[0]) });
+    for (const part of all) mark(part, { incident: id, occasion: findingTime(part[0]) });
     const records = distinct(all.flatMap(recordsOn));
     const left = all.filter((part) => reviewOf(part) === undefined);
     const last = distinct(all.map(reviewOf)).at(-1);
@@ -80,7 +81,7 @@ export function* groupFindings(
       news: lapsed?.news ?? (last && left[0] ? [formatRepeats(left[0], left, all)] : []),
       possibleIds: () => distinct(records.flatMap((one) => one.possibleIds())),
       formerIds: distinct(records.flatMap((one) => one.formerIds)).filter((one) => one !== id),
-      extent: once(() => extentOf(all.flat().sort(byStart), context)),
+      extent: once(() => measureExtent(all.flat().sort(byStart), context)),
     };
     return [incident];
   });
@@ -94,35 +95,39 @@ export function* groupFindings(
  * Names each group of parts and applies its reviews, whose ids are all in `formerIds`. A part that began
  * after them gets no record.
  */
-function* recordsOf(
-  groups: readonly (readonly Part[])[],
+function* buildRecords(
+  groups: readonly (readonly IncidentPart[])[],
   reviews: readonly Review[],
   context: AuditContext,
-): Steps<ReadonlyMap<Part, IncidentRecord>> {
+): Steps<ReadonlyMap<IncidentPart, IncidentRecord>> {
   const uses = new Map<string, number>();
   const named = yield* flatMapInSteps(groups, (parts) => {
     const members = parts.flat().sort(byStart);
-    const id = idOf(members, context);
+    const id = buildIncidentId(members, context);
     const count = (uses.get(id) ?? 0) + 1;
     uses.set(id, count);
     return [{ parts, members, own: count === 1 ? id : `${id}-${count}` }];
   });
-  const reviewsOf = groupedBy(reviews, ({ incident }) => incident);
+  const reviewsOf = groupBy(reviews, ({ incident }) => incident);
   const taken = new Set(named.map(({ own }) => own));
   const unmatched = reviews.filter(({ incident }) => !taken.has(incident));
   const records = yield* flatMapInSteps(named, ({ parts, members, own }) => {
-    const possibleIds = once(() => possibleIdsOf(members, context));
+    const possibleIds = once(() => listPossibleIds(members, context));
     // An incident keeps the id under which it was reviewed, whatever has been found around it since.
     const candidates =
-      unmatched.length > 0 ? [...possibleIds(), ...idsEndingIn(members, unmatched, context)] : [];
+      unmatched.length > 0
+        ? [...possibleIds(), ...matchReviewsByEnd(members, unmatched, context)]
+        : [];
     const former = distinct(candidates).filter((id) => reviewsOf.has(id) && !taken.has(id));
     for (const id of former) taken.add(id);
     const formerIds = [own, ...former].filter((id) => reviewsOf.has(id));
     const given = formerIds.map((one) => reviewsOf.get(one) ?? []);
     const end = Math.max(...given.flat().map(({ through = Infinity }) => through));
-    const seen = parts.filter(([one], at) => at === 0 || given.length === 0 || timeOf(one) < end);
-    const state = reviewStateOf(seen.flat().sort(byStart), given, context);
-    const extent = once(() => extentOf(members, context));
+    const seen = parts.filter(
+      ([one], at) => at === 0 || given.length === 0 || findingTime(one) < end,
+    );
+    const state = applyReviews(seen.flat().sort(byStart), given, context);
+    const extent = once(() => measureExtent(members, context));
     // An open incident about a file keeps the id with the checksum, so that its next review covers only that content.
     const id = members[0]?.content && !state.review ? own : (formerIds[0] ?? own);
     const older = state.review
@@ -136,11 +141,15 @@ function* recordsOf(
   return new Map(records);
 }
 
-function hasSerious(members: Part): boolean {
+function hasSerious(members: IncidentPart): boolean {
   return members.some(({ level }) => isSerious(level));
 }
 
-function formatRepeats([first]: Part, left: readonly Part[], all: readonly Part[]): string {
-  const time = formatUtc(timeOf(first));
+function formatRepeats(
+  [first]: IncidentPart,
+  left: readonly IncidentPart[],
+  all: readonly IncidentPart[],
+): string {
+  const time = formatUtc(findingTime(first));
   return l10n.t('{0} of its {1} occasions, from {2} UTC', left.length, all.length, time);
 }

@@ -1,15 +1,15 @@
 import { addTo, getOrAdd } from '../../../log/maps';
 import { atOnce, type Steps } from '../../../log/slices';
-import type { Place } from '../../record/recordLog';
-import { idOf } from '../activity/keyWords';
+import type { EventRef } from '../../record/recordLog';
+import { mentionId } from '../activity/keyWords';
 import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
 import {
   actsOf,
-  involvedIn,
+  listInvolved,
   isState,
-  timeOf,
+  findingTime,
   type Finding,
-  type Involvement,
+  type InvolvedParties,
 } from '../detect/finding';
 import { isSerious, type Thresholds } from '../rules/rule';
 import { distinct, endOf, visitInSteps } from '../series';
@@ -52,7 +52,7 @@ class Linker {
   constructor(
     private readonly pause: number,
     private readonly closeness: Closeness,
-    private readonly causes: ReadonlySet<Place>,
+    private readonly causes: ReadonlySet<EventRef>,
   ) {}
 
   rootOf(index: number): number {
@@ -68,10 +68,10 @@ class Linker {
     const anchorKey = anchor && `${rule.id} ${anchor.subject}`;
     this.parents.push(anchorKey ? getOrAdd(this.firstByAnchor, anchorKey, () => index) : index);
     if (joins === 'none' || (isState(finding) && began === undefined)) return;
-    const time = timeOf(finding);
+    const time = findingTime(finding);
     const last = isState(finding) || joins === 'start' ? time : endOf(rows);
     this.current = { index, time, last };
-    const involved = involvedIn(finding);
+    const involved = listInvolved(finding);
     const isNear = this.closeness === 'near';
     const commands = isNear || activity?.verb === 'fail' ? [] : actionsIn(rows);
     const changes = commands.filter(({ verb }) => verb);
@@ -89,12 +89,16 @@ class Linker {
   }
 
   /** Links a change to an account or key with the findings that use it. */
-  private linkChangeToUse(finding: Finding, { users, keys }: Involvement, changes: ActionRow[]) {
+  private linkChangeToUse(
+    finding: Finding,
+    { users, keys }: InvolvedParties,
+    changes: ActionRow[],
+  ) {
     const { index, time, last } = this.current;
     const isNamed = this.closeness === 'named';
     const accounts = distinct(changes.map(({ user }) => user));
     const edits = changes.filter(({ verb }) => verb !== 'export');
-    const changed = isNamed ? livesOf(edits) : edits.flatMap(({ handles }) => handles);
+    const changed = isNamed ? keyIdsOf(edits) : edits.flatMap(({ handles }) => handles);
     const senders = accounts.length > 0 ? changes.map(({ by }) => by) : users;
     const opened = changes.flatMap((one) => (isNamed && one.isOnUserOfLogin ? [] : one.user));
     for (const one of subjectsOf(accounts, changed)) this.join(`used ${one}`);
@@ -102,12 +106,12 @@ class Linker {
       addTo(this.waiting, `changed ${one}`, { index, until: last + this.pause });
     // A change during refusals explains the login that ends them, but a change during successful commands does not.
     const until = actsOf(finding).length > 0 ? time : last;
-    for (const one of subjectsOf(senders, isNamed ? livesOf(actionsIn(finding.rows)) : keys))
+    for (const one of subjectsOf(senders, isNamed ? keyIdsOf(actionsIn(finding.rows)) : keys))
       this.share(`used ${one}`, until, `changed ${one}`);
   }
 
   /** Links findings that involve the same user, key or HSM at about the same time. */
-  private linkBySubject(finding: Finding, involved: Involvement, changes: ActionRow[]): void {
+  private linkBySubject(finding: Finding, involved: InvolvedParties, changes: ActionRow[]): void {
     const { level, activity, question, joins } = finding;
     const isNear = this.closeness === 'near';
     const isMain = isNear || isSerious(level);
@@ -162,11 +166,13 @@ export function areLinked(pair: readonly Finding[], thresholds: Thresholds): boo
 }
 
 export function byStart(one: Finding, other: Finding): number {
-  return timeOf(one) - timeOf(other);
+  return findingTime(one) - findingTime(other);
 }
 
-function livesOf(rows: readonly ActionRow[]): string[] {
-  return distinct(rows.flatMap((one) => [...one.labelledKeys, one.labelledWrappingKey])).map(idOf);
+function keyIdsOf(rows: readonly ActionRow[]): string[] {
+  return distinct(rows.flatMap((one) => [...one.labelledKeys, one.labelledWrappingKey])).map(
+    mentionId,
+  );
 }
 
 function subjectsOf(users: readonly (string | undefined)[], keys: readonly string[]): string[] {

@@ -1,19 +1,19 @@
 /** Compares findings with what a review or a baseline has seen of them. Anything new reopens their incident. */
 import * as l10n from '@vscode/l10n';
-import { counted, formatInteger } from '../../../log/text/quantities';
+import { pluralise, formatInteger } from '../../../log/text/quantities';
 import { formatUsers } from '../activity/actionWords';
 import type { AuditContext } from '../activity/auditContext';
 import { formatKeys, handleOfId } from '../activity/keyWords';
-import { furtherKeys, manyKeys } from '../activity/stakes';
+import { firstPerKey, manyKeys } from '../activity/stakes';
 import { actionsIn } from '../activity/tables/actionTable';
 import type { FactRow } from '../activity/tables/factRow';
 import { actsOf, laterRowsOf, type Finding } from '../detect/finding';
 import { formatNames } from '../phrases';
-import { isRule, type Covers } from '../rules/rule';
-import { byTime, distinct, lengthOf, runsOf, shortestSpan, timesOf, week } from '../series';
+import { isRule, type ReviewCounts } from '../rules/rule';
+import { byTime, distinct, lengthOf, splitRuns, shortestSpan, itemTimes, week } from '../series';
 import {
   amountsOf,
-  coversOf,
+  countCovered,
   Footprint,
   isOfRefusals,
   uncutRowsOf,
@@ -21,21 +21,21 @@ import {
 } from './coverage';
 
 /** Work follows the week, so a rate is measured over at least this long. */
-const rateWindow = week;
+const rateWindowUsecs = week;
 
-export interface Seen {
+export interface SeenExtent {
   /** The end of the time that was seen, Unix µs, exclusive. */
   readonly through: number;
   /** The counts at that time. They reveal events that arrived late, and findings without a time. */
-  readonly covers?: Covers | undefined;
+  readonly covers?: ReviewCounts | undefined;
   /** Whether `through` is only the start of the last occasion, as version 0.1.0 wrote it. */
   readonly isStart?: boolean | undefined;
   readonly isBaseline?: boolean;
 }
 
 /** Lists what is new in some findings since they were seen, in phrases such as `keys 7 and 8`. */
-export function newsSince(
-  seen: Seen,
+export function listNews(
+  seen: SeenExtent,
   findings: readonly Finding[],
   context: AuditContext,
 ): readonly string[] {
@@ -61,10 +61,10 @@ class Growth {
   private readonly seenTotals = { refusals: 0, missing: 0 };
   private readonly newlyLocked: (string | undefined)[] = [];
   /** The counts that a review would record now; undefined if there are no earlier ones to compare them with. */
-  private readonly counts: Covers | undefined;
+  private readonly counts: ReviewCounts | undefined;
 
   constructor(
-    private readonly seen: Seen,
+    private readonly seen: SeenExtent,
     private readonly findings: readonly Finding[],
     private readonly context: AuditContext,
   ) {
@@ -72,12 +72,12 @@ class Growth {
     this.after = new Footprint(context);
     for (const finding of findings) {
       const through =
-        seen.isStart === true ? endOfLegacyReview(finding, seen.through, context) : seen.through;
+        seen.isStart === true ? findLegacyReviewEnd(finding, seen.through, context) : seen.through;
       const hasRepeats = laterRowsOf(finding).length > 0;
       this.addOwnRows(finding, through, hasRepeats);
       if (hasRepeats) this.addRepeats(finding, through);
     }
-    this.counts = seen.covers && coversOf(findings, context);
+    this.counts = seen.covers && countCovered(findings, context);
   }
 
   private addOwnRows(finding: Finding, through: number, hasRepeats: boolean): void {
@@ -152,7 +152,7 @@ class Growth {
     const more = this.totals.missing - Math.min(this.seenTotals.missing, recorded);
     if (more <= 0) return false;
     if (this.findings[0]?.fault !== undefined) return l10n.t('more that could not be audited');
-    return counted(more, '1 more missing event', '{0} more missing events');
+    return pluralise(more, '1 more missing event', '{0} more missing events');
   }
 
   describeRefusals(): string | false {
@@ -161,9 +161,9 @@ class Growth {
     const before = seen.covers?.refusals ?? this.seenTotals.refusals;
     if (before <= 0 || totals.refusals < reopenFactor * before) return false;
     const isSteady = (spray: Finding): boolean =>
-      runsOf(uncutRowsOf(spray), spreeWindow).length === 1 && keepsItsPace(spray, seen, context);
+      splitRuns(uncutRowsOf(spray), spreeWindow).length === 1 && keepsItsPace(spray, seen, context);
     if (this.isSlowSpray && this.findings.every(isSteady)) return false;
-    return counted(totals.refusals - before, '1 more refusal', '{0} more refusals');
+    return pluralise(totals.refusals - before, '1 more refusal', '{0} more refusals');
   }
 
   describeRetention(): string | false {
@@ -185,9 +185,13 @@ function isBefore({ event, since = -Infinity, time }: FactRow, through: number):
 }
 
 /** If a habit was routine when it was seen, new HSMs are ignored. So are new keys, unless exports change pace. */
-function listIgnoredKinds(habit: Finding, seen: Seen, context: AuditContext): FootprintKind[] {
+function listIgnoredKinds(
+  habit: Finding,
+  seen: SeenExtent,
+  context: AuditContext,
+): FootprintKind[] {
   const rows = [...uncutRowsOf(habit), ...laterRowsOf(habit)];
-  const seenTimes = timesOf(rows.filter((row) => isBefore(row, seen.through)).sort(byTime));
+  const seenTimes = itemTimes(rows.filter((row) => isBefore(row, seen.through)).sort(byTime));
   if (seen.isStart !== true && !context.isRegular(seenTimes)) return [];
   const isExport = (habit.rule.amountsTo ?? actsOf(habit)[0]?.verb) === 'export';
   return isExport && !keepsItsPace(habit, seen, context) ? ['hsms'] : ['hsms', 'keys'];
@@ -200,24 +204,24 @@ function formatKeyIds(ids: readonly string[]): string {
 }
 
 /** Whether a habit's exports or refusals were seen to have a rate, and stay below `burstFactor` times that. */
-function keepsItsPace(habit: Finding, { through, isBaseline }: Seen, context: AuditContext) {
+function keepsItsPace(habit: Finding, { through, isBaseline }: SeenExtent, context: AuditContext) {
   const { burstFactor } = context.thresholds;
   const all = [...uncutRowsOf(habit), ...laterRowsOf(habit)];
   const exports = actionsIn(all).filter((row) => !row.isOnKeyOfLogin);
-  const [rows, paced] = isOfRefusals(habit) ? [all, all] : [exports, furtherKeys(exports)];
+  const [rows, paced] = isOfRefusals(habit) ? [all, all] : [exports, firstPerKey(exports)];
   const holdsSince = (end: number): boolean | undefined => {
     const seen = rows.filter(({ time }) => time < end);
     const { length: count } = paced.filter(({ time }) => time < end);
-    const occasions = isOfRefusals(habit) ? count : context.occasionsOf(seen).length;
+    const occasions = isOfRefusals(habit) ? count : context.splitOccasions(seen).length;
     if (count < manyKeys || occasions < 2) return undefined;
     // A window holds at least one occasion, so that a monthly batch is not taken for a faster rate.
     const pause = lengthOf(seen) / (occasions - 1);
-    const window = Math.max(rateWindow, pause);
+    const window = Math.max(rateWindowUsecs, pause);
     const limit = Math.ceil((burstFactor * count * window) / (occasions * pause));
-    return shortestSpan(Float64Array.from(timesOf(paced.slice(count))), limit) >= window;
+    return shortestSpan(Float64Array.from(itemTimes(paced.slice(count))), limit) >= window;
   };
   // A baseline is renewed every night, and one night is too short to show a rate.
-  if (isBaseline === true && holdsSince(through - rateWindow) === false) return false;
+  if (isBaseline === true && holdsSince(through - rateWindowUsecs) === false) return false;
   return holdsSince(through) === true;
 }
 
@@ -225,7 +229,7 @@ function keepsItsPace(habit: Finding, { through, isBaseline }: Seen, context: Au
  * A review of version 0.1.0 gives only the start of its last occasion. It is taken to cover what
  * followed, up to the first pause that is long both in itself and compared with those before it.
  */
-function endOfLegacyReview(
+function findLegacyReviewEnd(
   finding: Finding,
   through: number,
   { thresholds }: AuditContext,
@@ -247,7 +251,7 @@ function endOfLegacyReview(
  */
 function isWiderGap(
   { amounts, last = -Infinity }: FactRow,
-  { through, covers, isStart }: Seen,
+  { through, covers, isStart }: SeenExtent,
   { thresholds }: AuditContext,
 ): boolean {
   if (covers !== undefined || (amounts?.missing ?? 0) <= 1) return false;

@@ -1,12 +1,19 @@
-import { harmOf, isNotable, timeOf, type Finding } from '../detect/finding';
-import { groups, isSerious, isUrgent, rankOf, type Group, type Review } from '../rules/rule';
+import { weighHarm, isNotable, findingTime, type Finding } from '../detect/finding';
+import {
+  urgencyGroups,
+  isSerious,
+  isUrgent,
+  rankOf,
+  type UrgencyGroup,
+  type Review,
+} from '../rules/rule';
 import { distinct } from '../series';
 
 /**
  * An incident is happening now if any of its findings is. It is only a change to confirm if it is
  * medium and rests on one rule, whose findings are nearly always planned.
  */
-export function groupOf(findings: readonly Finding[]): Group {
+export function chooseGroup(findings: readonly Finding[]): UrgencyGroup {
   const notable = findings.filter(isNotable);
   if (notable.some(({ isOngoing, rule }) => isOngoing === true || rule.group === 'now'))
     return 'now';
@@ -21,17 +28,17 @@ export function groupOf(findings: readonly Finding[]): Group {
  * oddity, more rules that agree, and then the newest occasion.
  * @param findings highest level first
  */
-export function rankKeysOf(
+export function buildRankKeys(
   findings: readonly Finding[],
   review: Review | undefined,
 ): readonly number[] {
   const serious = findings.filter(({ level }) => isSerious(level));
-  const start = findings.reduce((least, one) => Math.min(least, timeOf(one)), Infinity);
+  const start = findings.reduce((least, one) => Math.min(least, findingTime(one)), Infinity);
   return [
     Number(review === undefined),
-    -groups.indexOf(groupOf(findings)),
+    -urgencyGroups.indexOf(chooseGroup(findings)),
     rankOf(findings[0]?.level ?? 'informational'),
-    serious.reduce((most, one) => Math.max(most, Math.sign(harmOf(one))), -1),
+    serious.reduce((most, one) => Math.max(most, Math.sign(weighHarm(one))), -1),
     distinct(serious.map(({ rule }) => rule.id)).length,
     findings.reduce((most, { occasion = most }) => Math.max(most, occasion), start),
   ];

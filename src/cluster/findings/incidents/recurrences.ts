@@ -2,11 +2,11 @@
 import { getOrAdd } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
 import type { AuditContext } from '../activity/auditContext';
-import type { Family } from '../activity/activity';
+import type { AccountFamily } from '../activity/activity';
 import { isOfFamily } from '../activity/families';
 import {
   actsOf,
-  involvedIn,
+  listInvolved,
   isNotable,
   isState,
   lastingLevelOf,
@@ -14,26 +14,29 @@ import {
 } from '../detect/finding';
 import { isRule } from '../rules/rule';
 import { distinct, visitInSteps } from '../series';
-import { marksOf } from './coverage';
+import { collectFootprint } from './coverage';
 
 /** A recurrence of this size, and this many times the largest before, is an incident of its own. */
 const escalation = { size: 10, factor: 3 };
 
 /** Linked findings, in time order. An incident has one such part for each time that it happened. */
-export type Part = readonly [Finding, ...Finding[]];
+export type IncidentPart = readonly [Finding, ...Finding[]];
 
 /** @param parts in time order */
-export function* recurrencesOf(parts: readonly Part[], context: AuditContext): Steps<Part[][]> {
-  const all: Part[][] = [];
-  const known = new Map<string, { readonly parts: Part[]; peak: number }>();
-  const add = (part: Part): unknown => {
-    const told = part.filter((one) => isNotable(one) || one.rule.isBackground === true);
-    if (told.some(isUnique)) return all.push([part]);
+export function* groupRecurrences(
+  parts: readonly IncidentPart[],
+  context: AuditContext,
+): Steps<IncidentPart[][]> {
+  const all: IncidentPart[][] = [];
+  const known = new Map<string, { readonly parts: IncidentPart[]; peak: number }>();
+  const add = (part: IncidentPart): unknown => {
+    const relevant = part.filter((one) => isNotable(one) || one.rule.isBackground === true);
+    if (relevant.some(isUnique)) return all.push([part]);
     // Compare parts without their silences: a job that fails at each run has a silence in only one part.
-    const deeds = told.filter(({ joins }) => joins !== 'start');
-    const core = deeds.some(isNotable) ? deeds : told;
+    const actions = relevant.filter(({ joins }) => joins !== 'start');
+    const core = actions.some(isNotable) ? actions : relevant;
     const size = core.reduce((sum, one) => sum + (one.size ?? one.rows.length), 0);
-    const kinds = distinct(core.map((one) => kindOf(one, context)));
+    const kinds = distinct(core.map((one) => recurrenceKey(one, context)));
     const same = getOrAdd(known, kinds.sort().join(), () => ({ parts: [], peak: size }));
     if (size >= Math.max(escalation.size, escalation.factor * same.peak)) return all.push([part]);
     same.peak = Math.max(same.peak, size);
@@ -54,11 +57,11 @@ function isUnique(finding: Finding): boolean {
 }
 
 /** Equal for two findings in which the same user, or family, did the same to the same things. */
-function kindOf(finding: Finding, context: AuditContext): string {
+function recurrenceKey(finding: Finding, context: AuditContext): string {
   const { rule, activity, question, repeatKey } = finding;
-  const { users } = involvedIn(finding);
-  const who = distinct(users.map((name) => familyOf(name, context)?.label ?? name));
-  const { keys, wrappingKeys, hsms, quorum } = marksOf([finding], context);
+  const { users } = listInvolved(finding);
+  const who = distinct(users.map((name) => findFamily(name, context)?.label ?? name));
+  const { keys, wrappingKeys, hsms, quorum } = collectFootprint([finding], context);
   // Ignore the keys of a family, as each member has its own. Exported keys still count: each is another loss.
   const isExport = (rule.amountsTo ?? activity?.verb) === 'export' && keys.size > 0;
   const isOwn = !isExport && users.some((name) => !who.includes(name));
@@ -71,9 +74,9 @@ function kindOf(finding: Finding, context: AuditContext): string {
 }
 
 /** Finds an account's family. Anyone can choose a name, so a name alone counts only if the account predates the log. */
-function familyOf(name: string, context: AuditContext): Family | undefined {
+function findFamily(name: string, context: AuditContext): AccountFamily | undefined {
   const subject = context.subjectOf(name);
   if (typeof subject === 'object') return subject;
-  if (context.facts.usersNamed(name)[0]?.made !== undefined) return undefined;
+  if (context.facts.usersNamed(name)[0]?.created !== undefined) return undefined;
   return context.families.find((family) => isOfFamily(family, name, context));
 }

@@ -1,11 +1,11 @@
 import type { AuditContext } from '../activity/auditContext';
-import { lastingLevelOf, timeOf, type Finding } from '../detect/finding';
-import { isSerious, rankOf, timeOfId, type Covers, type Level } from '../rules/rule';
+import { lastingLevelOf, findingTime, type Finding } from '../detect/finding';
+import { isSerious, rankOf, incidentIdTime, type ReviewCounts, type Level } from '../rules/rule';
 import { endOf } from '../series';
-import { eventTimesOf, isOfRefusals } from './coverage';
+import { listRowEnds, isOfRefusals } from './coverage';
 
 /** The state of a finding when a baseline reported it. */
-export interface Reported {
+export interface BaselineEntry {
   readonly rule: string;
   readonly level: Level;
   /** The time of its last event, Unix µs. */
@@ -15,7 +15,7 @@ export interface Reported {
   /** The id of its incident, if any. */
   readonly incident: string | undefined;
   /** Its counts; undefined in a baseline of version 0.1.0. */
-  readonly covers: Covers | undefined;
+  readonly covers: ReviewCounts | undefined;
   /** Whether it is from version 0.1.0, which had fewer detectors and other levels. */
   readonly isOfFirstVersion?: boolean;
 }
@@ -26,7 +26,7 @@ export type Novelty = 'new' | 'updated' | 'unchanged';
  * Compares a finding with an earlier report of it, given that it involves no further key, user or HSM.
  * As after a review, it counts as updated only with a further occasion or a higher level.
  */
-export function noveltyOf(finding: Finding, now: Reported, before: Reported): Novelty {
+export function judgeNovelty(finding: Finding, now: BaselineEntry, before: BaselineEntry): Novelty {
   const hasGrown = now.last > before.last;
   const hasRecurred =
     hasGrown && !isOfRefusals(finding) && (now.through ?? 0) > (before.through ?? Infinity);
@@ -41,18 +41,19 @@ export function noveltyOf(finding: Finding, now: Reported, before: Reported): No
  * @param same the report that has the finding's fingerprint, which may be that of a mere repeat
  * @param ofRule all reports of the finding's rule
  */
-export function expiredReportOf(
+export function findExpiredEntry(
   finding: Finding,
-  same: Reported | undefined,
-  ofRule: readonly Reported[],
+  same: BaselineEntry | undefined,
+  ofRule: readonly BaselineEntry[],
   { facts }: AuditContext,
-): Reported | undefined {
-  const isAsHigh = ({ level }: Reported): boolean => rankOf(level) >= rankOf(finding.level);
+): BaselineEntry | undefined {
+  const isAsHigh = ({ level }: BaselineEntry): boolean => rankOf(level) >= rankOf(finding.level);
   if (same !== undefined && (isAsHigh(same) || finding.isOngoing === true)) return undefined;
-  const hasExpired = (one: Reported): boolean => timeOfId(one.incident ?? '') < facts.expiredUntil;
+  const hasExpired = (one: BaselineEntry): boolean =>
+    incidentIdTime(one.incident ?? '') < facts.expiredUntil;
   const isRepeat = finding.repeatOf !== undefined && !isSerious(finding.level);
   if (!isRepeat && !ofRule.some((one) => isAsHigh(one) && hasExpired(one))) return undefined;
-  const times = new Set(eventTimesOf(finding));
+  const times = new Set(listRowEnds(finding));
   const rest = ofRule.find(({ last }) => times.has(last));
   return rest && { ...rest, level: finding.level, covers: undefined };
 }
@@ -62,8 +63,8 @@ export function expiredReportOf(
  * circumstance of a reported incident, and for a surge whose start is now dated differently.
  * @param reported what it has reported of that incident
  */
-export function isCovered(finding: Finding, reported: readonly Reported[]): boolean {
+export function isCovered(finding: Finding, reported: readonly BaselineEntry[]): boolean {
   const last = reported.reduce((most, one) => Math.max(most, one.last), -Infinity);
-  if (finding.isCircumstantial === true) return timeOf(finding) <= last;
+  if (finding.isCircumstantial === true) return findingTime(finding) <= last;
   return finding.question === 'more' && endOf(finding.rows) <= last;
 }

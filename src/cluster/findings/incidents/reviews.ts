@@ -2,14 +2,14 @@
 import * as l10n from '@vscode/l10n';
 import { formatUtc } from '../../../log/time/moments';
 import type { AuditContext } from '../activity/auditContext';
-import { isState, laterRowsOf, timeOf, type Finding } from '../detect/finding';
+import { isState, laterRowsOf, findingTime, type Finding } from '../detect/finding';
 import { withItem } from '../rules/editRules';
-import { byLevel, isSerious, timeOfId, type Covers, type Review } from '../rules/rule';
+import { byLevel, isSerious, incidentIdTime, type ReviewCounts, type Review } from '../rules/rule';
 import { distinct, endOf, startOf } from '../series';
-import { coversOf, eventTimesOf, isOfRefusals } from './coverage';
-import { newsSince } from './news';
-import { possibleIdsOf } from './formerIds';
-import { idAfter, latestOf } from './incidentIds';
+import { countCovered, listRowEnds, isOfRefusals } from './coverage';
+import { listNews } from './news';
+import { listPossibleIds } from './formerIds';
+import { idFromFinding, latestStart } from './incidentIds';
 
 export interface ReviewState {
   /** The review that closes the incident, if any. */
@@ -21,30 +21,31 @@ export interface ReviewState {
 }
 
 /** The values with which a review closes an incident as it stands. */
-export interface Extent {
+export interface IncidentExtent {
   readonly findings: number;
   /** Its last event, and the start of its latest occasion. Unix µs, inclusive. */
   readonly through: number;
   readonly latest: number;
-  readonly covers: Covers;
+  readonly covers: ReviewCounts;
 }
 
-export function extentOf(members: readonly Finding[], context: AuditContext): Extent {
-  const latest = members.reduce((most, one) => Math.max(most, latestOf(one, context)), -Infinity);
-  const through = members
-    .flatMap(eventTimesOf)
-    .reduce((most, time) => Math.max(most, time), latest);
-  return { findings: members.length, through, latest, covers: coversOf(members, context) };
+export function measureExtent(members: readonly Finding[], context: AuditContext): IncidentExtent {
+  const latest = members.reduce(
+    (most, one) => Math.max(most, latestStart(one, context)),
+    -Infinity,
+  );
+  const through = members.flatMap(listRowEnds).reduce((most, time) => Math.max(most, time), latest);
+  return { findings: members.length, through, latest, covers: countCovered(members, context) };
 }
 
 interface Reviewable {
   readonly id: string;
   readonly cluster: readonly string[];
-  readonly extent: Extent;
+  readonly extent: IncidentExtent;
 }
 
 /** The review that closes an incident as it stands, as a rules file writes it. */
-export function writtenReview({ id, cluster, extent }: Reviewable, reason: string): object {
+export function buildReview({ id, cluster, extent }: Reviewable, reason: string): object {
   const through = `${formatUtc(extent.through).replace(' ', 'T')}Z`;
   // List only the nearest ids, because some clusters replace their HSMs often.
   const ids = cluster.length > 0 && { cluster: cluster.slice(0, 6) };
@@ -62,11 +63,11 @@ export function withReview(
   reason: string,
   signed: Pick<Review, 'by' | 'date'> = {},
 ): string {
-  return withItem(text, 'reviews', { ...writtenReview(incident, reason), ...signed });
+  return withItem(text, 'reviews', { ...buildReview(incident, reason), ...signed });
 }
 
 /** @param given the reviews for each id that the incident has had. Those of merged incidents apply together. */
-export function reviewStateOf(
+export function applyReviews(
   members: readonly Finding[],
   given: readonly (readonly Review[])[],
   context: AuditContext,
@@ -75,7 +76,7 @@ export function reviewStateOf(
   const joined = others.flatMap((reviews) => reviews.slice(-1));
   let news: readonly string[] | undefined;
   const review = own.findLast((one) => {
-    const found = newsFor([one, ...joined], members, context);
+    const found = findNews([one, ...joined], members, context);
     news ??= found;
     return found === undefined;
   });
@@ -91,8 +92,8 @@ export function findFormerReviews(
   context: AuditContext,
 ): readonly Review[] {
   const findReview = (former: Finding): Review | undefined => {
-    const own = reviews.filter(({ incident }) => incident === idAfter(former, context));
-    return reviewStateOf([former], [own], context).review;
+    const own = reviews.filter(({ incident }) => incident === idFromFinding(former, context));
+    return applyReviews([former], [own], context).review;
   };
   return distinct(formerFindings.find((all) => all.every(findReview))?.map(findReview) ?? []);
 }
@@ -101,17 +102,17 @@ export function findFormerReviews(
 const maxNews = 3;
 
 /** What an incident has gained since its reviews, in phrases; undefined if they still close it. */
-function newsFor(
+function findNews(
   reviews: readonly Review[],
   members: readonly Finding[],
   context: AuditContext,
 ): readonly string[] | undefined {
   const through = Math.max(...reviews.map((one) => one.through ?? Infinity));
-  const unseen = unseenFindings(reviews, through, members, context);
+  const unseen = findUnseen(reviews, through, members, context);
   const expired = reviews.filter(
     ({ incident }) =>
-      timeOfId(incident) < context.facts.expiredUntil &&
-      !possibleIdsOf(members, context).includes(incident),
+      incidentIdTime(incident) < context.facts.expiredUntil &&
+      !listPossibleIds(members, context).includes(incident),
   );
   // The counts of a review do not apply to a merged incident, or to one whose first events have expired.
   const covers = reviews.length === 1 && expired.length === 0 ? reviews[0]?.covers : undefined;
@@ -119,14 +120,13 @@ function newsFor(
     reviews.some((one) => one.covers === undefined) &&
     members.some((one) => beginsAt(one, through, context));
   // A minor change from before the incident is no news, even if it was linked to it only after the review.
-  const start = Math.min(...reviews.map(({ incident }) => timeOfId(incident)));
+  const start = Math.min(...reviews.map(({ incident }) => incidentIdTime(incident)));
   const counted = members.filter((one) => isSerious(one.level) || !(endOf(one.rows) < start));
-  const news =
-    through === Infinity ? [] : newsSince({ through, covers, isStart }, counted, context);
+  const news = through === Infinity ? [] : listNews({ through, covers, isStart }, counted, context);
   if (news.length > 0) return news;
   const headlinesOf = (some: readonly Finding[]): readonly string[] =>
     distinct(some.slice(0, maxNews).map((one) => one.describe(one.rows).headline));
-  const further = [...skippedFindings(reviews, expired, through, members), ...(unseen ?? [])];
+  const further = [...findSkipped(reviews, expired, through, members), ...(unseen ?? [])];
   if (further.length > 0) return headlinesOf(further);
   // A review has only the number of its findings, so the new one cannot be singled out.
   return (
@@ -143,7 +143,7 @@ function newsFor(
  * The serious findings before or between the reviewed parts of an incident that has grown together.
  * @param expired the reviews whose first event has expired
  */
-function skippedFindings(
+function findSkipped(
   reviews: readonly Review[],
   expired: readonly Review[],
   through: number,
@@ -157,8 +157,9 @@ function skippedFindings(
       if (members.every(({ rows }) => endOf(rows) < end - 1e6)) return false;
     // `listNews` judges what came after the latest review. A review without `covers` is from version 0.1.0, and gives
     // only the start of what it saw.
-    const hasEnded = end === through || (covers && !isOfRefusals(one) ? last : timeOf(one)) < end;
-    return hasEnded && !(last < timeOfId(incident));
+    const hasEnded =
+      end === through || (covers && !isOfRefusals(one) ? last : findingTime(one)) < end;
+    return hasEnded && !(last < incidentIdTime(incident));
   };
   const serious = members.filter((one) => isSerious(one.level) && !isState(one));
   const seen = new Set(serious.filter((one) => reviews.some((review) => isIn(review, one))));
@@ -173,11 +174,11 @@ function skippedFindings(
  * last event.
  */
 function beginsAt(finding: Finding, through: number, context: AuditContext): boolean {
-  const time = timeOf(finding);
+  const time = findingTime(finding);
   // Another version may have dated the start of a surge differently.
   if (finding.question === 'more' && Math.abs(time - through) < context.thresholds.burstWindow)
     return true;
-  const starts = [time, ...context.occasionsOf(finding.rows).map(startOf)];
+  const starts = [time, ...context.splitOccasions(finding.rows).map(startOf)];
   return starts.some((start) => start < through && start >= through - 1e6);
 }
 
@@ -186,7 +187,7 @@ function beginsAt(finding: Finding, through: number, context: AuditContext): boo
  * and by number. A circumstance of what was reviewed, such as the hour of the same login or the
  * silence before it, does not count as a further finding.
  */
-function unseenFindings(
+function findUnseen(
   reviews: readonly Review[],
   through: number,
   members: readonly Finding[],
@@ -196,13 +197,13 @@ function unseenFindings(
   const isDated = members[0]?.anchor?.isDated !== false;
   const count = reviews.reduce((sum, { findings = Infinity }) => sum + findings, 0);
   const isNamed = (one: Finding): boolean =>
-    possibleIdsOf([one], context).some((id) => reviews.some(({ incident }) => incident === id));
+    listPossibleIds([one], context).some((id) => reviews.some(({ incident }) => incident === id));
   // A surge that the review names was seen, even if this version dates its start a little later.
   const isSeen = (one: Finding): boolean =>
     !isDated ||
-    latestOf(one, context) < through ||
-    (timeOf(one) < through && isOfRefusals(one)) ||
-    (one.question === 'more' && latestOf(one, context) === timeOf(one) && isNamed(one));
+    latestStart(one, context) < through ||
+    (findingTime(one) < through && isOfRefusals(one)) ||
+    (one.question === 'more' && latestStart(one, context) === findingTime(one) && isNamed(one));
   // Minor findings in the reviewed time come and go as the log shows more or less of what is routine.
   const counts = ({ level }: Finding): boolean => through === Infinity || isSerious(level);
   const areCovered = (some: readonly Finding[]): boolean =>
@@ -211,9 +212,11 @@ function unseenFindings(
   const core = members.filter((one) => one.isCircumstantial !== true);
   const seen = new Set(core.length > 0 ? core : members.filter(isNamed).slice(0, 1));
   const end = members
-    .filter((one) => seen.has(one) || (reviews[0]?.through !== undefined && timeOf(one) < through))
+    .filter(
+      (one) => seen.has(one) || (reviews[0]?.through !== undefined && findingTime(one) < through),
+    )
     .reduce((most, { rows }) => Math.max(most, endOf(rows)), -Infinity);
   const until = Math.min(end, through + context.thresholds.occasionPause);
-  const counted = members.filter((one) => seen.has(one) || latestOf(one, context) > until);
+  const counted = members.filter((one) => seen.has(one) || latestStart(one, context) > until);
   return areCovered(counted) ? undefined : counted.filter((one) => !isSeen(one));
 }

@@ -1,16 +1,16 @@
 /** Keeps one finding where several report the same thing. */
-import { addTo, getOrAdd, groupedBy } from '../../../log/maps';
+import { addTo, getOrAdd, groupBy } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
-import type { Place } from '../../record/recordLog';
+import type { EventRef } from '../../record/recordLog';
 import type { AuditContext } from '../activity/auditContext';
-import { ruleOf, weightOf } from '../activity/stakes';
+import { ruleForAct, rankAct } from '../activity/stakes';
 import type { FactRow } from '../activity/tables/factRow';
 import {
   lastingLevelOf,
-  reasonsOf,
-  type Alias,
+  listReasons,
+  type FindingAlias,
   type Finding,
-  type Question,
+  type Departure,
 } from '../detect/finding';
 import { rankOf, usesCondition, type Rule } from '../rules/rule';
 import { endOf, flatMapInSteps, startOf } from '../series';
@@ -35,13 +35,13 @@ function dedupeByAct(findings: readonly Finding[]): Steps<Finding[]> {
    * The events that are already reported, by rule. The first event of a finding maps to its
    * `aliases`, to which later duplicates are added.
    */
-  const taken = new Map<string, Map<Place | undefined, Alias[] | undefined>>();
+  const taken = new Map<string, Map<EventRef | undefined, FindingAlias[] | undefined>>();
   return flatMapInSteps(findings, (finding) => {
     const { activity, question, rule } = finding;
     if (activity === undefined || question === 'stopped') return [finding];
     // Work on keys and users is reported by one rule only. Other acts, such as logins, can be in one finding of
     // each rule.
-    const scope = ruleOf(activity) ?? rule.id;
+    const scope = ruleForAct(activity) ?? rule.id;
     const events = getOrAdd(taken, scope, () => new Map());
     events.get(finding.rows[0]?.event)?.push({ rule: rule.id, time: startOf(finding.rows) });
     const rows = finding.rows.filter(({ event }) => !events.has(event));
@@ -49,7 +49,7 @@ function dedupeByAct(findings: readonly Finding[]): Steps<Finding[]> {
     const isSpoiled =
       rule.isFallback === true && question === 'more' && rows.length < finding.rows.length;
     if (rows.length === 0 || isSpoiled) return [];
-    const aliases: Alias[] = [];
+    const aliases: FindingAlias[] = [];
     for (const [at, { event }] of rows.entries()) events.set(event, at === 0 ? aliases : undefined);
     return [{ ...finding, rows, aliases }];
   });
@@ -67,9 +67,9 @@ function dropFallbacks(findings: readonly Finding[], pause: number): readonly Fi
   const weight = ({ activity, question }: Finding): number =>
     activity === undefined || (question === 'stopped' && activity.verb === 'login')
       ? -100
-      : weightOf(activity);
+      : rankAct(activity);
   const dropped = new Set<Finding>();
-  for (const [subject, own] of groupedBy(findings, ({ activity }) => activity?.subject)) {
+  for (const [subject, own] of groupBy(findings, ({ activity }) => activity?.subject)) {
     if (subject === undefined || !own.some(isFallback)) continue;
     own.sort(
       (one, other) =>
@@ -77,7 +77,7 @@ function dropFallbacks(findings: readonly Finding[], pause: number): readonly Fi
         Number(isFallback(one)) - Number(isFallback(other)) ||
         weight(one) - weight(other),
     );
-    const kept = new Map<Question | undefined, Finding[]>();
+    const kept = new Map<Departure | undefined, Finding[]>();
     for (const finding of own) {
       const { rows, question } = finding;
       const topic = question === 'new' ? 'more' : question;
@@ -112,6 +112,6 @@ export function dropRequested(findings: readonly Finding[]): readonly Finding[] 
   });
   return rest.map((finding) => {
     const same = detected.get(finding);
-    return same === undefined ? finding : { ...finding, why: () => reasonsOf(same) };
+    return same === undefined ? finding : { ...finding, why: () => listReasons(same) };
   });
 }

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { addTo, getOrAdd, groupedBy } from '../../../log/maps';
+import { addTo, getOrAdd, groupBy } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
 import type { AuditContext } from '../activity/auditContext';
 import type { RecordFacts } from '../activity/recordFacts';
@@ -8,14 +8,14 @@ import type { FactRow } from '../activity/tables/factRow';
 import {
   isOpen,
   laterRowsOf,
-  reasonsOf,
+  listReasons,
   withRows,
   type ExceptionLookup,
   type Finding,
 } from '../detect/finding';
 import type { Exception, RuleSet } from '../rules/rule';
-import { exactForm, exactValues, rowTest } from '../rules/values';
-import { day, flatMapInSteps, once, runsOf } from '../series';
+import { exactForm, exactValues, compileWhere } from '../rules/values';
+import { day, flatMapInSteps, once, splitRuns } from '../series';
 
 /** Splits each finding into the rows that each exception covers, and the rest. */
 export function applyExceptions(
@@ -27,17 +27,17 @@ export function applyExceptions(
     const isOpenRow = (row: FactRow): boolean => exceptionOf(finding, row) === undefined;
     const laterRows = finding.laterRows && once(() => laterRowsOf(finding).filter(isOpenRow));
     const parts = Array.from(
-      groupedBy(finding.rows, (row) => exceptionOf(finding, row)),
+      groupBy(finding.rows, (row) => exceptionOf(finding, row)),
       ([exception, rows]): Finding => ({
         ...withRows(finding, rows),
         exception,
         laterRows,
-        why: () => reasonsOf(finding),
+        why: () => listReasons(finding),
       }),
     );
     if (parts.some(isOpen)) return parts;
     // If an exception covers a routine's first occasion, report the first one that it does not cover.
-    const [rows, ...later] = runsOf(laterRows?.() ?? [], thresholds.occasionPause, day);
+    const [rows, ...later] = splitRuns(laterRows?.() ?? [], thresholds.occasionPause, day);
     if (rows === undefined) return parts;
     const why = (): string => l10n.t('An exception covers how this routine began, but not this.');
     const rest = { rows, why, occasions: () => later.length + 1, laterRows: () => later.flat() };
@@ -45,7 +45,7 @@ export function applyExceptions(
   });
 }
 
-interface Excuse {
+interface IndexedException {
   /** Its position in the rules. The first exception that covers a row is the one that is named. */
   readonly position: number;
   readonly exception: Exception;
@@ -53,14 +53,14 @@ interface Excuse {
 }
 
 /** A rule's exceptions by a column and an exact value of it. Those without one are under undefined. */
-type Index = Map<string | undefined, Map<unknown, Excuse[]>>;
+type Index = Map<string | undefined, Map<unknown, IndexedException[]>>;
 
 /**
  * Indexes the exceptions. A rules file can have one for each of thousands of keys, so a row is tested
  * only against those that name one of its values.
  * @param notes gets a sentence for each value that can never match
  */
-export function exceptionLookup(
+export function indexExceptions(
   { rules, exceptions }: RuleSet,
   facts: RecordFacts,
   notes: string[],
@@ -75,7 +75,7 @@ export function exceptionLookup(
       notes.push(
         l10n.t('An exception to {0} has a value that matches nothing. {1}', rule, mistake),
       );
-    const test = rowTest(where);
+    const test = compileWhere(where);
     const covers = (row: FactRow): boolean => row.time >= since && row.time < until && test(row);
     const index = getOrAdd(indexes, rule, () => new Map());
     const columns = Object.entries(where).flatMap(([column, condition]) => {
@@ -89,7 +89,7 @@ export function exceptionLookup(
       addTo(byValue, value, { position, exception, covers });
   }
   return ({ rule, alsoExcusedBy }, row) => {
-    let first: Excuse | undefined;
+    let first: IndexedException | undefined;
     for (const id of [rule.id, alsoExcusedBy])
       for (const [column, byValue] of indexes.get(id) ?? []) {
         const named = byValue.get(column === undefined ? undefined : exactForm(row.value(column)));

@@ -1,13 +1,13 @@
 /** Replaces the findings that a failed assumption explains with one finding about that assumption. */
 import * as l10n from '@vscode/l10n';
-import { groupedBy } from '../../../log/maps';
+import { groupBy } from '../../../log/maps';
 import { formatInteger } from '../../../log/text/quantities';
 import type { AuditContext } from '../activity/auditContext';
 import type { FactRow } from '../activity/tables/factRow';
-import { formatCounts, type Assumption } from '../detect/assumptions/assumptions';
-import { involvedIn, type ExceptionLookup, type Finding } from '../detect/finding';
+import { formatHeldCount, type Assumption } from '../detect/assumptions/assumptions';
+import { listInvolved, type ExceptionLookup, type Finding } from '../detect/finding';
 import { formatNames, joinSentences } from '../phrases';
-import { gradeOf } from '../rules/levels';
+import { gradeFinding } from '../rules/levels';
 import { atLeast, byLevel, isRule, type Rule } from '../rules/rule';
 import { guidanceOf } from '../rules/ruleWords';
 import { byTime, distinct, endOf, firstOfEach } from '../series';
@@ -30,19 +30,19 @@ export function foldFailedAssumptions(
     finding.exception === undefined && finding.rule.method !== undefined
       ? failing.find((one) => isRule(finding.rule, ...one.rules) && one.explains(finding, context))
       : undefined;
-  const byCause = groupedBy(findings, causeOf);
+  const byCause = groupBy(findings, causeOf);
   // Assumptions that have the same explanations fail for the same reason.
   const failures = firstOfEach(failing, ({ readings }) => readings).flatMap((assumption) => {
     const explained = (byCause.get(assumption) ?? []).filter(
       ({ rows }) => endOf(rows) >= context.facts.from,
     );
-    const failure = failureOf(rule, assumption, explained, context);
+    const failure = reportFailure(rule, assumption, explained, context);
     return failure.rows.map((row) => ({ ...failure, exception: exceptionOf(failure, row) }));
   });
   return [...(byCause.get(undefined) ?? []), ...failures];
 }
 
-function failureOf(
+function reportFailure(
   rule: Rule,
   assumption: Assumption,
   folded: readonly Finding[],
@@ -53,11 +53,13 @@ function failureOf(
   const least = isMild ? 'low' : rule.level;
   const level = atLeast(folded.toSorted(byLevel)[0]?.level ?? least, least);
   const rules = distinct(folded.map((one) => one.rule.id)).join(', ');
-  const hsms = distinct(folded.flatMap((one) => (one.joins === 'hsm' ? involvedIn(one).hsms : [])));
+  const hsms = distinct(
+    folded.flatMap((one) => (one.joins === 'hsm' ? listInvolved(one).hsms : [])),
+  );
   const rows = folded.flatMap((one) => one.rows).sort(byTime);
   const missing = rows.reduce((sum, { amounts }) => sum + (amounts?.missing ?? 0), 0);
   const sentence = joinSentences(
-    l10n.t('The audit assumes that {0}, which holds for {1}.', claim, formatCounts(assumption)),
+    l10n.t('The audit assumes that {0}, which holds for {1}.', claim, formatHeldCount(assumption)),
     missing > 0 &&
       l10n.t('Missing events: {0}. Gaps: {1}.', formatInteger(missing), formatInteger(rows.length)),
     folded.length === 1 && l10n.t('This stands for 1 finding ({0}).', rules),
@@ -71,13 +73,13 @@ function failureOf(
   const row: FactRow = {
     time: facts.end,
     events: distinct(rows.map(({ event, events }) => event ?? events.at(-1))).slice(-maxEvents),
-    involved: { hsms, keys: distinct(folded.flatMap((one) => involvedIn(one).keys)) },
+    involved: { hsms, keys: distinct(folded.flatMap((one) => listInvolved(one).keys)) },
     value: (column) => (column === 'subject' ? id : undefined),
     amounts: { missing },
     sure: 'recorded',
   };
   return {
-    ...gradeOf(rule, [], level),
+    ...gradeFinding(rule, [], level),
     rows: [row],
     joins: 'none',
     evidence: rows,

@@ -1,5 +1,5 @@
 /** Cuts findings to the audited period. This comes after grouping, so that ids do not depend on the period. */
-import { groupedBy } from '../../../log/maps';
+import { groupBy } from '../../../log/maps';
 import type { FactRow } from '../activity/tables/factRow';
 import { isOpen, laterRowsOf, withRows, type Finding } from '../detect/finding';
 import { isSerious } from '../rules/rule';
@@ -14,7 +14,7 @@ export function cutToPeriod(findings: readonly Finding[], from: number): readonl
     const first = rows.findIndex(({ time, last = time }) => last >= from);
     return first === 0 ? rows : first < 0 ? [] : rows.slice(first);
   };
-  const repeats = groupedBy(
+  const repeats = groupBy(
     findings.filter(
       ({ repeatOf, exception, rows }) =>
         repeatOf !== undefined && !exception && endOf(rows) >= from,

@@ -1,17 +1,17 @@
 /** Finds the routine work that belongs to the story of a serious finding. It is shown only in an incident. */
-import { groupedBy } from '../../../log/maps';
+import { groupBy } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
-import type { Place } from '../../record/recordLog';
+import type { EventRef } from '../../record/recordLog';
 import { describeActions } from '../activity/actionWords';
 import type { Activity } from '../activity/activity';
 import { describeActs } from '../activity/activityWords';
 import type { AuditContext } from '../activity/auditContext';
-import { isHarmful, mergeKeyOf, ruleOf } from '../activity/stakes';
+import { isHarmful, mergeKeyOf, ruleForAct } from '../activity/stakes';
 import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
 import type { FactRow } from '../activity/tables/factRow';
 import type { Wording } from '../activity/wording';
-import { actsOf, isState, timeOf, type Finding } from '../detect/finding';
-import { gradeOf } from '../rules/levels';
+import { actsOf, isState, findingTime, type Finding } from '../detect/finding';
+import { gradeFinding } from '../rules/levels';
 import { isSerious, type Rule } from '../rules/rule';
 import { day, dayOf, endOf, startOf } from '../series';
 
@@ -19,19 +19,19 @@ import { day, dayOf, endOf, startOf } from '../series';
  * Finds routine exports, shares and deletions in the login of a serious finding, or just after a password
  * reset. They may be part of the attack.
  */
-export function sameLoginWork(
+export function findSameLoginWork(
   findings: readonly Finding[],
   context: AuditContext,
 ): readonly Finding[] {
-  const byActivity = groupedBy(findings, ({ activity }) => activity);
+  const byActivity = groupBy(findings, ({ activity }) => activity);
   const serious = findings.filter(({ level }) => isSerious(level));
-  const resets = groupedBy(
+  const resets = groupBy(
     serious.flatMap(actsOf).filter((act) => act.verb === 'resetPassword' && !act.isOwnAccount),
     ({ user }) => user,
   );
   return context.activities.flatMap((activity) => {
     if (activity.object !== 'persistent keys' || !isHarmful(activity)) return [];
-    const rule = context.rule(ruleOf(activity));
+    const rule = context.rule(ruleForAct(activity));
     if (rule === undefined || rule.isLevelSet === true) return [];
     const acts = byActivity.get(activity)?.filter(({ question }) => question !== 'stopped') ?? [];
     const reported = new Set(acts.flatMap(({ rows }) => rows.map(({ event }) => event)));
@@ -40,10 +40,10 @@ export function sameLoginWork(
       ...(resets.get(activity.user ?? '') ?? []).map((reset) => [reset]),
     ];
     return occasions.flatMap((occasion): Finding | [] => {
-      const rows = actsAround(activity, occasion, reported, context);
+      const rows = findNearbyActs(activity, occasion, reported, context);
       if (rows.length === 0) return [];
       return {
-        ...gradeOf(rule, ['same-login']),
+        ...gradeFinding(rule, ['same-login']),
         rows,
         activity,
         mergeKey: mergeKeyOf(activity),
@@ -60,10 +60,10 @@ export function sameLoginWork(
  * The other acts of an activity in the logins of some commands, or in those that follow a reset.
  * @param reported the acts that are in some finding; those that are returned are added to it
  */
-function actsAround(
+function findNearbyActs(
   activity: Activity,
   rows: readonly ActionRow[],
-  reported: Set<Place | undefined>,
+  reported: Set<EventRef | undefined>,
   { thresholds: { occasionPause } }: AuditContext,
 ): readonly ActionRow[] {
   const [start, end] = [startOf(rows), endOf(rows)];
@@ -72,7 +72,7 @@ function actsAround(
   const rest: ActionRow[] = [];
   const last = activity.indexAt(end + occasionPause);
   for (let at = activity.indexAt(start - occasionPause); at < last; at++) {
-    if (reported.has(activity.places.at(at))) continue;
+    if (reported.has(activity.refs.at(at))) continue;
     const row = activity.rowAt(at);
     const { login, time } = row;
     if (login === undefined || !(logins.has(login.event) || login.time > reset)) continue;
@@ -89,22 +89,22 @@ function actsAround(
  * Finds the routine commands of a background rule within a day of a serious finding, such as the
  * password reset before an export.
  */
-export function* backgroundWork(
+export function* findBackgroundWork(
   findings: readonly Finding[],
   context: AuditContext,
 ): Steps<readonly Finding[]> {
   const backgroundRuleOf = (activity: Activity | undefined): Rule | undefined => {
-    const rule = activity && context.rule(ruleOf(activity));
+    const rule = activity && context.rule(ruleForAct(activity));
     return rule?.isBackground === true ? rule : undefined;
   };
   const days = new Set<number>();
-  const reported = new Set<Place | undefined>();
+  const reported = new Set<EventRef | undefined>();
   for (const finding of findings) {
     const { level, rows, activity, joins } = finding;
     if (joins !== 'start' && backgroundRuleOf(activity) !== undefined)
       for (const { event } of rows) reported.add(event);
     if (joins === 'none' || !isSerious(level)) continue;
-    const start = timeOf(finding);
+    const start = findingTime(finding);
     const end = joins === 'start' || isState(finding) ? start : endOf(rows);
     for (let at = dayOf(start - day); at <= dayOf(end + day); at++) days.add(at);
   }
@@ -114,7 +114,12 @@ export function* backgroundWork(
     const rule = backgroundRuleOf(activity);
     if (rule === undefined) continue;
     const isNear = (index: number): boolean => days.has(dayOf(activity.times[index] ?? 0));
-    const step = { ...gradeOf(rule), isContext: true, mergeKey: mergeKeyOf(activity), describe };
+    const step = {
+      ...gradeFinding(rule),
+      isContext: true,
+      mergeKey: mergeKeyOf(activity),
+      describe,
+    };
     for (const range of activity.runs(context.thresholds.occasionPause)) {
       if (!isNear(range.from) && !isNear(range.to - 1)) continue;
       const rows = activity.rows(range).filter(({ event }) => !reported.has(event));

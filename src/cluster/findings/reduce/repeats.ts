@@ -1,19 +1,19 @@
 /** Reports a habit once: a finding that keeps coming back keeps its level only the first time. */
 import * as l10n from '@vscode/l10n';
-import { groupedBy } from '../../../log/maps';
+import { groupBy } from '../../../log/maps';
 import { formatInteger } from '../../../log/text/quantities';
 import type { AuditContext } from '../activity/auditContext';
 import type { FactRow } from '../activity/tables/factRow';
 import {
   lastingLevelOf,
-  reasonsOf,
+  listReasons,
   type ExceptionLookup,
   type Finding,
   type Reasons,
 } from '../detect/finding';
 import { formatTimes } from '../phrases';
-import { gradeOf } from '../rules/levels';
-import { byTime, daysOf, once, startOf } from '../series';
+import { gradeFinding } from '../rules/levels';
+import { byTime, countDays, once, startOf } from '../series';
 
 /** A repeat of this many times the largest before keeps its level. */
 const largerFactor = 3;
@@ -29,10 +29,10 @@ export function foldRepeats(
     const isExcused = rows.every((row) => exceptionOf(finding, row) !== undefined);
     return `${rule.id} ${lastingLevelOf(finding)} ${question} ${isExcused}`;
   };
-  return [...groupedBy(findings, ({ repeatKey }) => repeatKey)].flatMap(([key, own]) =>
+  return [...groupBy(findings, ({ repeatKey }) => repeatKey)].flatMap(([key, own]) =>
     key === undefined
       ? own
-      : [...groupedBy(own, kindOf).values()].flatMap((alike) =>
+      : [...groupBy(own, kindOf).values()].flatMap((alike) =>
           foldHabit(
             alike.sort((one, other) => startOf(one.rows) - startOf(other.rows)),
             context,
@@ -76,13 +76,13 @@ function foldHabit(findings: readonly Finding[], context: AuditContext): readonl
   if (repeats.length === 0) return findings;
 
   const count =
-    daysOf(starts) === starts.length
+    countDays(starts) === starts.length
       ? l10n.t('This has happened on {0} days.', starts.length)
       : l10n.t('This has happened {0}.', formatTimes(starts.length));
   const habit = Symbol('habit');
   const laterRows = once(() => repeats.flatMap(({ rows }) => rows).sort(byTime));
-  const why = (rows: readonly FactRow[]): Reasons => [...reasonsOf(first, rows), count].join(' ');
-  const { level, lowered } = gradeOf(first.rule, ['repeat'], lastingLevelOf(first));
+  const why = (rows: readonly FactRow[]): Reasons => [...listReasons(first, rows), count].join(' ');
+  const { level, lowered } = gradeFinding(first.rule, ['repeat'], lastingLevelOf(first));
   const repeat = {
     level,
     lowered: [...first.lowered, ...lowered],
@@ -106,7 +106,7 @@ function mergeRepeats(repeats: readonly Finding[], first: Finding): Finding {
     joins: 'none',
     describe(rows) {
       // The finding has the time of its first row, so that is the occasion to describe.
-      const occasions = groupedBy(rows, (row) => owners.get(row) ?? first);
+      const occasions = groupBy(rows, (row) => owners.get(row) ?? first);
       const [[owner, own] = [first, rows]] = occasions;
       const { headline, sentence } = owner.describe(own);
       if (occasions.size === 1) return { headline, sentence };

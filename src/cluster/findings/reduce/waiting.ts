@@ -1,7 +1,7 @@
 import type { AuditContext } from '../activity/auditContext';
 import { ActionRow } from '../activity/tables/actionTable';
 import type { FactRow } from '../activity/tables/factRow';
-import { timeOf, withRows, type Finding } from '../detect/finding';
+import { findingTime, withRows, type Finding } from '../detect/finding';
 
 /** Drops findings that the undelivered events of an HSM may explain. A later audit reports those that remain. */
 export function dropWaiting(
@@ -11,7 +11,7 @@ export function dropWaiting(
   const { caughtUp } = context.facts;
   if (caughtUp === Infinity) return findings;
   return findings.flatMap((finding) => {
-    if (finding.question === 'stopped') return timeOf(finding) < caughtUp ? finding : [];
+    if (finding.question === 'stopped') return findingTime(finding) < caughtUp ? finding : [];
     const rows = finding.rows.filter(
       (row) => !(row.time > caughtUp && needsOthers(finding, row, context)),
     );
@@ -24,10 +24,10 @@ function needsOthers({ rule, activity }: Finding, row: FactRow, context: AuditCo
   if (rule.waitsForHsms === true || 'approvals' in rule.where) return true;
   if (activity === undefined || !(row instanceof ActionRow)) return false;
   const { caughtUp } = context.facts;
-  const { key, wrappingLife } = row;
+  const { key, wrappingEntry } = row;
   // Routine work on a key that has only just arrived looks unusual until its creation arrives too.
-  const hasNewKey = [key, wrappingLife].some((one) => (one?.appeared?.time ?? 0) > caughtUp);
+  const hasNewKey = [key, wrappingEntry].some((one) => (one?.appeared?.time ?? 0) > caughtUp);
   if (hasNewKey && context.isRoutine(activity)) return true;
   // Unless its own connection deleted it, a key may yet turn up on another HSM.
-  return activity.object === 'session keys' && (key?.ended === undefined || key.wentUnseen);
+  return activity.object === 'session keys' && (key?.ended === undefined || key.endedUnlogged);
 }

@@ -54,7 +54,7 @@ function withoutItem(text: string, list: string, at: number): string {
   const own = items?.children?.[at];
   if (items === undefined || own === undefined) return text;
   const end = own.offset + own.length;
-  const commas = commasIn(text, items);
+  const commas = findCommas(text, items);
   const next = commas.find((one) => one >= end);
   const comma = next ?? commas.findLast((one) => one < own.offset) ?? -1;
   const part = (from: number, to: number): string =>
@@ -78,8 +78,8 @@ export function withItem(text: string, list: string, item: object): string {
   if (root === undefined) throw new RangeError('a valid rules file has no object');
   const items = findNodeAtLocation(root, [list]);
   const after = items
-    ? appended(before, items, [item])
-    : appended(before, root, { [list]: [item] });
+    ? appendMembers(before, items, [item])
+    : appendMembers(before, root, { [list]: [item] });
   readRules(after);
   return after;
 }
@@ -88,7 +88,7 @@ export function withItem(text: string, list: string, item: object): string {
  * Adds the members of `more` to a list or object. Unlike `modify`, it neither reformats the previous member nor
  * separates it from its comment.
  */
-function appended(text: string, parent: Node, more: object): string {
+function appendMembers(text: string, parent: Node, more: object): string {
   const step = /^[ \t]+(?=")/m.exec(text)?.[0] ?? '  ';
   const newLine = (/\r\n?|\n/.exec(text)?.[0] ?? '\n') + (parent.parent ? step : '');
   const lines = JSON.stringify(more, undefined, step).slice(1, -2).replaceAll('\n', newLine);
@@ -100,11 +100,11 @@ function appended(text: string, parent: Node, more: object): string {
   if (last === undefined) return added;
   const end = last.offset + last.length;
   // A list that ends with a comma does so afterwards too.
-  const comma = commasIn(text, parent).some((one) => one >= end) ? at + lines.length : end;
+  const comma = findCommas(text, parent).some((one) => one >= end) ? at + lines.length : end;
   return `${added.slice(0, comma)},${added.slice(comma)}`;
 }
 
-function commasIn(text: string, { offset, length }: Node): readonly number[] {
+function findCommas(text: string, { offset, length }: Node): readonly number[] {
   const commas: number[] = [];
   visit(text, { onSeparator: (sign, at) => sign === ',' && commas.push(at) });
   return commas.filter((at) => at > offset && at < offset + length);

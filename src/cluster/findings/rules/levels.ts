@@ -42,7 +42,7 @@ export interface Grade {
  * A level that the rules file sets applies to every finding of that rule, and is never lowered.
  * @param start the level before any lowering
  */
-export function gradeOf(
+export function gradeFinding(
   rule: Rule,
   reasons: readonly (Lowering | false)[] = [],
   start = rule.level,

@@ -15,7 +15,7 @@ import {
 } from './rule';
 import { RuleReader } from './ruleReader';
 import { queriedTables, tableSchemas } from './tableSchemas';
-import { amount, type ColumnKind, type Condition } from './values';
+import { parseAmount, type ColumnKind, type Condition } from './values';
 
 const ruleMembers = [
   'id',
@@ -50,7 +50,7 @@ export function readRules(text: string): RuleSet {
   const rules = new Map(bundledRules.map((rule) => [rule.id, rule]));
   const own = new Set<string>();
   for (const node of reader.items(root.get('rules'))) {
-    const rule = ruleOf(reader, node);
+    const rule = readRule(reader, node);
     if (own.has(rule.id)) reader.fail(node, l10n.t('two rules have the id {0}', quoted(rule.id)));
     own.add(rule.id);
     rules.set(rule.id, rule);
@@ -59,14 +59,14 @@ export function readRules(text: string): RuleSet {
   // Parsed before the levels, so that exceptions to a disabled rule stay valid.
   const exceptions = reader
     .items(root.get('exceptions'))
-    .map((node) => exceptionOf(reader, node, ids, rules));
+    .map((node) => readException(reader, node, ids, rules));
   for (const [id, node] of reader.members(root.get('levels'), ids)) {
     const rule = rules.get(id);
-    const level = reader.word(node, [...levels, off]);
+    const level = reader.oneOf(node, [...levels, off]);
     if (level === off || rule === undefined) rules.delete(id);
     else rules.set(id, { ...rule, level, raise: undefined, isLevelSet: true });
   }
-  const reviews = reader.items(root.get('reviews')).map((node) => reviewOf(reader, node));
+  const reviews = reader.items(root.get('reviews')).map((node) => readReview(reader, node));
   const thresholds = readThresholds(reader, root.get('thresholds'));
   return { rules: [...rules.values()], exceptions, reviews, thresholds };
 }
@@ -76,7 +76,7 @@ function readThresholds(reader: RuleReader, node: Node | undefined): Partial<Thr
   for (const [key, value] of reader.members(node, Object.keys(bundledThresholds))) {
     const name = key as keyof Thresholds;
     const kind = typeof bundledThresholds[name].default === 'string' ? 'length' : 'number';
-    const number = amount(valueOf(reader, value, kind) as string | number);
+    const number = parseAmount(readValue(reader, value, kind) as string | number);
     if (kind === 'number' && number < 1) reader.fail(value, l10n.t('expected 1 or more'));
     if (kind === 'number' && !name.endsWith('Factor')) reader.count(value);
     thresholds[name] = number;
@@ -84,7 +84,7 @@ function readThresholds(reader: RuleReader, node: Node | undefined): Partial<Thr
   return thresholds;
 }
 
-function reviewOf(reader: RuleReader, node: Node): Review {
+function readReview(reader: RuleReader, node: Node): Review {
   const members = reader.members(
     node,
     ['incident', 'cluster', 'findings', 'through', 'covers', 'reason', 'by', 'date'],
@@ -102,7 +102,7 @@ function reviewOf(reader: RuleReader, node: Node): Review {
     );
     reader.fail(node, sentence);
   }
-  const time = through && dayOf(reader, through);
+  const time = through && readTimeRange(reader, through);
   const covers = members.get('covers');
   const counts = covers && [...reader.members(covers, coverNames)];
   return {
@@ -110,7 +110,7 @@ function reviewOf(reader: RuleReader, node: Node): Review {
     reason,
     ...(members.has('cluster') && { cluster: reader.strings(members.get('cluster')) }),
     by: by && reader.string(by),
-    ...(date && { date: formatUtcDay(dayOf(reader, date).from) }),
+    ...(date && { date: formatUtcDay(readTimeRange(reader, date).from) }),
     findings: findings && reader.count(findings),
     // A time includes its whole second, because that is how times are printed.
     through: time && Math.max(time.to, time.from + 1e6),
@@ -120,7 +120,7 @@ function reviewOf(reader: RuleReader, node: Node): Review {
   };
 }
 
-function ruleOf(reader: RuleReader, node: Node): Rule {
+function readRule(reader: RuleReader, node: Node): Rule {
   const members = reader.members(node, ruleMembers, ['id', 'level', 'title', 'table', 'where']);
   const member = (name: (typeof ruleMembers)[number]): Node => members.get(name) ?? node;
   const id = reader.string(member('id'));
@@ -130,29 +130,29 @@ function ruleOf(reader: RuleReader, node: Node): Rule {
     );
     reader.fail(member('id'), sentence);
   }
-  const table = reader.word(member('table'), queriedTables);
+  const table = reader.oneOf(member('table'), queriedTables);
   const raise = members.get('raise');
   const raised = raise && reader.members(raise, ['level', 'where'], ['level', 'where']);
   return {
     id,
-    level: reader.word(member('level'), levels),
+    level: reader.oneOf(member('level'), levels),
     title: reader.string(member('title')),
     description: reader.string(members.get('description')),
     falsepositives: reader.strings(members.get('falsepositives')),
     ...(members.has('advice') && { advice: reader.string(members.get('advice')) }),
     references: reader.strings(members.get('references')),
     table,
-    where: whereOf(reader, member('where'), table),
+    where: readWhere(reader, member('where'), table),
     ...(raised && {
       raise: {
-        level: reader.word(raised.get('level') ?? node, levels),
-        where: whereOf(reader, raised.get('where'), table),
+        level: reader.oneOf(raised.get('level') ?? node, levels),
+        where: readWhere(reader, raised.get('where'), table),
       },
     }),
   };
 }
 
-function exceptionOf(
+function readException(
   reader: RuleReader,
   node: Node,
   ids: readonly string[],
@@ -163,28 +163,33 @@ function exceptionOf(
     ['rule', 'where', 'reason', 'since', 'until'],
     ['rule', 'reason', 'until'],
   );
-  const rule = reader.word(members.get('rule') ?? node, ids);
+  const rule = reader.oneOf(members.get('rule') ?? node, ids);
   const reasonNode = members.get('reason') ?? node;
   const reason = reader.string(reasonNode);
   if (reason.trim() === '') reader.fail(reasonNode, l10n.t('an exception needs a reason'));
   const since = members.get('since');
   return {
     rule,
-    where: whereOf(reader, members.get('where'), rules.get(rule)?.table ?? 'actions'),
+    where: readWhere(reader, members.get('where'), rules.get(rule)?.table ?? 'actions'),
     reason,
-    until: dayOf(reader, members.get('until') ?? node).to,
-    ...(since !== undefined && { since: dayOf(reader, since).from }),
+    until: readTimeRange(reader, members.get('until') ?? node).to,
+    ...(since !== undefined && { since: readTimeRange(reader, since).from }),
   };
 }
 
-const day = /^\d{4}-\d\d-\d\d$/;
-const moment = /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:\d\d)$/;
+const datePattern = /^\d{4}-\d\d-\d\d$/;
+const timePattern = /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:\d\d)$/;
 
 /** Parses a UTC date, or a time with its zone, to a range in Unix µs. A date spans the whole day. */
-function dayOf(reader: RuleReader, node: Node): { readonly from: number; readonly to: number } {
+function readTimeRange(
+  reader: RuleReader,
+  node: Node,
+): { readonly from: number; readonly to: number } {
   const text = reader.string(node);
   const from =
-    day.test(text) || moment.test(text) ? Date.parse(text.replace(' ', 'T')) * 1000 : NaN;
+    datePattern.test(text) || timePattern.test(text)
+      ? Date.parse(text.replace(' ', 'T')) * 1000
+      : NaN;
   const date = text.slice(0, 10);
   // `Date` takes 30 February for a day in March.
   if (Number.isNaN(from) || !formatUtc(Date.parse(date) * 1000).startsWith(date)) {
@@ -194,14 +199,14 @@ function dayOf(reader: RuleReader, node: Node): { readonly from: number; readonl
     );
     reader.fail(node, sentence);
   }
-  return { from, to: day.test(text) ? from + 86_400e6 : from };
+  return { from, to: datePattern.test(text) ? from + 86_400e6 : from };
 }
 
-function whereOf(reader: RuleReader, node: Node | undefined, table: string): Rule['where'] {
+function readWhere(reader: RuleReader, node: Node | undefined, table: string): Rule['where'] {
   const columns = tableSchemas[table]?.columns ?? {};
   const where: Record<string, Condition> = {};
   for (const [name, value] of reader.members(node, Object.keys(columns))) {
-    where[name] = conditionOf(reader, value, columns[name]?.[0] ?? 'user');
+    where[name] = readCondition(reader, value, columns[name]?.[0] ?? 'user');
   }
   return where;
 }
@@ -213,25 +218,26 @@ const comparisons: Partial<Record<ColumnKind, readonly string[]>> = {
   times: ['atLeast', 'lessThan', 'within'],
 };
 
-function conditionOf(reader: RuleReader, node: Node, kind: ColumnKind): Condition {
+function readCondition(reader: RuleReader, node: Node, kind: ColumnKind): Condition {
   // No key has exactly a given age, so the rule would never match and never say why.
   if (kind === 'age' && node.type !== 'object')
     reader.fail(node, l10n.t('expected a comparison such as {0}', '{ "atLeast": "90d" }'));
   if (node.type === 'array') {
     if (node.children?.length === 0) reader.fail(node, l10n.t('expected at least one value'));
-    return reader.items(node).map((item) => valueOf(reader, item, kind) as string | number);
+    return reader.items(node).map((item) => readValue(reader, item, kind) as string | number);
   }
-  if (node.type !== 'object') return valueOf(reader, node, kind);
+  if (node.type !== 'object') return readValue(reader, node, kind);
   const names = comparisons[kind] ?? ['not'];
   const condition: Record<string, Condition> = {};
   for (const [name, value] of reader.members(node, names)) {
-    if (name === 'not' && value.type === 'array') condition.not = conditionOf(reader, value, kind);
-    else condition[name] = valueOf(reader, value, name === 'within' ? 'length' : kind);
+    if (name === 'not' && value.type === 'array')
+      condition.not = readCondition(reader, value, kind);
+    else condition[name] = readValue(reader, value, name === 'within' ? 'length' : kind);
   }
   return condition;
 }
 
-function valueOf(reader: RuleReader, node: Node, kind: ColumnKind): string | number | boolean {
+function readValue(reader: RuleReader, node: Node, kind: ColumnKind): string | number | boolean {
   const value: unknown = node.value;
   switch (kind) {
     case 'flag':
@@ -239,7 +245,7 @@ function valueOf(reader: RuleReader, node: Node, kind: ColumnKind): string | num
       return reader.fail(node, l10n.t('expected true or false'));
     case 'length':
     case 'age':
-      if (typeof value === 'string' && !Number.isNaN(amount(value))) return value;
+      if (typeof value === 'string' && !Number.isNaN(parseAmount(value))) return value;
       return reader.fail(node, l10n.t('expected a duration such as "10m" or "90d"'));
     case 'number':
     case 'times':

@@ -1,6 +1,6 @@
 import type { Verb } from '../../../log/reference/opcode';
-import { opcodesWith } from '../../record/commands';
-import { amount, type Where } from './values';
+import { opcodesWithVerbs } from '../../record/commands';
+import { parseAmount, type Where } from './values';
 
 import rules from './rules.json';
 import thresholds from './thresholds.json';
@@ -40,8 +40,8 @@ export function byLevel(one: { readonly level: Level }, other: { readonly level:
 }
 
 /** What an incident asks of its reader, the most urgent first. A group changes no level. */
-export const groups = ['now', 'attention', 'confirm'] as const;
-export type Group = (typeof groups)[number];
+export const urgencyGroups = ['now', 'attention', 'confirm'] as const;
+export type UrgencyGroup = (typeof urgencyGroups)[number];
 
 /** A detection rule. Its field names follow Sigma. */
 export interface Rule {
@@ -70,7 +70,7 @@ export interface Rule {
   /** Whether the rules file sets the level, which then applies to every finding. */
   readonly isLevelSet?: boolean | undefined;
   /** The group that its findings call for; `attention` by default. See `chooseGroup`. */
-  readonly group?: Group;
+  readonly group?: UrgencyGroup;
   /**
    * How much harm its findings show, among those of one level: 2 for a loss of keys, control or HSMs,
    * 1 for a refusal or an exposure, and -1 for a mere oddity. By default 1 for a high rule, or else 0.
@@ -116,7 +116,7 @@ export const coverNames = [
 ] as const;
 
 /** The size of an incident when it was reviewed. A missing member means 0. */
-export type Covers = Readonly<Partial<Record<(typeof coverNames)[number], number>>>;
+export type ReviewCounts = Readonly<Partial<Record<(typeof coverNames)[number], number>>>;
 
 /** Closes one incident, for as long as it does not grow. At least one limit is given. */
 export interface Review {
@@ -133,11 +133,11 @@ export interface Review {
   readonly findings?: number | undefined;
   /** The end of the time that was reviewed, Unix µs, exclusive. */
   readonly through?: number | undefined;
-  readonly covers?: Covers | undefined;
+  readonly covers?: ReviewCounts | undefined;
 }
 
 /** The second that an incident's id names, Unix µs; NaN if it is named after a subject. */
-export function timeOfId(id: string): number {
+export function incidentIdTime(id: string): number {
   const stamp = /^(\d{4})(\d\d)(\d\d)-(\d\d)(\d\d)(\d\d)-.*$/;
   return stamp.test(id) ? Date.parse(id.replace(stamp, '$1-$2-$3T$4:$5:$6Z')) * 1000 : NaN;
 }
@@ -149,7 +149,7 @@ export function isOfCluster({ cluster = [] }: Review, ids: readonly string[]): b
   return comparable.length === 0 || comparable.some((id) => ids.includes(id));
 }
 
-export interface Threshold {
+export interface RuleThreshold {
   /** As a rules file writes it. */
   readonly default: string | number;
   readonly description: string;
@@ -158,7 +158,8 @@ export interface Threshold {
 }
 
 /** The numbers and durations that a team can change. Use one only in the sense that it describes. */
-export const bundledThresholds: Readonly<Record<keyof typeof thresholds, Threshold>> = thresholds;
+export const bundledThresholds: Readonly<Record<keyof typeof thresholds, RuleThreshold>> =
+  thresholds;
 
 /** Durations are in µs. */
 export type Thresholds = Readonly<Record<keyof typeof bundledThresholds, number>>;
@@ -184,7 +185,7 @@ export const bundledRules = Object.entries(rules as unknown as Record<RuleId, Bu
   ([id, { verbs, ...rule }]): Rule => ({
     id,
     ...rule,
-    where: { ...(verbs && { opcode: opcodesWith(verbs) }), ...rule.where },
+    where: { ...(verbs && { opcode: opcodesWithVerbs(verbs) }), ...rule.where },
   }),
 );
 
@@ -199,10 +200,10 @@ export const defaultRules: LoadedRules = {
   rulesFile: undefined,
 };
 
-export function thresholdsOf({ thresholds: own }: RuleSet): Thresholds {
+export function resolveThresholds({ thresholds: own }: RuleSet): Thresholds {
   const defaults = Object.entries(bundledThresholds).map(([name, one]) => [
     name,
-    amount(one.default),
+    parseAmount(one.default),
   ]);
   return { ...(Object.fromEntries(defaults) as Thresholds), ...own };
 }

@@ -118,11 +118,11 @@ export class RuleReader {
     return this.items(node).map((item) => this.string(item));
   }
 
-  word<Word extends string>(node: Node, words: readonly Word[]): Word {
+  oneOf<Word extends string>(node: Node, choices: readonly Word[]): Word {
     const text = this.string(node);
-    const word = words.find((one) => one === text);
+    const word = choices.find((one) => one === text);
     if (word === undefined) {
-      this.fail(node, l10n.t('{0} must be one of: {1}', quoted(text), words.join(', ')));
+      this.fail(node, l10n.t('{0} must be one of: {1}', quoted(text), choices.join(', ')));
     }
     return word;
   }

@@ -36,7 +36,7 @@ export function formatLevel(level: Level): string {
 }
 
 /** `2 high, 1 low` */
-export function levelCounts(all: readonly { readonly level: Level }[]): string {
+export function formatLevelCounts(all: readonly { readonly level: Level }[]): string {
   const counts = levels.toReversed().flatMap((level) => {
     const { length } = all.filter((one) => one.level === level);
     return length === 0 ? [] : `${formatInteger(length)} ${formatLevel(level)}`;

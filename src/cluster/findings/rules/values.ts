@@ -12,13 +12,13 @@ export type TextKind = 'user' | 'opcode' | 'key' | 'hsm' | 'role' | 'keyKind' | 
 export type EarlierEvents = (within?: number) => number;
 
 /** A duration that the log shows only to lie between two limits, in µs. */
-export interface Bounds {
+export interface DurationBounds {
   readonly least: number;
   readonly most: number;
 }
 
 /** Undefined if the log does not say. */
-export type Value = string | number | boolean | Bounds | EarlierEvents | undefined;
+export type FactValue = string | number | boolean | DurationBounds | EarlierEvents | undefined;
 
 /** A condition on a column: a value, a list of alternatives, or a comparison. */
 export type Condition =
@@ -42,17 +42,17 @@ export function isList(condition: Condition): condition is readonly (string | nu
   return Array.isArray(condition);
 }
 
-type Test = (value: Value) => boolean;
+type Test = (value: FactValue) => boolean;
 
 /**
  * Compiles a condition. An unknown value never matches, so missing events cannot cause a finding.
  */
-export function testOf(condition: Condition): Test {
-  if (typeof condition !== 'object') return oneOf([condition]);
-  if (isList(condition)) return oneOf(condition);
-  const isExcluded = condition.not === undefined ? undefined : testOf(condition.not);
+export function compileCondition(condition: Condition): Test {
+  if (typeof condition !== 'object') return compileOneOf([condition]);
+  if (isList(condition)) return compileOneOf(condition);
+  const isExcluded = condition.not === undefined ? undefined : compileCondition(condition.not);
   const [atLeast, lessThan, within] = [condition.atLeast, condition.lessThan, condition.within].map(
-    (one) => (one === undefined ? undefined : amount(one)),
+    (one) => (one === undefined ? undefined : parseAmount(one)),
   );
   return (value) => {
     if (value === undefined || isExcluded?.(value) === true) return false;
@@ -66,18 +66,18 @@ export function testOf(condition: Condition): Test {
 }
 
 /** Like `compileCondition`, but an unknown value or a range matches if it could meet the condition. */
-export function mayTest(condition: Condition): Test {
-  const test = testOf(condition);
+export function compileMayMatch(condition: Condition): Test {
+  const test = compileCondition(condition);
   return (value) =>
     value === undefined ||
     test(typeof value === 'object' ? { least: value.most, most: value.least } : value);
 }
 
 /** Compiles the conditions of a rule or an exception. */
-export function rowTest(where: Where): (row: { value(column: string): Value }) => boolean {
+export function compileWhere(where: Where): (row: { value(column: string): FactValue }) => boolean {
   const tests = Object.entries(where).map(([column, condition]) => ({
     column,
-    test: testOf(condition),
+    test: compileCondition(condition),
   }));
   return (row) => {
     for (const { column, test } of tests) if (!test(row.value(column))) return false;
@@ -86,11 +86,11 @@ export function rowTest(where: Where): (row: { value(column: string): Value }) =
 }
 
 /** Text is compared without case. In it, `*` is a wildcard and `\*` a literal asterisk. */
-function oneOf(wanted: readonly (string | number | boolean)[]): Test {
+function compileOneOf(wanted: readonly (string | number | boolean)[]): Test {
   const all = wanted.map((one) => String(one).toLowerCase());
   const texts = new Set(all.filter((text) => !text.includes('*')));
   const patterns = all.filter((text) => text.includes('*')).map(patternTest);
-  const amounts = wanted.map((one) => (typeof one === 'string' ? amount(one) : one));
+  const amounts = wanted.map((one) => (typeof one === 'string' ? parseAmount(one) : one));
   return (value) => {
     if (typeof value === 'string') {
       const text = value.toLowerCase();
@@ -106,17 +106,17 @@ export function exactValues(condition: Condition): readonly unknown[] | undefine
   if (typeof condition === 'object' && !isList(condition)) return undefined;
   const wanted = [condition].flat();
   if (wanted.some((one) => String(one).includes('*'))) return undefined;
-  const amounts = wanted.map((one) => (typeof one === 'string' ? amount(one) : one));
+  const amounts = wanted.map((one) => (typeof one === 'string' ? parseAmount(one) : one));
   return [...wanted.map((one) => String(one).toLowerCase()), ...amounts];
 }
 
-export function exactForm(value: Value): unknown {
+export function exactForm(value: FactValue): unknown {
   if (typeof value === 'string') return value.toLowerCase();
   return typeof value === 'function' ? value() : value;
 }
 
 /** Escapes wildcards. */
-export function literal(text: string): string {
+export function escapeWildcards(text: string): string {
   return text.replaceAll('*', '\\*');
 }
 
@@ -125,7 +125,7 @@ function patternTest(pattern: string): TextTest {
 }
 
 /** Parses a duration such as `90d` to µs, or NaN. Numbers pass through. */
-export function amount(wanted: number | string): number {
+export function parseAmount(wanted: number | string): number {
   if (typeof wanted === 'number') return wanted;
   const length = parseDuration(wanted);
   return length === undefined || length.months > 0 ? NaN : length.usecs;

@@ -1,41 +1,45 @@
 /** Builds the advice for an incident from what was done in it, whichever rule found that. */
 import * as l10n from '@vscode/l10n';
-import { groupedBy } from '../../../log/maps';
+import { groupBy } from '../../../log/maps';
 import { formatList } from '../../../log/text/lists';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
 import type { InventoryUser } from '../../names/inventory';
-import { objectOf } from '../activity/history';
-import { areNamed, formatKeys, idOf } from '../activity/keyWords';
+import { classifyObject } from '../activity/history';
+import { areNamed, formatKeys, mentionId } from '../activity/keyWords';
 import type { RecordFacts } from '../activity/recordFacts';
-import { formatLocked, lockedAtEnd } from '../activity/shutOutUsers';
+import { formatLocked, listLockedAtEnd } from '../activity/shutOutUsers';
 import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
 import { actsOf, allRowsOf } from '../detect/finding';
 import { joinNames, joinSentences } from '../phrases';
 import { isRule, isSerious } from '../rules/rule';
 import { byTime, distinct, firstOfEach, startOf } from '../series';
 import type { DescribedFinding } from './describedFinding';
-import type { Topic } from './topics';
+import type { IncidentTopic } from './topics';
 
 /** The remedy for each kind of harm, in the order in which to apply them. */
 const remedies = {
   reset: () => undefined,
   // Admins own no keys to restore. Recreate them first, because the intruder may be the only admin left.
-  deleteAdmin: (rows) => l10n.t('create {0} again', usersOf(rows)),
+  deleteAdmin: (rows) => l10n.t('create {0} again', nameUsers(rows)),
   admin(rows, _, facts) {
     const left = rows.filter(({ user = '' }) => exists(user, facts));
-    return left.length === 0 ? undefined : l10n.t('delete {0}', usersOf(left));
+    return left.length === 0 ? undefined : l10n.t('delete {0}', nameUsers(left));
   },
   delete(rows, began) {
     // Keys that were created during the incident need not be restored.
-    const older = rows.filter(({ key }) => (key?.made?.time ?? -Infinity) < began);
+    const older = rows.filter(({ key }) => (key?.created?.time ?? -Infinity) < began);
     if (older.length === 0) return undefined;
-    const keys = keysOf(older, older.length < rows.length);
-    return l10n.t('restore {0} from a backup made before {1}', keys, timeOf(older));
+    const keys = nameKeys(older, older.length < rows.length);
+    return l10n.t('restore {0} from a backup made before {1}', keys, formatStart(older));
   },
   deleteUser: (rows) =>
-    l10n.t('restore the keys of {0} from a backup made before {1}', usersOf(rows), timeOf(rows)),
-  export: (rows) => l10n.t('replace {0}', keysOf(rows)),
+    l10n.t(
+      'restore the keys of {0} from a backup made before {1}',
+      nameUsers(rows),
+      formatStart(rows),
+    ),
+  export: (rows) => l10n.t('replace {0}', nameKeys(rows)),
 } satisfies Record<
   string,
   (rows: readonly ActionRow[], began: number, facts: RecordFacts) => string | undefined
@@ -43,7 +47,7 @@ const remedies = {
 
 type Harm = keyof typeof remedies;
 
-function kindOfHarm(
+function classifyHarm(
   { rule, level, plain }: DescribedFinding,
   lead: DescribedFinding,
   facts: RecordFacts,
@@ -56,28 +60,28 @@ function kindOfHarm(
   if (verb === 'export' || verb === 'delete') return verb;
   if (!isRule(rule, 'burst', 'spree')) return undefined;
   if (verb !== 'deleteUser') return verb === 'resetPassword' ? 'reset' : undefined;
-  return objectOf(first, verb, facts) === 'admins' ? 'deleteAdmin' : verb;
+  return classifyObject(first, verb, facts) === 'admins' ? 'deleteAdmin' : verb;
 }
 
 /** Builds the advice for an incident. If a team's rule leads it, that rule's advice is used unchanged. */
-export function adviceOn(topics: readonly Topic[], facts: RecordFacts): string {
+export function buildAdvice(topics: readonly IncidentTopic[], facts: RecordFacts): string {
   const lead = topics[0]?.merged;
   if (lead?.rule.method === undefined) return lead?.advice ?? '';
-  return joinSentences(repairAdvice(lead, topics, facts), unlockAdvice(topics, facts));
+  return joinSentences(adviseRepair(lead, topics, facts), adviseUnlock(topics, facts));
 }
 
 /** Only an admin can unlock a user. Source: AWS CloudHSM User Guide, key_mgmt_util-loginHSM. */
-function unlockAdvice(topics: readonly Topic[], facts: RecordFacts): string | undefined {
-  const all = lockedAtEnd(facts);
+function adviseUnlock(topics: readonly IncidentTopic[], facts: RecordFacts): string | undefined {
+  const all = listLockedAtEnd(facts);
   const isAbout = ({ plain, users, last }: DescribedFinding, { name }: InventoryUser): boolean =>
     (plain.question === 'failing' || plain.question === 'stopped') &&
     users.includes(name) &&
-    last >= (facts.refusedLogins.unanswered(name, facts.end)[0]?.time ?? Infinity);
+    last >= (facts.refusedLogins.unresolved(name, facts.end)[0]?.time ?? Infinity);
   const own = all.filter((user) => topics.some(({ merged }) => isAbout(merged, user)));
   if (own.length === 0) return undefined;
   const admins = all.filter(({ role }) => role === 'crypto officer');
   const remedy =
-    facts.isWhole && admins.length >= facts.officersAt(facts.end)
+    facts.showsAllUsers && admins.length >= facts.countOfficers(facts.end)
       ? l10n.t(
           'No admin is left to reset a password, so keep a backup from before the lockout and contact AWS Support.',
         )
@@ -85,9 +89,9 @@ function unlockAdvice(topics: readonly Topic[], facts: RecordFacts): string | un
   return `${formatLocked(own)}. ${remedy}`;
 }
 
-function repairAdvice(
+function adviseRepair(
   lead: DescribedFinding,
-  topics: readonly Topic[],
+  topics: readonly IncidentTopic[],
   facts: RecordFacts,
 ): string {
   const builtIn = topics.filter(({ merged }) => merged.rule.method !== undefined);
@@ -96,7 +100,7 @@ function repairAdvice(
     repairs.flatMap(({ merged }) => actsOf(merged.plain).map((row) => row.keyDeletion)),
   );
   const harms = builtIn.flatMap(({ merged, parts }) => {
-    const harm = kindOfHarm(merged, lead, facts);
+    const harm = classifyHarm(merged, lead, facts);
     // The keys that a habit has exported since must be replaced too.
     const later =
       harm === 'export'
@@ -109,11 +113,11 @@ function repairAdvice(
     return l10n.t(
       'The keys are back. Find out why they were deleted, and where the copies came from.',
     );
-  const byHarm = groupedBy(harms, ({ harm }) => harm);
+  const byHarm = groupBy(harms, ({ harm }) => harm);
   const added = new Set(byHarm.get('admin')?.flatMap(({ rows }) => rows.map(({ user }) => user)));
   const exposed = distinct([
     ...harms.flatMap(({ merged }) => actsOf(merged.plain).map(({ by }) => by)),
-    ...builtIn.flatMap(({ merged }) => exposedBy(merged)),
+    ...builtIn.flatMap(({ merged }) => listExposedUsers(merged)),
   ]).filter((user) => !added.has(user) && exists(user, facts));
   const began = topics.reduce((least, { merged }) => Math.min(least, merged.time), Infinity);
   const steps = distinct([
@@ -135,7 +139,7 @@ function exists(user: string, facts: RecordFacts): boolean {
 }
 
 /** The accounts whose passwords someone may have guessed or set, and those that set them. */
-function exposedBy(finding: DescribedFinding): readonly (string | undefined)[] {
+function listExposedUsers(finding: DescribedFinding): readonly (string | undefined)[] {
   const { rule, level, users, plain } = finding;
   if (isRule(rule, 'login-after-failures')) return isSerious(level) ? users : [];
   return actsOf(plain).flatMap(({ verb, by, user }) =>
@@ -180,22 +184,22 @@ function formatAll(names: readonly string[]): string {
     : joinNames(names);
 }
 
-function usersOf(rows: readonly ActionRow[]): string {
+function nameUsers(rows: readonly ActionRow[]): string {
   return formatAll(distinct(rows.map(({ user }) => user)));
 }
 
 /** `key 7`, `the 141 keys`, `the oldest 71 keys` */
-function keysOf(rows: readonly ActionRow[], areOldest = false): string {
+function nameKeys(rows: readonly ActionRow[], areOldest = false): string {
   const all = rows.flatMap(({ labelledKeys }) => labelledKeys);
   // If either of two keys may have left, both must be replaced.
   const both = all.flatMap(({ or, ...key }) => (or ? [key, or] : key));
-  const keys = firstOfEach(rows.every(({ verb }) => verb === 'export') ? both : all, idOf);
+  const keys = firstOfEach(rows.every(({ verb }) => verb === 'export') ? both : all, mentionId);
   if (keys.length === 0) return l10n.t('the keys');
   const named = formatKeys(keys, true);
   if (areNamed(keys)) return named;
   return areOldest ? l10n.t('the oldest {0}', named) : l10n.t('the {0}', named);
 }
 
-function timeOf(rows: readonly ActionRow[]): string {
+function formatStart(rows: readonly ActionRow[]): string {
   return l10n.t('{0} UTC', formatUtc(startOf(rows)).slice(0, 16));
 }

@@ -2,24 +2,24 @@ import * as l10n from '@vscode/l10n';
 import { actionsIn } from '../activity/tables/actionTable';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
-import { placeOf, type Place } from '../../record/recordLog';
-import type { Gap } from '../../record/tables/hsms';
+import { toEventRef, type EventRef } from '../../record/recordLog';
+import type { HsmGap } from '../../record/tables/hsms';
 import { toStep, type IncidentStep, type Wording } from '../activity/wording';
 import {
-  endsOf,
+  outerRows,
   evidenceOf,
-  involvedIn,
+  listInvolved,
   isOpen,
   isState,
-  reasonsOf,
-  timeOf,
+  listReasons,
+  findingTime,
   type Finding,
-  type Involvement,
+  type InvolvedParties,
 } from '../detect/finding';
 import type { Exception, Level, Review, Rule } from '../rules/rule';
-import { guidanceOf, levelCounts } from '../rules/ruleWords';
+import { guidanceOf, formatLevelCounts } from '../rules/ruleWords';
 import { tableSchemas } from '../rules/tableSchemas';
-import { literal, type Where } from '../rules/values';
+import { escapeWildcards, type Where } from '../rules/values';
 import { distinct, endOf } from '../series';
 
 /** The most values that a subject lists for one column. */
@@ -40,12 +40,12 @@ export class DescribedFinding implements IncidentStep {
   readonly incident: string | undefined;
   readonly review: Review | undefined;
   private knownWording: Wording | undefined;
-  private knownInvolvement: Involvement | undefined;
+  private knownInvolvement: InvolvedParties | undefined;
 
   constructor(readonly plain: Finding) {
     this.rule = plain.rule;
     this.level = plain.level;
-    this.time = timeOf(plain);
+    this.time = findingTime(plain);
     this.last = endOf(plain.rows);
     [this.exception, this.incident, this.review] = [plain.exception, plain.incident, plain.review];
   }
@@ -74,7 +74,7 @@ export class DescribedFinding implements IncidentStep {
   private get identityByName(): string {
     const finding = this.plain.whole ?? this.plain;
     const { anchor, rows, rule } = finding;
-    const own = isState(finding) ? subjectOf(finding) : undefined;
+    const own = isState(finding) ? buildSubjectWhere(finding) : undefined;
     // A group may have too many members for `buildSubjectWhere`, so the hash of its members is added.
     const subject = anchor?.isGroup === true ? [anchor.subject, own] : own;
     const isDated = anchor?.isDated ?? !isState(finding);
@@ -91,7 +91,7 @@ export class DescribedFinding implements IncidentStep {
 
   /** Whom or what it is about, as the conditions of an exception. */
   get subject(): Where {
-    return subjectOf(this.plain);
+    return buildSubjectWhere(this.plain);
   }
 
   get wording(): Wording {
@@ -110,12 +110,12 @@ export class DescribedFinding implements IncidentStep {
   /** Why it stands out, in numbers where there are any. */
   get reasons(): readonly string[] {
     const { whole } = this.plain;
-    if (whole === undefined) return reasonsOf(this.plain);
+    if (whole === undefined) return listReasons(this.plain);
     const began = l10n.t(
       'This began at {0} UTC, before the audited period. These reasons include that earlier part.',
-      formatUtc(timeOf(whole)),
+      formatUtc(findingTime(whole)),
     );
-    return [began, ...reasonsOf(whole)];
+    return [began, ...listReasons(whole)];
   }
 
   get why(): string {
@@ -132,21 +132,21 @@ export class DescribedFinding implements IncidentStep {
   }
 
   get sure(): 'recorded' | 'inferred' {
-    return endsOf(this.plain).some(({ sure }) => sure === 'inferred') ? 'inferred' : 'recorded';
+    return outerRows(this.plain).some(({ sure }) => sure === 'inferred') ? 'inferred' : 'recorded';
   }
 
   /** The gaps in the logs that could change the result. */
-  get gaps(): readonly Gap[] {
-    return distinct(endsOf(this.plain).flatMap(({ gaps = [] }) => gaps));
+  get gaps(): readonly HsmGap[] {
+    return distinct(outerRows(this.plain).flatMap(({ gaps = [] }) => gaps));
   }
 
   /** The evidence for its first and last command, in time order. */
-  get events(): readonly Place[] {
+  get events(): readonly EventRef[] {
     return this.wording.events ?? evidenceOf(this.plain);
   }
 
   /** That evidence, and every command in between with the event of its wrapping key. */
-  get allEvents(): readonly Place[] {
+  get allEvents(): readonly EventRef[] {
     const { evidence = [], rows } = this.plain;
     const commands = [...evidence, ...rows].map(({ event }) => event);
     const wrappings = actionsIn(rows).map(({ wrappingEvent }) => wrappingEvent);
@@ -154,9 +154,9 @@ export class DescribedFinding implements IncidentStep {
   }
 
   /** The event at which it is shown. */
-  get event(): Place | undefined {
+  get event(): EventRef | undefined {
     const event = this.plain.rows[0]?.event ?? this.events.at(-1);
-    return event ?? (this.plain.anchor === undefined ? placeOf(0, 0) : undefined);
+    return event ?? (this.plain.anchor === undefined ? toEventRef(0, 0) : undefined);
   }
 
   /** What it adds to the story of an incident. */
@@ -164,8 +164,8 @@ export class DescribedFinding implements IncidentStep {
     return this.wording.steps ?? [toStep(this)];
   }
 
-  get involvement(): Involvement {
-    return (this.knownInvolvement ??= involvedIn(this.plain));
+  get involvement(): InvolvedParties {
+    return (this.knownInvolvement ??= listInvolved(this.plain));
   }
 
   get users(): readonly string[] {
@@ -181,32 +181,29 @@ export class DescribedFinding implements IncidentStep {
   }
 }
 
-export function subjectOf({ joins, rule, rows }: Finding, most = maxSubjects): Where {
+export function buildSubjectWhere({ joins, rule, rows }: Finding, most = maxSubjects): Where {
   const columns = joins === 'hsm' ? ['hsm'] : (tableSchemas[rule.table]?.subject ?? []);
-  return conditionsOn(rows, columns, most);
+  return buildWhere(rows, columns, most);
 }
 
 /** Lists the values of each column that all rows have, unless there are more than `most`. */
-export function conditionsOn(
-  rows: Finding['rows'],
-  columns: readonly string[],
-  most: number,
-): Where {
+export function buildWhere(rows: Finding['rows'], columns: readonly string[], most: number): Where {
   const where: Record<string, string | readonly string[]> = {};
   for (const column of columns) {
     const values = [...new Set(rows.map((row) => row.value(column)))];
     if (values.length > most || !values.every((one) => typeof one === 'string')) continue;
-    where[column] = values.length === 1 ? literal(values.join()) : values.map(literal);
+    where[column] =
+      values.length === 1 ? escapeWildcards(values.join()) : values.map(escapeWildcards);
   }
   return where;
 }
 
 /** Counts the open findings, and the others if there are any. */
-export function findingTotals(findings: readonly DescribedFinding[]): readonly string[] {
+export function formatFindingTotals(findings: readonly DescribedFinding[]): readonly string[] {
   const known = findings.filter(({ exception }) => exception !== undefined).length;
   const reviewed = findings.filter(({ review }) => review !== undefined).length;
   return [
-    l10n.t('Findings: {0}.', levelCounts(findings.filter(isOpen))),
+    l10n.t('Findings: {0}.', formatLevelCounts(findings.filter(isOpen))),
     ...(reviewed > 0 ? [l10n.t('Reviewed findings: {0}.', formatInteger(reviewed))] : []),
     ...(known > 0
       ? [l10n.t('Findings that are known exceptions: {0}.', formatInteger(known))]

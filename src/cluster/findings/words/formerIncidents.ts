@@ -2,9 +2,9 @@
 import * as l10n from '@vscode/l10n';
 import type { AuditContext } from '../activity/auditContext';
 import type { NotTested } from '../detect/needs';
-import { idAfter } from '../incidents/incidentIds';
+import { idFromFinding } from '../incidents/incidentIds';
 import { formatSome } from '../phrases';
-import { timeOfId, type RuleId } from '../rules/rule';
+import { incidentIdTime, type RuleId } from '../rules/rule';
 import { distinct } from '../series';
 import type { Incident } from './incident';
 
@@ -15,7 +15,7 @@ interface Audit {
 }
 
 /** @param ids of earlier incidents; those that this audit still has, or that are outside its period, are skipped */
-export function formerIncidentNotes(
+export function noteFormerIncidents(
   { incidents, context, notTested }: Audit,
   ids: readonly string[],
 ): readonly string[] {
@@ -30,12 +30,13 @@ export function formerIncidentNotes(
     return rule !== undefined && notTested.every((one) => one.rule.id !== rule.id);
   };
   const absent = distinct(ids).filter(
-    (id) => !own.has(id) && (isInTime(timeOfId(id)) || isTested(id)),
+    (id) => !own.has(id) && (isInTime(incidentIdTime(id)) || isTested(id)),
   );
   if (isPart || absent.length === 0) return [];
   const names = new Set(incidents.flatMap((incident) => incident.record.possibleIds()));
   for (const { plain } of incidents.flatMap(({ findings }) => findings))
-    for (const former of plain.formerFindings?.flat() ?? []) names.add(idAfter(former, context));
+    for (const former of plain.formerFindings?.flat() ?? [])
+      names.add(idFromFinding(former, context));
   const gone = absent.filter((id) => !names.has(id));
   if (gone.length === 0) return [];
   return [l10n.t('Reported earlier, and no longer an incident: {0}.', formatSome(gone, String))];

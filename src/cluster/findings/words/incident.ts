@@ -1,19 +1,19 @@
-import type { Place } from '../../record/recordLog';
+import type { EventRef } from '../../record/recordLog';
 import type { AuditContext } from '../activity/auditContext';
 import { ActionRow } from '../activity/tables/actionTable';
 import type { IncidentStep } from '../activity/wording';
 import { hasActs, isNotable, isOpen } from '../detect/finding';
 import type { IncidentRecord } from '../incidents/grouping';
 import { areLinked } from '../incidents/links';
-import { groupOf } from '../incidents/rank';
-import type { Extent, ReviewState } from '../incidents/reviews';
-import { byLevel, type Group, type Level, type Review } from '../rules/rule';
+import { chooseGroup } from '../incidents/rank';
+import type { IncidentExtent, ReviewState } from '../incidents/reviews';
+import { byLevel, type UrgencyGroup, type Level, type Review } from '../rules/rule';
 import { byTime, distinct, once } from '../series';
-import { adviceOn } from './advice';
+import { buildAdvice } from './advice';
 import type { DescribedFinding } from './describedFinding';
-import { headlineOf, lockoutOf } from './headlines';
-import { storyOf } from './story';
-import { topicsOf } from './topics';
+import { buildHeadline, describeLockout } from './headlines';
+import { buildIncidentStory } from './story';
+import { groupTopics } from './topics';
 
 /** Findings that belong together, with their story. Its sentences contain names from the log, made printable. */
 export class Incident implements ReviewState {
@@ -26,15 +26,15 @@ export class Incident implements ReviewState {
   readonly findings: readonly DescribedFinding[];
   /** The highest level of its findings. */
   readonly level: Level;
-  readonly group: Group;
+  readonly group: UrgencyGroup;
   /** The times of its first and last event, Unix µs. */
   readonly time: number;
   readonly last: number;
   /** Whether it was still going on at the end of the period. */
   readonly isOngoing: boolean;
-  private readonly topics = once(() => topicsOf(this.findings));
+  private readonly topics = once(() => groupTopics(this.findings));
   private readonly title = once(() => this.findHeadline());
-  private readonly story = once(() => storyOf(this.topics(), this.context));
+  private readonly story = once(() => buildIncidentStory(this.topics(), this.context));
 
   constructor(
     readonly record: IncidentRecord,
@@ -51,7 +51,7 @@ export class Incident implements ReviewState {
       : [record.lapsedReview, record.news];
     this.findings = findings.toSorted((one, other) => byLevel(one, other) || byTime(one, other));
     this.level = this.findings[0]?.level ?? 'informational';
-    this.group = groupOf(findings.map(({ plain }) => plain));
+    this.group = chooseGroup(findings.map(({ plain }) => plain));
     this.time = findings.reduce((least, { time }) => Math.min(least, time), Infinity);
     this.last = findings.reduce((most, { last }) => Math.max(most, last), -Infinity);
     this.isOngoing = findings.some(({ isOngoing }) => isOngoing);
@@ -61,7 +61,7 @@ export class Incident implements ReviewState {
     return this.context.facts.record.ids(this.extent.through);
   }
 
-  get extent(): Extent {
+  get extent(): IncidentExtent {
     return this.record.extent();
   }
 
@@ -79,8 +79,8 @@ export class Incident implements ReviewState {
     const { length } = distinct(this.findings.map(({ plain }) => plain.occasion));
     const topics = this.topics().map(({ merged }) => merged);
     const { facts, thresholds } = this.context;
-    const lockout = length === 1 ? lockoutOf(topics, facts) : undefined;
-    return lockout ?? headlineOf(topics, (...pair) => areLinked(pair, thresholds), length);
+    const lockout = length === 1 ? describeLockout(topics, facts) : undefined;
+    return lockout ?? buildHeadline(topics, (...pair) => areLinked(pair, thresholds), length);
   }
 
   /** In time order. If there are very many findings, only the most serious have a step. */
@@ -94,7 +94,7 @@ export class Incident implements ReviewState {
   }
 
   /** The evidence of its steps. */
-  get events(): readonly Place[] {
+  get events(): readonly EventRef[] {
     return distinct(this.steps.flatMap(({ events }) => events));
   }
 
@@ -105,7 +105,7 @@ export class Incident implements ReviewState {
 
   /** What to do; empty if its rule does not say. */
   get advice(): string {
-    return adviceOn(this.topics(), this.context.facts);
+    return buildAdvice(this.topics(), this.context.facts);
   }
 
   /** Empty for an outage: that a change was planned does not excuse the failures that followed it. */

@@ -5,7 +5,7 @@ import { formatUtc } from '../../../log/time/moments';
 import type { Activity } from '../activity/activity';
 import { formatActivity, formatSubject } from '../activity/activityWords';
 import type { AuditContext } from '../activity/auditContext';
-import type { Stretch } from '../detect/departures/usualWork';
+import type { TimeInterval } from '../detect/departures/usualWork';
 import { isRule } from '../rules/rule';
 import { day, hour } from '../series';
 import type { DescribedFinding } from './describedFinding';
@@ -35,26 +35,26 @@ export interface IncidentChart {
 
 const maxBars = 120;
 /** An hourly chart shows this much before the incident, and at most half as much after it. */
-const hourlyPast = 2 * day;
+const hourlyPastUsecs = 2 * day;
 /** A chart needs at least this many bars besides those of the incident. */
-const leastBars = 3;
+const minBars = 3;
 
 /** Undefined if the incident is not about how often or when, or if there is nothing to compare it with. */
-export function incidentChart(
+export function buildIncidentChart(
   { lead }: Pick<Incident, 'lead'>,
   { context, isPart }: { readonly context: AuditContext; readonly isPart: boolean },
 ): IncidentChart | undefined {
   // What was not loaded would look like a silence.
   if (lead === undefined || isPart) return undefined;
-  const { activity, own, stretch } = seriesOf(lead, context) ?? {};
+  const { activity, own, stretch } = chooseSeries(lead, context) ?? {};
   if (activity === undefined || own === undefined || stretch === undefined) return undefined;
   const log = { from: context.facts.first, to: context.facts.end };
-  const axis = axisOf(activity, stretch, log, lead.plain.question === 'off-hours');
+  const axis = chooseAxis(activity, stretch, log, lead.plain.question === 'off-hours');
   const { from, width } = axis;
   const to = Math.min(axis.to, from + maxBars * width - 1);
   const barOf = (time: number): number => Math.floor((time - from) / width);
   const bars = Array.from({ length: barOf(to) + 1 }, (_, bar) =>
-    activity.between(from + bar * width, from + (bar + 1) * width),
+    activity.countBetween(from + bar * width, from + (bar + 1) * width),
   );
   const shares = new Map<number, number>();
   for (const time of own) shares.set(barOf(time), (shares.get(barOf(time)) ?? 0) + 1);
@@ -65,7 +65,7 @@ export function incidentChart(
   );
   const others = bars.filter((count, bar) => count > 0 && !shares.has(bar));
   const during = marked.map(({ bar }) => bars[bar] ?? 0);
-  if (others.length < leastBars || marked.length === 0) return undefined;
+  if (others.length < minBars || marked.length === 0) return undefined;
   // If the bars do not show the silence clearly, there is no chart.
   if (own.length === 0 && Math.min(...during) >= median(others) / 2) return undefined;
 
@@ -94,10 +94,10 @@ interface Series {
   readonly activity: Activity | undefined;
   /** The times of the incident's acts in it; none if it is about their absence. */
   readonly own: readonly number[];
-  readonly stretch: Stretch;
+  readonly stretch: TimeInterval;
 }
 
-function seriesOf(
+function chooseSeries(
   { plain, rule, users, time, last, isOngoing }: DescribedFinding,
   { history, facts }: AuditContext,
 ): Series | undefined {
@@ -114,25 +114,29 @@ function seriesOf(
  * Hours if the incident is short and the days before it are busy, or if its hour is the point.
  * Otherwise days, with more of the past than of what followed. The incident ends within `maxBars`.
  */
-function axisOf(
+function chooseAxis(
   activity: Activity,
-  own: Stretch,
-  log: Stretch,
+  own: TimeInterval,
+  log: TimeInterval,
   isAboutHour: boolean,
-): Stretch & { readonly width: number } {
+): TimeInterval & { readonly width: number } {
   const around = (width: number, before: number, after: number) => ({
     from: Math.floor(Math.max(log.from, own.from - before) / width) * width,
     to: Math.min(log.to, own.to + after),
     width,
   });
-  const hours = around(hour, isAboutHour ? 2 * hourlyPast : hourlyPast, hourlyPast / 2);
+  const hours = around(
+    hour,
+    isAboutHour ? 2 * hourlyPastUsecs : hourlyPastUsecs,
+    hourlyPastUsecs / 2,
+  );
   let pastHours = 0;
   let busyHours = 0;
   for (let start = hours.from; start + hour <= own.from; start += hour, pastHours++)
-    busyHours += Number(activity.between(start, start + hour) > 0);
-  const isBusy = isAboutHour ? busyHours >= leastBars : busyHours > pastHours / 3;
-  const fits = own.to - own.from <= hourlyPast && own.to - hours.from < maxBars * hour;
-  if (fits && (isBusy || log.to - log.from <= 2 * hourlyPast)) return hours;
+    busyHours += Number(activity.countBetween(start, start + hour) > 0);
+  const isBusy = isAboutHour ? busyHours >= minBars : busyHours > pastHours / 3;
+  const fits = own.to - own.from <= hourlyPastUsecs && own.to - hours.from < maxBars * hour;
+  if (fits && (isBusy || log.to - log.from <= 2 * hourlyPastUsecs)) return hours;
   const reach = maxBars * day;
   const { from, to } = around(day, 0.75 * reach, Math.max(0.25 * reach, log.from + reach - own.to));
   return { from, to, width: (Math.floor((own.to - from) / reach) + 1) * day };

@@ -5,18 +5,18 @@ import { ruleText, formatLevel } from '../rules/ruleWords';
 import type { Incident } from './incident';
 
 /** The text below the steps of an incident, which is the same in every front end. */
-export interface Frame {
+export interface IncidentFooter {
   /** What the steps leave out, or what could change them. */
   readonly remarks: readonly string[];
   readonly explanations: readonly { readonly label: string; readonly text: string }[];
 }
 
 /** Only this many findings of an incident are checked for gaps. */
-const maxAsked = 20;
+const maxChecked = 20;
 
-export function frameOf(incident: Incident): Frame {
+export function buildIncidentFooter(incident: Incident): IncidentFooter {
   const { moreFindings, findings, review, lapsedReview, news, advice, innocent } = incident;
-  const hasGaps = findings.slice(0, maxAsked).some(({ gaps }) => gaps.length > 0);
+  const hasGaps = findings.slice(0, maxChecked).some(({ gaps }) => gaps.length > 0);
   const { part } = incident;
   const remarks = [
     part !== undefined &&

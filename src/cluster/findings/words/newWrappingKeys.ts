@@ -10,27 +10,29 @@ import type { DescribedFinding } from './describedFinding';
 const maxWrappingKeys = 2;
 
 /** Says which wrapping keys of a finding had only just been created or imported. */
-export function newWrappingKeys(
+export function describeNewWrappingKeys(
   { plain }: DescribedFinding,
   { thresholds }: AuditContext,
 ): readonly string[] {
   const exports = actsOf(plain).filter(({ verb }) => verb === 'export');
   const firsts = firstOfEach(exports, ({ wrappingKey }) => wrappingKey);
-  return firsts.slice(0, maxWrappingKeys).flatMap(({ wrappingLife, labelledWrappingKey, time }) => {
-    const { made, origin } = wrappingLife ?? {};
-    if (made === undefined || labelledWrappingKey === undefined) return [];
-    if (time - made.time >= thresholds.newKeyAge) return [];
-    const key =
-      firsts.length === 1
-        ? l10n.t('The wrapping key')
-        : capitalised(formatKeys([labelledWrappingKey]));
-    const age = formatLength(time - made.time);
-    return origin === 'imported'
-      ? l10n.t(
-          '{0} had been imported {1} earlier, so someone outside the cluster may know it.',
-          key,
-          age,
-        )
-      : l10n.t('{0} had been created {1} earlier.', key, age);
-  });
+  return firsts
+    .slice(0, maxWrappingKeys)
+    .flatMap(({ wrappingEntry, labelledWrappingKey, time }) => {
+      const { created, origin } = wrappingEntry ?? {};
+      if (created === undefined || labelledWrappingKey === undefined) return [];
+      if (time - created.time >= thresholds.newKeyAge) return [];
+      const key =
+        firsts.length === 1
+          ? l10n.t('The wrapping key')
+          : capitalised(formatKeys([labelledWrappingKey]));
+      const age = formatLength(time - created.time);
+      return origin === 'imported'
+        ? l10n.t(
+            '{0} had been imported {1} earlier, so someone outside the cluster may know it.',
+            key,
+            age,
+          )
+        : l10n.t('{0} had been created {1} earlier.', key, age);
+    });
 }

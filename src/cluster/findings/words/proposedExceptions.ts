@@ -7,11 +7,11 @@ import { ruleText } from '../rules/ruleWords';
 import { tableSchemas } from '../rules/tableSchemas';
 import type { Where } from '../rules/values';
 import { startOf } from '../series';
-import { conditionsOn, subjectOf, type DescribedFinding } from './describedFinding';
+import { buildWhere, buildSubjectWhere, type DescribedFinding } from './describedFinding';
 import type { Incident } from './incident';
 
 /** An exception without its reason and its end. */
-export interface Proposal {
+export interface ExceptionProposal {
   readonly rule: Rule;
   readonly where: Where;
   /** Unix µs. */
@@ -24,7 +24,7 @@ export interface Proposal {
 const circumstances = ['opcode', 'keyKind', 'role', 'wrappingKey'];
 
 /** Lists what can be excepted. Not log damage, nor a finding without a subject: that would silence its whole rule. */
-export function exceptableFindings({ findings }: Incident): readonly DescribedFinding[] {
+export function listExceptable({ findings }: Incident): readonly DescribedFinding[] {
   const some = findings
     .filter(({ rule }) => !isRule(rule, 'events-missing', 'log-changed', 'log-deleted'))
     .filter(({ subject }) => Object.keys(subject).length > 0);
@@ -35,19 +35,23 @@ export function exceptableFindings({ findings }: Incident): readonly DescribedFi
  * The narrowest exception that covers a finding, with the later occasions of its habit. Many session
  * keys are not listed, because their handles do not last.
  */
-export function proposalFor({ plain: first, rule, subject: own }: DescribedFinding): Proposal {
+export function proposeException({
+  plain: first,
+  rule,
+  subject: own,
+}: DescribedFinding): ExceptionProposal {
   const all = { ...first, rows: allRowsOf(first) };
   // One later command by an unknown sender would make it an exception for everyone.
-  const isNamed = Object.keys(own).every((column) => column in subjectOf(all, Infinity));
+  const isNamed = Object.keys(own).every((column) => column in buildSubjectWhere(all, Infinity));
   const plain = isNamed ? all : first;
   const columns = circumstances.filter((one) => one in (tableSchemas[rule.table]?.columns ?? {}));
-  const how = conditionsOn(plain.rows, columns, Infinity);
-  const subject = subjectOf(plain, how.keyKind === 'session' ? undefined : Infinity);
+  const how = buildWhere(plain.rows, columns, Infinity);
+  const subject = buildSubjectWhere(plain, how.keyKind === 'session' ? undefined : Infinity);
   return { rule, where: { ...subject, ...how }, since: startOf(plain.rows) };
 }
 
 /** `“A key was exported” for commands by escrow on key 7, 8 (CN_WRAP_KEY, wrapping key 9)` */
-export function formatSilenced({ rule, where, family }: Proposal): string {
+export function formatSilenced({ rule, where, family }: ExceptionProposal): string {
   const phrases = (isHow: boolean): readonly string[] =>
     Object.entries(where)
       .filter(([column]) => circumstances.includes(column) === isHow)

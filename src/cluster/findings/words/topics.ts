@@ -1,11 +1,11 @@
-import { groupedBy } from '../../../log/maps';
-import { harmOf } from '../detect/finding';
+import { groupBy } from '../../../log/maps';
+import { weighHarm } from '../detect/finding';
 import { byLevel } from '../rules/rule';
 import { byTime, distinct, firstOfEach } from '../series';
 import { DescribedFinding } from './describedFinding';
 
 /** Findings of one incident that are described as one, such as exports that two rules found or that went through three HSMs. */
-export interface Topic {
+export interface IncidentTopic {
   /** Highest level first. */
   readonly parts: readonly DescribedFinding[];
   /** The first part, with the rows of all. */
@@ -13,7 +13,7 @@ export interface Topic {
 }
 
 /** @param parts highest level first */
-export function topicOf(parts: readonly DescribedFinding[]): Topic | [] {
+export function mergeTopic(parts: readonly DescribedFinding[]): IncidentTopic | [] {
   const [first] = parts;
   if (first === undefined) return [];
   if (parts.length === 1) return { parts, merged: first };
@@ -34,14 +34,14 @@ export function topicOf(parts: readonly DescribedFinding[]): Topic | [] {
  * harm. The first topic of each rule comes before all further ones.
  * @param findings highest level first
  */
-export function topicsOf(findings: readonly DescribedFinding[]): readonly Topic[] {
-  const all = [...groupedBy(findings, (one) => one.plain.mergeKey ?? one).values()]
-    .flatMap(topicOf)
+export function groupTopics(findings: readonly DescribedFinding[]): readonly IncidentTopic[] {
+  const all = [...groupBy(findings, (one) => one.plain.mergeKey ?? one).values()]
+    .flatMap(mergeTopic)
     .sort(
       ({ merged: one }, { merged: other }) =>
         byLevel(one, other) ||
         Number(other.isOngoing) - Number(one.isOngoing) ||
-        harmOf(other.plain) - harmOf(one.plain) ||
+        weighHarm(other.plain) - weighHarm(one.plain) ||
         Number(isOddHour(one)) - Number(isOddHour(other)) ||
         byTime(one, other),
     );

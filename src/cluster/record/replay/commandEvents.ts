@@ -1,10 +1,10 @@
 import { OutcomeCode } from '../../../log/event/outcome';
 import { knownResponse } from '../../../log/search/shapeWords';
 import type { ExactNumber } from '../../../log/text/exactNumber';
-import { hsmLoginOf, printedId } from '../actors';
-import { wrongPassword } from '../lockouts';
-import { documentedName, opcodesWith } from '../commands';
-import type { Place } from '../recordLog';
+import { findHsmLogin, printedUserId } from '../actors';
+import { wrongPasswordCode } from '../lockouts';
+import { documentedName, opcodesWithVerbs } from '../commands';
+import type { EventRef } from '../recordLog';
 import type { TokenHolder } from '../tables/approvals';
 import { none } from '../tables/columns';
 import { KeyIs } from '../tables/keyColumns';
@@ -17,7 +17,7 @@ const userExists = /already (?:created|exists)/i;
 
 /** The key commands that can require a quorum of crypto users. Signing can too, but is not logged. */
 const keyQuorumOpcodes: ReadonlySet<string> = new Set([
-  ...opcodesWith(['export', 'share', 'modify']),
+  ...opcodesWithVerbs(['export', 'share', 'modify']),
   'CN_UNWRAP_KEY',
 ]);
 
@@ -29,10 +29,10 @@ export class CommandEvents {
   read(event: ReplayEvent, isCopy: boolean): void {
     const { facts, time } = event.fields;
     const { command, ended, opcode } = facts;
-    if (!Number.isNaN(time)) this.tables.events.add(event.place, facts);
+    if (!Number.isNaN(time)) this.tables.events.add(event.ref, facts);
     if (ended !== OutcomeCode.success) {
       if (command === 'login' || command === 'create-user' || command === 'delete-user')
-        this.refused(event);
+        this.onRefusal(event);
       return;
     }
     switch (command) {
@@ -50,7 +50,7 @@ export class CommandEvents {
         return;
       case 'set-quorum':
         this.useToken(event);
-        if (!isCopy) this.tables.quorums.push({ time: event.time, event: event.place });
+        if (!isCopy) this.tables.quorums.push({ time: event.time, event: event.ref });
         return;
       case 'approve-token':
       case 'get-token':
@@ -78,24 +78,24 @@ export class CommandEvents {
   }
 
   /** A refusal shows whether the HSM has the user. */
-  private refused({ fields, start, time, place }: ReplayEvent): void {
+  private onRefusal({ fields, boot, time, ref }: ReplayEvent): void {
     const user = fields.targetUser ?? fields.user;
     if (user === undefined) return;
     const code = fields.facts.responseCode;
     const type = fields.targetType;
-    if (code === wrongPassword || userExists.test(fields.facts.shape.facts.responseText ?? ''))
-      this.tables.users.seen(user, type, start.life, { time, event: place });
+    if (code === wrongPasswordCode || userExists.test(fields.facts.shape.facts.responseText ?? ''))
+      this.tables.users.markSeen(user, type, boot.hsmEntry, { time, event: ref });
     else if (knownResponse(fields.facts.shape.facts)?.login === 'no such user')
-      this.tables.users.missing(user, type, start.life, { time, event: place });
+      this.tables.users.markMissing(user, type, boot.hsmEntry, { time, event: ref });
   }
 
   private onConnection(event: ReplayEvent): void {
-    const { fields, start } = event;
+    const { fields, boot } = event;
     const { command, userType } = fields.facts;
     const { keys, approvals, users } = this.tables;
     const user = command === 'login' ? fields.user : undefined;
     if (user !== undefined)
-      users.seen(user, userType, start.life, { time: event.time, event: event.place });
+      users.markSeen(user, userType, boot.hsmEntry, { time: event.time, event: event.ref });
     const connection = this.tables.connectionOf(event);
     if (connection === undefined) return;
     if (command === 'close-session') {
@@ -108,21 +108,21 @@ export class CommandEvents {
   }
 
   private onUser(event: ReplayEvent, isCopy: boolean): void {
-    const { fields, start, time, place } = event;
+    const { fields, boot, time, ref } = event;
     const { command } = event.fields.facts;
     const { users } = this.tables;
     const name = fields.targetUser ?? fields.user;
-    const change: Change = { time, event: place };
+    const change: Change = { time, event: ref };
     // Changing one's own password needs no quorum.
     if (command !== 'change-password' || name !== this.userOf(event)) this.useToken(event);
     if (name === undefined) return;
     const printed = fields.targetType;
     if (command === 'create-user') {
-      users.create(name, fields.createdType ?? printed, start.life, change, isCopy);
+      users.create(name, fields.createdType ?? printed, boot.hsmEntry, change, isCopy);
     } else if (command === 'delete-user') {
-      users.delete(name, printed, start.life, change);
+      users.delete(name, printed, boot.hsmEntry, change);
     } else {
-      users.changePassword(name, printed, start.life, change, isCopy);
+      users.changePassword(name, printed, boot.hsmEntry, change, isCopy);
     }
   }
 
@@ -132,15 +132,15 @@ export class CommandEvents {
   }
 
   private holderOf(event: ReplayEvent): TokenHolder {
-    const { fields, start } = event;
-    const hsmLogin = hsmLoginOf(fields, start);
-    if (hsmLogin !== none) return start.hsmLogins.login.at(hsmLogin);
+    const { fields, boot } = event;
+    const hsmLogin = findHsmLogin(fields, boot);
+    if (hsmLogin !== none) return boot.hsmLogins.login.at(hsmLogin);
     // Where connections cannot be followed, any token may be the sender's.
-    return this.tables.connectionOf(event) ?? start;
+    return this.tables.connectionOf(event) ?? boot;
   }
 
-  private originalOf({ place }: ReplayEvent): Place {
-    return this.tables.copies.originalOf(place) ?? place;
+  private originalOf({ ref }: ReplayEvent): EventRef {
+    return this.tables.copies.originalOf(ref) ?? ref;
   }
 
   private useToken(event: ReplayEvent): void {
@@ -164,32 +164,32 @@ export class CommandEvents {
     const { keys } = this.tables;
     switch (command) {
       case 'generate-key':
-        this.makeKey(event, handle, KeyIs.generated);
+        this.createKey(event, handle, KeyIs.generated);
         return;
       case 'import-key':
-        this.makeKey(event, handle, KeyIs.imported);
+        this.createKey(event, handle, KeyIs.imported);
         return;
       case 'derive-key':
-        this.makeKey(event, handle, KeyIs.derived);
+        this.createKey(event, handle, KeyIs.derived);
         return;
       case 'extract-key':
       case 'insert-key':
-        keys.copied(handle, event, command === 'insert-key');
+        keys.markCopied(handle, event, command === 'insert-key');
         return;
       case 'destroy-key':
       case 'tombstone-key':
         if (isCopy || (command === 'destroy-key' && keys.isDisplaced(handle, event))) return;
-        handle = keys.likelier(handle, event.fields.otherKey);
+        handle = keys.chooseHandle(handle, event.fields.otherKey);
         keys.delete(handle, event, command === 'tombstone-key');
         return;
       default:
-        if (!keys.isDisplaced(handle, event)) keys.seen(handle, event);
+        if (!keys.isDisplaced(handle, event)) keys.markSeen(handle, event);
     }
   }
 
-  private makeKey(event: ReplayEvent, handle: ExactNumber, origin: number): void {
+  private createKey(event: ReplayEvent, handle: ExactNumber, origin: number): void {
     const connection = this.tables.connectionOf(event);
-    const maker = this.userOf(event) ?? printedId(event.fields);
-    this.tables.keys.make(handle, origin, event, connection, maker);
+    const creator = this.userOf(event) ?? printedUserId(event.fields);
+    this.tables.keys.create(handle, origin, event, connection, creator);
   }
 }

@@ -2,7 +2,7 @@ import { inBatches } from '../../../log/batches';
 import { getOrAdd } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
 import type { RecordLog } from '../recordLog';
-import { hsmOf } from './startEvents';
+import { hsmOfRow } from './startEvents';
 
 /** Spreads events over this many maps, because one holds at most 16 million. */
 const mapCount = 64;
@@ -16,7 +16,7 @@ export function* nameCopiedLogs(logs: readonly RecordLog[]): Steps<readonly Reco
     yield* inBatches(0, log.table.length, (from, to) => {
       for (let row = from; row < to; row++) {
         const mark = markOf(log, row);
-        mapOf(mark).set(mark, hsmOf(log, row));
+        mapOf(mark).set(mark, hsmOfRow(log, row));
       }
     });
   }

@@ -6,7 +6,13 @@ import { Vocabulary } from '../../../log/scan/vocabulary';
 import { EventTable } from '../../../log/table/eventTable';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import { parseNamed } from '../../../log/text/values';
-import { commandFacts, createdTypeOf, keysOf, otherKeyOf, type CommandFacts } from '../commands';
+import {
+  buildCommandFacts,
+  createdTypeOf,
+  readCommandKeys,
+  readOtherKey,
+  type CommandFacts,
+} from '../commands';
 import type { Spelling, UserNames } from '../tables/userNames';
 
 /** Cached by shape number. */
@@ -15,7 +21,7 @@ const factsOfVocabulary = new WeakMap<Vocabulary, (CommandFacts | undefined)[]>(
 const noForm = { rows: 0, extras: 0, start: 0, line: 0, wide: false, isUnbroken: true };
 const noPiece = new TablePiece(noForm, new Vocabulary());
 const noTable = new EventTable();
-const noFacts = commandFacts(
+const noFacts = buildCommandFacts(
   new Shape({ isCertificate: false, ended: OutcomeCode.unknown, has: 0, bare: 0 }),
 );
 
@@ -34,7 +40,7 @@ export class EventReader {
   private first = 0;
   private end = 0;
   private at = 0;
-  private known: (CommandFacts | undefined)[] = [];
+  private factsByShape: (CommandFacts | undefined)[] = [];
 
   private spellings: (Spelling | undefined)[] = [];
 
@@ -48,7 +54,7 @@ export class EventReader {
     this.redated = undefined;
     this.at = row - this.first;
     const shape = this.piece.shapes[this.at];
-    this.facts = shape === undefined ? noFacts : (this.known[shape] ?? this.learn(shape));
+    this.facts = shape === undefined ? noFacts : (this.factsByShape[shape] ?? this.learn(shape));
   }
 
   private seek(table: EventTable, row: number): void {
@@ -57,12 +63,12 @@ export class EventReader {
     this.piece = piece;
     this.first = first;
     this.end = end;
-    this.known = getOrAdd(factsOfVocabulary, piece.vocabulary, () => []);
+    this.factsByShape = getOrAdd(factsOfVocabulary, piece.vocabulary, () => []);
     if (this.names !== undefined) this.spellings = this.names.cacheOf(piece.vocabulary);
   }
 
   private learn(shape: number): CommandFacts {
-    return (this.known[shape] = commandFacts(this.piece.vocabulary.shape(shape)));
+    return (this.factsByShape[shape] = buildCommandFacts(this.piece.vocabulary.shape(shape)));
   }
 
   /** Unix µs; NaN if missing. */
@@ -83,8 +89,8 @@ export class EventReader {
       : this.table.exactSession(this.row);
   }
 
-  get startKey(): string {
-    return this.piece.vocabulary.startKey(this.piece.reboots[this.at] ?? 0);
+  get bootKey(): string {
+    return this.piece.vocabulary.bootKey(this.piece.reboots[this.at] ?? 0);
   }
 
   get user(): string | undefined {
@@ -119,13 +125,13 @@ export class EventReader {
   /** The first of `readCommandKeys`, or 0. */
   get key(): ExactNumber {
     const { privateKey, publicKey, key, wideKeys } = this.facts.shape;
-    if (wideKeys || this.hasBothKeyForms) return keysOf(this.table, this.row)[0] ?? 0;
+    if (wideKeys || this.hasBothKeyForms) return readCommandKeys(this.table, this.row)[0] ?? 0;
     return this.extra(privateKey) || this.extra(publicKey) || this.extra(key);
   }
 
   /** `readOtherKey`, or 0. */
   get otherKey(): ExactNumber {
-    return this.hasBothKeyForms ? (otherKeyOf(this.table, this.row) ?? 0) : 0;
+    return this.hasBothKeyForms ? (readOtherKey(this.table, this.row) ?? 0) : 0;
   }
 
   private get hasBothKeyForms(): boolean {
@@ -136,7 +142,9 @@ export class EventReader {
   /** The public key of a key pair, or 0. */
   get secondKey(): ExactNumber {
     const { publicKey, wideKeys } = this.facts.shape;
-    return wideKeys || this.extra(publicKey) !== 0 ? (keysOf(this.table, this.row)[1] ?? 0) : 0;
+    return wideKeys || this.extra(publicKey) !== 0
+      ? (readCommandKeys(this.table, this.row)[1] ?? 0)
+      : 0;
   }
 
   /** Registers the spelling of this event's users with `names`. Reading `user` or `targetUser` does so too. */
@@ -145,30 +153,30 @@ export class EventReader {
     this.userName(this.facts.shape.target);
   }
 
-  private userName(place: number): string | undefined {
-    if (place < 0) return undefined;
-    if (this.names === undefined) return this.name(place);
-    const spelling = this.spelling(place);
+  private userName(slot: number): string | undefined {
+    if (slot < 0) return undefined;
+    if (this.names === undefined) return this.name(slot);
+    const spelling = this.spelling(slot);
     if (spelling?.isAccepted === false && this.facts.ended === OutcomeCode.success)
-      this.names.accept(spelling, this.name(place) ?? '');
+      this.names.accept(spelling, this.name(slot) ?? '');
     return spelling?.isMasked === false ? spelling.name : undefined;
   }
 
-  private spelling(place: number): Spelling | undefined {
-    const number = this.extra(place);
+  private spelling(slot: number): Spelling | undefined {
+    const number = this.extra(slot);
     const known = this.spellings[number];
     if (known !== undefined) return known;
-    const printed = this.name(place);
+    const printed = this.name(slot);
     return printed === undefined
       ? undefined
       : (this.spellings[number] = this.names?.spellingOf(printed));
   }
 
-  private name(place: number): string | undefined {
-    return place < 0 ? undefined : this.piece.vocabulary.name(this.extra(place));
+  private name(slot: number): string | undefined {
+    return slot < 0 ? undefined : this.piece.vocabulary.name(this.extra(slot));
   }
 
-  private extra(place: number): number {
-    return place < 0 ? 0 : (this.piece.extras[(this.piece.extrasAt[this.at] ?? 0) + place] ?? 0);
+  private extra(slot: number): number {
+    return slot < 0 ? 0 : (this.piece.extras[(this.piece.extrasAt[this.at] ?? 0) + slot] ?? 0);
   }
 }

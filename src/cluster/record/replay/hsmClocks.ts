@@ -1,22 +1,22 @@
 import { median } from '../../../log/ordering/median';
 import type { Steps } from '../../../log/slices';
 import type { RecordLog } from '../recordLog';
-import { copyDelay } from '../tables/copies';
-import { startId, type StartEvents } from './startEvents';
-import { StartLogins } from './startLogins';
+import { copyDelayUsecs } from '../tables/copies';
+import { bootId, type BootEvents } from './startEvents';
+import { BootLogins } from './startLogins';
 
 /* Times are in µs. */
 
 /** The largest difference between two clocks that is looked for. */
-const maxOffset = 300_000_000;
+const maxOffsetUsecs = 300_000_000;
 /** The largest offset that is accepted on the evidence of fewer than `minMatches` logins. */
-const maxWeakOffset = 5_000_000;
+const maxWeakOffsetUsecs = 5_000_000;
 const minMatches = 3;
 /** Logins whose differences are this close show the same offset. */
-const tolerance = 200_000;
+const toleranceUsecs = 200_000;
 /** Another HSM usually records a login after `usualDelayUsecs`, and hardly ever after `longDelayUsecs`. */
-const usualDelay = 40_000;
-const longDelay = 500_000;
+const usualDelayUsecs = 40_000;
+const longDelayUsecs = 500_000;
 
 /** These bound the work for one HSM, however long its log is. */
 const maxSamples = 96;
@@ -24,7 +24,7 @@ const maxNeighbours = 48;
 const maxPeers = 32;
 
 /** A login, and a login of the same user on another HSM that may be the same one. */
-interface Pair {
+interface LoginPair {
   readonly own: number;
   readonly other: number;
   /** This HSM's time minus the other's. */
@@ -38,7 +38,7 @@ interface Pair {
  */
 export class HsmClocks {
   /** By `bootId`. */
-  private readonly logins = new Map<string, StartLogins>();
+  private readonly logins = new Map<string, BootLogins>();
   private readonly offsets = new Map<string, number>();
   /** The number of logins that the last estimate rests on. */
   private estimatedFrom = 0;
@@ -46,26 +46,26 @@ export class HsmClocks {
   areLoginsSlow = false;
 
   /** How far a boot's clock is ahead of the first HSM's; 0 if nothing shows a difference. */
-  aheadOf(start: string): number {
-    return this.offsets.get(start) ?? 0;
+  aheadOf(boot: string): number {
+    return this.offsets.get(boot) ?? 0;
   }
 
   /** The largest possible error of the offsets. Slow logins alone could account for all of an offset. */
   get maxError(): number {
     const all = Float64Array.from(this.offsets.values()).sort();
-    return this.areLoginsSlow ? copyDelay : (all.at(-1) ?? 0) - (all[0] ?? 0);
+    return this.areLoginsSlow ? copyDelayUsecs : (all.at(-1) ?? 0) - (all[0] ?? 0);
   }
 
   /**
    * Reads new events, in steps.
    * @returns false if they contradict an earlier estimate
    */
-  *read(starts: readonly StartEvents[], logs: readonly RecordLog[]): Steps<boolean> {
+  *read(boots: readonly BootEvents[], logs: readonly RecordLog[]): Steps<boolean> {
     const { size } = this.logins;
-    for (const { hsm, rebootCounter, rows, isOneHsm } of starts) {
+    for (const { hsm, rebootCounter, rows, isOneHsm } of boots) {
       if (!isOneHsm) continue;
-      const id = startId(hsm, rebootCounter);
-      const logins = this.logins.get(id) ?? new StartLogins(hsm);
+      const id = bootId(hsm, rebootCounter);
+      const logins = this.logins.get(id) ?? new BootLogins(hsm);
       this.logins.set(id, logins);
       yield* logins.read(rows, logs);
     }
@@ -73,7 +73,7 @@ export class HsmClocks {
     const isSettled = this.estimatedFrom > maxSamples && count < 2 * this.estimatedFrom;
     if (size === this.logins.size && (isSettled || count === this.estimatedFrom)) return true;
     this.estimatedFrom = count;
-    const { offsets, areSlow } = yield* estimates([...this.logins.values()]);
+    const { offsets, areSlow } = yield* estimateOffsets([...this.logins.values()]);
     if (areSlow && !this.areLoginsSlow && this.offsets.size > 0) return false;
     this.areLoginsSlow ||= areSlow;
     const ofHsm = new Map<string, number>();
@@ -83,28 +83,28 @@ export class HsmClocks {
       ofHsm.set(logins.hsm, offset);
       const used = this.offsets.get(id);
       if (used === undefined) this.offsets.set(id, offset);
-      else if (Math.abs(offset - used) > usualDelay) return false;
+      else if (Math.abs(offset - used) > usualDelayUsecs) return false;
     }
     return true;
   }
 }
 
 /** Compares each boot with the earlier one whose logins go on the longest. */
-function* estimates(
-  starts: readonly StartLogins[],
-): Steps<{ readonly offsets: ReadonlyMap<StartLogins, number>; readonly areSlow: boolean }> {
-  const offsets = new Map<StartLogins, number>();
+function* estimateOffsets(
+  boots: readonly BootLogins[],
+): Steps<{ readonly offsets: ReadonlyMap<BootLogins, number>; readonly areSlow: boolean }> {
+  const offsets = new Map<BootLogins, number>();
   let areSlow = false;
-  const lastOf = ({ times, length }: StartLogins): number => times.at(length - 1);
-  const inOrder = starts
+  const lastOf = ({ times, length }: BootLogins): number => times.at(length - 1);
+  const inOrder = boots
     .filter(({ length }) => length > 0)
     .sort((one, other) => one.times.at(0) - other.times.at(0));
-  let peers: StartLogins[] = [];
+  let peers: BootLogins[] = [];
   for (const own of inOrder) {
     const peer = peers.find(({ hsm }) => hsm !== own.hsm);
     if (peer !== undefined) {
-      const samples = sampledPairs(own, peer);
-      const offset = offsetBetween(own, peer, samples);
+      const samples = samplePairs(own, peer);
+      const offset = estimateOffset(own, peer, samples);
       if (offset !== undefined) offsets.set(own, (offsets.get(peer) ?? 0) + offset);
       areSlow ||= samples.filter((pairs) => isSlow(pairs, offset)).length >= minMatches;
     }
@@ -115,28 +115,28 @@ function* estimates(
 }
 
 /** Whether a login's nearest copy is late, even with the clocks aligned. */
-function isSlow(pairs: readonly Pair[], offset = 0): boolean {
+function isSlow(pairs: readonly LoginPair[], offset = 0): boolean {
   const delay = Math.min(...pairs.map(({ difference }) => Math.abs(difference - offset)));
-  return delay > longDelay && delay <= copyDelay;
+  return delay > longDelayUsecs && delay <= copyDelayUsecs;
 }
 
 /** How far one clock is ahead of another; undefined if the logins do not show it. */
-function offsetBetween(
-  own: StartLogins,
-  other: StartLogins,
-  samples: readonly (readonly Pair[])[],
+function estimateOffset(
+  own: BootLogins,
+  other: BootLogins,
+  samples: readonly (readonly LoginPair[])[],
 ): number | undefined {
-  const centre = commonDifference(samples.flat());
+  const centre = findCommonDifference(samples.flat());
   if (centre === undefined) return undefined;
   const near = samples.map((pairs) =>
-    pairs.filter(({ difference }) => Math.abs(difference - centre) <= longDelay),
+    pairs.filter(({ difference }) => Math.abs(difference - centre) <= longDelayUsecs),
   );
   const matches = near.filter((pairs) => pairs.length > 0).length;
   if (2 * matches <= samples.length) return undefined;
   // Running clients all log in to a new HSM at once, each some time after its login to the others.
   const times = near.flat().map((pair) => own.times.at(pair.own));
-  const isOneBurst = Math.max(...times) - Math.min(...times) < copyDelay;
-  const isLarge = Math.abs(centre) > maxWeakOffset;
+  const isOneBurst = Math.max(...times) - Math.min(...times) < copyDelayUsecs;
+  const isLarge = Math.abs(centre) > maxWeakOffsetUsecs;
   if (isLarge && isOneBurst) return undefined;
   // The HSM that records the logout got the login first, so the delay of the copy has a known sign.
   const certain = near.flatMap((pairs) => (pairs.length === 1 ? pairs : []));
@@ -151,7 +151,7 @@ function offsetBetween(
     const some = ends.filter(({ isHere, isThere }) => isHere === isOwn && isThere !== isOwn);
     return some.length === 0 ? undefined : median(some.map(({ difference }) => difference));
   };
-  return offsetWithin(typical(true), typical(false), centre);
+  return chooseOffset(typical(true), typical(false), centre);
 }
 
 /**
@@ -159,28 +159,29 @@ function offsetBetween(
  * @param least the difference for logins that this HSM got first
  * @param most the difference for logins that the other HSM got first
  */
-function offsetWithin(least: number | undefined, most: number | undefined, centre: number): number {
+function chooseOffset(least: number | undefined, most: number | undefined, centre: number): number {
   if (least !== undefined && most !== undefined)
     return least < 0 && most > 0 ? 0 : Math.round((least + most) / 2);
-  if (least !== undefined) return least <= 0 && least > -longDelay ? 0 : least + usualDelay;
-  if (most !== undefined) return most >= 0 && most < longDelay ? 0 : most - usualDelay;
-  return Math.abs(centre) < longDelay ? 0 : centre - Math.sign(centre) * usualDelay;
+  if (least !== undefined)
+    return least <= 0 && least > -longDelayUsecs ? 0 : least + usualDelayUsecs;
+  if (most !== undefined) return most >= 0 && most < longDelayUsecs ? 0 : most - usualDelayUsecs;
+  return Math.abs(centre) < longDelayUsecs ? 0 : centre - Math.sign(centre) * usualDelayUsecs;
 }
 
 /** Samples logins evenly over the time that both logs cover, and lists the possible copies of each. */
-function sampledPairs(own: StartLogins, other: StartLogins): readonly (readonly Pair[])[] {
-  const from = own.indexFrom(other.times.at(0) - maxWeakOffset);
-  const count = own.indexFrom(other.times.at(other.length - 1) + maxWeakOffset) - from;
+function samplePairs(own: BootLogins, other: BootLogins): readonly (readonly LoginPair[])[] {
+  const from = own.indexFrom(other.times.at(0) - maxWeakOffsetUsecs);
+  const count = own.indexFrom(other.times.at(other.length - 1) + maxWeakOffsetUsecs) - from;
   const length = Math.min(count, maxSamples);
   return Array.from({ length }, (_, sample) => {
     const login = from + Math.floor((sample * count) / length);
     const [time, user] = [own.times.at(login), own.user(login)];
     const middle = other.indexFrom(time);
     const end = Math.min(other.length, middle + maxNeighbours);
-    const pairs: Pair[] = [];
+    const pairs: LoginPair[] = [];
     for (let at = Math.max(0, middle - maxNeighbours); at < end; at++) {
       const difference = time - other.times.at(at);
-      if (Math.abs(difference) <= maxOffset && other.user(at) === user)
+      if (Math.abs(difference) <= maxOffsetUsecs && other.user(at) === user)
         pairs.push({ own: login, other: at, difference });
     }
     return pairs;
@@ -188,11 +189,11 @@ function sampledPairs(own: StartLogins, other: StartLogins): readonly (readonly 
 }
 
 /** The most frequent difference. Scheduled logins repeat it at their interval: the smallest wins. */
-function commonDifference(pairs: readonly Pair[]): number | undefined {
+function findCommonDifference(pairs: readonly LoginPair[]): number | undefined {
   const sorted = Float64Array.from(pairs, ({ difference }) => difference).sort();
   let end = 0;
   const spans = Array.from(sorted, (difference, from) => {
-    while ((sorted[end] ?? Infinity) <= difference + tolerance) end++;
+    while ((sorted[end] ?? Infinity) <= difference + toleranceUsecs) end++;
     return { count: end - from, middle: sorted[(from + end - 1) >> 1] ?? 0 };
   });
   const most = spans.reduce((high, { count }) => Math.max(high, count), 0);

@@ -1,21 +1,21 @@
 import { OutcomeCode } from '../../../log/event/outcome';
-import { copyDelay } from '../tables/copies';
-import type { HsmLife, Backup, Turn } from '../tables/hsms';
+import { copyDelayUsecs } from '../tables/copies';
+import type { HsmEntry, Backup, HsmTransition } from '../tables/hsms';
 import type { RecordTables } from '../tables/recordTables';
-import type { ReplayEvent, ReplayStart } from './replayEvent';
+import type { ReplayEvent, ReplayBoot } from './replayEvent';
 
 /** How many of the latest HSMs are consulted about a gap. A cluster has at most 28, but a file may name any number. */
 const maxWitnesses = 256;
 /** A smaller step back in time is not a clock change: an HSM may number and time two events in different orders. */
-const maxDisorder = 1_000_000;
+const maxDisorderUsecs = 1_000_000;
 /** An HSM replaces another only if it joins within a day of the other's end. */
-const maxVacancy = 86_400e6;
+const maxVacancyUsecs = 86_400e6;
 
 /** Tracks each HSM's restarts, gaps, backups and end of log. */
 export class HsmEvents {
-  private readonly current = new Map<HsmLife, ReplayStart>();
+  private readonly currentBoots = new Map<HsmEntry, ReplayBoot>();
   /** The HSMs that have ended and have no successor yet, the latest last. */
-  private vacancies: HsmLife[] = [];
+  private vacancies: HsmEntry[] = [];
   /** When HSMs joined without replacing one, the latest last. */
   private readonly additions: number[] = [];
   private backup: Backup | undefined;
@@ -24,199 +24,206 @@ export class HsmEvents {
 
   /** Call for every event, before its command is applied. */
   next(event: ReplayEvent): void {
-    const { start, time, sequence } = event;
-    const { life } = start;
-    if (!start.isCurrent) this.begin(event, sequence);
-    if (life.ended !== undefined && event.fields.facts.command !== 'end') this.resume(life);
-    if (event.printed > time) {
-      const { place, printed } = event;
-      this.tables.redated.set(place, time);
-      life.turns.push({ what: 'setback', place, time, before: { place, time: printed } });
+    const { boot, time, sequence } = event;
+    const { hsmEntry: hsm } = boot;
+    if (!boot.isCurrent) this.beginBoot(event, sequence);
+    if (hsm.ended !== undefined && event.fields.facts.command !== 'end') this.resume(hsm);
+    if (event.printedTime > time) {
+      const { ref, printedTime } = event;
+      this.tables.redated.set(ref, time);
+      hsm.transitions.push({ what: 'setback', ref, time, before: { ref, time: printedTime } });
     }
-    if (start.isOneHsm) {
-      if (sequence !== start.sequence + 1) this.number(event, sequence);
-      if (time < start.time - maxDisorder && sequence > start.sequence)
-        this.addTurn('setback', event, start);
-      start.sequence = sequence;
-      start.before = event.place;
-      start.time = time;
+    if (boot.isOneHsm) {
+      if (sequence !== boot.sequence + 1) this.checkSequence(event, sequence);
+      if (time < boot.time - maxDisorderUsecs && sequence > boot.sequence)
+        this.addTransition('setback', event, boot);
+      boot.sequence = sequence;
+      boot.previousEvent = event.ref;
+      boot.time = time;
     }
-    life.saw(event, this.tables.logins.all.length);
-    this.tables.users.check(life, event);
+    hsm.addEvent(event, this.tables.logins.all.length);
+    this.tables.users.check(hsm, event);
   }
 
-  private begin(event: ReplayEvent, sequence: number): void {
-    const { start, time } = event;
+  private beginBoot(event: ReplayEvent, sequence: number): void {
+    const { boot, time } = event;
     const { command } = event.fields.facts;
-    const { life } = start;
-    const before = this.current.get(life);
+    const { hsmEntry: hsm } = boot;
+    const before = this.currentBoots.get(hsm);
     if (before !== undefined) {
       // Events of an earlier boot arrive late if the clock was set back.
-      if ((start.rebootCounter ?? 0n) < (before.rebootCounter ?? 0n)) return;
+      if ((boot.rebootCounter ?? 0n) < (before.rebootCounter ?? 0n)) return;
       before.isCurrent = false;
-      this.stop(before, event);
+      this.stopBoot(before, event);
       // A log may be cut within its first event, after the reboot counter.
       const wasCut = before.rebootCounter === undefined && sequence !== 0;
-      if (before.renumbered?.start === start) {
-        life.renumbered.push({ place: event.place, time });
-        start.sequence = sequence - 1;
-      } else if (start.isOneHsm && before.isOneHsm && !wasCut) {
-        life.restarts.push(time);
-        this.addTurn('restart', event, before);
+      if (before.renumbered?.boot === boot) {
+        hsm.renumbered.push({ ref: event.ref, time });
+        boot.sequence = sequence - 1;
+      } else if (boot.isOneHsm && before.isOneHsm && !wasCut) {
+        hsm.restarts.push(time);
+        this.addTransition('restart', event, before);
       }
     }
-    this.current.set(life, start);
-    start.isCurrent = true;
-    life.ahead = start.ahead;
-    if (life.index >= 0) return;
-    if (sequence > 0 && this.inheritsNumbers(event)) start.sequence = sequence - 1;
-    const isNew = sequence === start.sequence + 1 && command !== 'initialise';
-    if (isNew) this.join(life, time);
+    this.currentBoots.set(hsm, boot);
+    boot.isCurrent = true;
+    hsm.aheadUsecs = boot.aheadUsecs;
+    if (hsm.index >= 0) return;
+    if (sequence > 0 && this.inheritsNumbers(event)) boot.sequence = sequence - 1;
+    const isNew = sequence === boot.sequence + 1 && command !== 'initialise';
+    if (isNew) this.join(hsm, time);
     // An HSM that joins later is restored from a backup, even if its log does not show it.
     if (isNew && command !== 'restore-begin' && this.tables.hsms.length > 0) this.addRestore(event);
     if (command === 'initialise' && this.tables.hsms.length === 0) {
       this.tables.users.isFromStart = true;
       this.tables.keys.isFromStart = true;
     }
-    life.index = this.tables.hsms.push(life) - 1;
+    hsm.index = this.tables.hsms.push(hsm) - 1;
   }
 
-  private join(life: HsmLife, time: number): void {
+  private join(hsm: HsmEntry, time: number): void {
     const { name, ended = -Infinity } = this.vacancies.pop() ?? {};
-    if (time - ended < maxVacancy) life.replaces = name;
+    if (time - ended < maxVacancyUsecs) hsm.replaces = name;
     // HSMs that join on the first day are the original members, not replacements.
-    else if (time - (this.tables.hsms[0]?.first ?? time) >= maxVacancy) this.additions.push(time);
+    else if (time - (this.tables.hsms[0]?.first ?? time) >= maxVacancyUsecs)
+      this.additions.push(time);
   }
 
   /** If its successor was added first, an HSM leaves no vacancy. */
-  private end(life: HsmLife, time: number): void {
-    if (life.ended === undefined && time - (this.additions.pop() ?? -Infinity) >= maxVacancy)
-      this.vacancies.push(life);
-    life.ended = time;
+  private end(hsm: HsmEntry, time: number): void {
+    if (hsm.ended === undefined && time - (this.additions.pop() ?? -Infinity) >= maxVacancyUsecs)
+      this.vacancies.push(hsm);
+    hsm.ended = time;
   }
 
   /** An HSM that logs after its end marker has not left. */
-  private resume(life: HsmLife): void {
-    life.ended = undefined;
-    this.vacancies = this.vacancies.filter((one) => one !== life);
-    for (const one of this.tables.hsms) if (one.replaces === life.name) one.replaces = undefined;
+  private resume(hsm: HsmEntry): void {
+    hsm.ended = undefined;
+    this.vacancies = this.vacancies.filter((one) => one !== hsm);
+    for (const one of this.tables.hsms) if (one.replaces === hsm.name) one.replaces = undefined;
   }
 
   /** Whether a new HSM continues the sequence numbers of its backup's source, so that no events are missing. */
-  private inheritsNumbers({ start, sequence, fields }: ReplayEvent): boolean {
-    const others = this.tables.keys.isFromStart ? [...this.current.values()] : [];
+  private inheritsNumbers({ boot, sequence, fields }: ReplayEvent): boolean {
+    const others = this.tables.keys.isFromStart ? [...this.currentBoots.values()] : [];
     const isRestore = fields.facts.command === 'restore-begin';
-    const alike = others.filter(
-      (one) => one !== start && one.rebootCounter === start.rebootCounter,
-    );
+    const alike = others.filter((one) => one !== boot && one.rebootCounter === boot.rebootCounter);
     // A backup and the end marker come after the last number that the backup has.
     return alike.some((one) => isRestore || Math.abs(one.sequence - sequence) <= 2);
   }
 
   /** @param previous the boot that has the event before it */
-  private addTurn(what: Turn['what'], event: ReplayEvent, previous?: ReplayStart): void {
-    const { start, place, time } = event;
-    const before = previous && { place: previous.before, time: previous.time };
-    start.life.turns.push({ what, place, time, before });
+  private addTransition(
+    what: HsmTransition['what'],
+    event: ReplayEvent,
+    previous?: ReplayBoot,
+  ): void {
+    const { boot, ref, time } = event;
+    const before = previous && { ref: previous.previousEvent, time: previous.time };
+    boot.hsmEntry.transitions.push({ what, ref, time, before });
   }
 
-  private addRestore({ start, time, place }: ReplayEvent): void {
+  private addRestore({ boot, time, ref }: ReplayEvent): void {
     const { backup } = this;
     let newest = backup;
     // AWS takes a backup whenever an HSM is added or deleted, but not every firmware logs it.
-    for (const hsm of this.tables.hsms.slice(-maxWitnesses)) {
-      const isLater = (hsm.ended ?? hsm.first) > (backup?.hsm.ended ?? Infinity);
-      const at = (hsm.ended ?? time) - 1;
-      if (hsm !== start.life && isLater && at > (newest?.at ?? Infinity)) newest = { hsm, at };
+    for (const other of this.tables.hsms.slice(-maxWitnesses)) {
+      const isLater = (other.ended ?? other.first) > (backup?.hsm.ended ?? Infinity);
+      const at = (other.ended ?? time) - 1;
+      if (other !== boot.hsmEntry && isLater && at > (newest?.at ?? Infinity))
+        newest = { hsm: other, at };
     }
-    start.life.restores.push({ at: time, event: place, backup: newest ?? 'cluster' });
+    boot.hsmEntry.restores.push({ at: time, event: ref, backup: newest ?? 'cluster' });
   }
 
   /** Records the gap before an event, if there is one. */
-  private number(event: ReplayEvent, sequence: number): void {
-    const { fields, start, time, place } = event;
+  private checkSequence(event: ReplayEvent, sequence: number): void {
+    const { fields, boot, time, ref } = event;
     const own = fields.table.exactSequence(fields.row);
     if (own === undefined) {
-      start.unnumbered++;
+      boot.unnumbered++;
     } else {
-      const missing = sequence - Math.floor(start.sequence) - 1 - start.unnumbered;
-      if (sequence === start.sequence && Number.isSafeInteger(sequence))
-        start.life.renumbered.push({ place, time });
+      const missing = sequence - Math.floor(boot.sequence) - 1 - boot.unnumbered;
+      if (sequence === boot.sequence && Number.isSafeInteger(sequence))
+        boot.hsmEntry.renumbered.push({ ref, time });
       if (missing > 0) {
         // A gap at the beginning of a boot is bounded by the previous boot's last event.
-        const earlier = start.life.last < time ? start.life.last : -Infinity;
-        const from = Number.isNaN(start.time) ? earlier : start.time;
+        const earlier = boot.hsmEntry.last < time ? boot.hsmEntry.last : -Infinity;
+        const from = Number.isNaN(boot.time) ? earlier : boot.time;
         const last = BigInt(own) - 1n;
         this.tables.gaps.push({
-          hsm: start.hsm,
-          rebootCounter: start.rebootCounter,
+          hsm: boot.hsm,
+          rebootCounter: boot.rebootCounter,
           first: last - BigInt(missing) + 1n,
           last,
-          after: Number.isNaN(start.before) ? undefined : start.before,
-          before: place,
+          after: Number.isNaN(boot.previousEvent) ? undefined : boot.previousEvent,
+          before: ref,
           isBeginning: from === -Infinity,
           from,
           to: time,
         });
-        start.addGap(sequence, from, time, this.mayHideLogin(start, from));
-        start.life.gapEnd = time;
-        this.tables.keys.addGap(start.life, from);
+        boot.addGap(sequence, from, time, this.mayHideLogin(boot, from));
+        boot.hsmEntry.gapEnd = time;
+        this.tables.keys.addGap(boot.hsmEntry, from);
       }
-      start.unnumbered = 0;
+      boot.unnumbered = 0;
     }
   }
 
   /** Whether a gap could hide a login. Every HSM records each login, so another complete log can rule that out. */
-  private mayHideLogin(start: ReplayStart, since: number): boolean {
+  private mayHideLogin(boot: ReplayBoot, since: number): boolean {
     const hasWitness = this.tables.hsms
       .slice(-maxWitnesses)
       .some(
         (other) =>
-          other !== start.life &&
+          other !== boot.hsmEntry &&
           other.ended === undefined &&
-          other.first - other.ahead <= since - start.ahead &&
-          other.gapEnd - other.ahead < since - start.ahead,
+          other.first - other.aheadUsecs <= since - boot.aheadUsecs &&
+          other.gapEnd - other.aheadUsecs < since - boot.aheadUsecs,
       );
-    return !hasWitness || this.tables.logins.isMissingOn(start, since);
+    return !hasWitness || this.tables.logins.isMissingOn(boot, since);
   }
 
   /** Applies commands that affect the HSM itself. */
   read(event: ReplayEvent): void {
-    const { start, time } = event;
+    const { boot, time } = event;
     const { facts } = event.fields;
     const { command } = facts;
     if (facts.ended === OutcomeCode.failure) return;
-    const { life } = start;
+    const { hsmEntry: hsm } = boot;
     switch (command) {
       case 'login':
-        if (time < life.firstLogin) life.firstLogin = time;
+        if (time < hsm.firstLogin) hsm.firstLogin = time;
         return;
       case 'backup-begin':
-        life.backupBegan = time;
+        hsm.backupBegan = time;
         return;
       case 'backup-end':
-        this.backup = { hsm: life, at: life.backupBegan ?? time };
-        life.backupBegan = undefined;
+        this.backup = { hsm, at: hsm.backupBegan ?? time };
+        hsm.backupBegan = undefined;
         return;
       case 'restore-begin':
         this.addRestore(event);
-        this.addTurn('restore', event);
+        this.addTransition('restore', event);
         return;
       case 'initialise':
         // A restore may initialise the HSM before it fills it.
-        if (life.turns.some((turn) => turn.what === 'restore' && time - turn.time < copyDelay))
+        if (
+          hsm.transitions.some(
+            (turn) => turn.what === 'restore' && time - turn.time < copyDelayUsecs,
+          )
+        )
           return;
-        this.tables.users.initialise(time, event.place);
-        if (life.first < time)
-          life.restores.push({ at: time, event: event.place, backup: 'nothing' });
+        this.tables.users.initialise(time, event.ref);
+        if (hsm.first < time) hsm.restores.push({ at: time, event: event.ref, backup: 'nothing' });
         return;
       case 'zeroize':
-        life.restores.push({ at: time, event: event.place, backup: 'nothing' });
+        hsm.restores.push({ at: time, event: event.ref, backup: 'nothing' });
         return;
       case 'end':
-        this.stop(start, event);
-        this.end(life, time);
-        this.addTurn('end', event);
+        this.stopBoot(boot, event);
+        this.end(hsm, time);
+        this.addTransition('end', event);
         return;
       default:
         return;
@@ -224,9 +231,9 @@ export class HsmEvents {
   }
 
   /** Closes all connections of a boot. */
-  private stop(start: ReplayStart, event: ReplayEvent): void {
-    this.tables.logins.stop(start, event);
-    for (const connection of start.connections.values()) {
+  private stopBoot(boot: ReplayBoot, event: ReplayEvent): void {
+    this.tables.logins.stop(boot, event);
+    for (const connection of boot.connections.values()) {
       this.tables.keys.disconnect(connection, event);
     }
   }

@@ -1,6 +1,6 @@
 import { streamsOf } from '../../../log/table/pieceTally';
 import { hsmIdIn } from '../../../log/event/hsmId';
-import { getOrAdd, groupedBy } from '../../../log/maps';
+import { getOrAdd, groupBy } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
 import { isWidespread } from '../../check/findings';
 import { CommandEvents } from './commandEvents';
@@ -8,24 +8,24 @@ import { nameCopiedLogs } from './copiedLogs';
 import { visitInOrder, type EventVisitor } from './eventMerge';
 import { HsmClocks } from './hsmClocks';
 import { HsmEvents } from './hsmEvents';
-import { HsmLife, type Gap } from '../tables/hsms';
+import { HsmEntry, type HsmGap } from '../tables/hsms';
 import { reserveRows } from '../tables/columns';
 import { logOf, type RecordLog } from '../recordLog';
 import { SenderEvents } from './senderEvents';
-import { hsmOf, startEvents, startId, type StartEvents } from './startEvents';
+import { hsmOfRow, groupEventsByBoot, bootId, type BootEvents } from './startEvents';
 import { RecordTables } from '../tables/recordTables';
-import { ReplayStart, type ReplayEvent } from './replayEvent';
+import { ReplayBoot, type ReplayEvent } from './replayEvent';
 import { UnnamedHsms } from './unnamedHsms';
 
 /** How far new events may lag behind those already replayed, in µs. */
-const maxLate = 60_000_000;
+const maxLateUsecs = 60_000_000;
 
 const shortLogEvents = 1000;
 
 /** Detects whether a row still holds the same event. */
 function rowFingerprint({ table }: RecordLog, row: number): string {
-  const words = [table.start(row), table.startKey(row), table.exactSequence(row), table.time(row)];
-  return [...words, table.opcode(row), table.ended(row)].join(' ');
+  const parts = [table.start(row), table.bootKey(row), table.exactSequence(row), table.time(row)];
+  return [...parts, table.opcode(row), table.outcome(row)].join(' ');
 }
 
 /** `senders` skips users, keys and the quorum, which take most of the time. */
@@ -47,23 +47,23 @@ export class Replay implements EventVisitor {
   readonly tables = new RecordTables();
   readonly names = this.tables.names;
   /** See `ClusterRecord.gaps`. */
-  gaps: readonly Gap[] = [];
+  gaps: readonly HsmGap[] = [];
   /** Replaced whenever new events change the sender of earlier commands. */
-  answers = {};
+  senderVersion = {};
   /** With generated names for unnamed HSMs that can be distinguished. */
   logs: readonly RecordLog[] = [];
   /** For each log, the number of rows read and the last row's fingerprint. */
-  private read: readonly { readonly rows: number; readonly last: string }[] = [];
+  private progress: readonly { readonly rows: number; readonly last: string }[] = [];
   private isReading = false;
   /** By log number. */
   private readonly unnamed: UnnamedHsms[] = [];
-  private readonly starts = new Map<string, ReplayStart>();
-  private readonly lives = new Map<string, HsmLife>();
+  private readonly boots = new Map<string, ReplayBoot>();
+  private readonly hsms = new Map<string, HsmEntry>();
   /** The HSMs that are known by their log stream or id, not only by the name of a file. */
   private readonly identified = new Set<string>();
   /** How many events each log has of each boot, by `partId`. */
   private readonly counts = new Map<string, number>();
-  /** By `startId`: the log that the events of a copy count for. */
+  /** By `bootId`: the log that the events of a copy count for. */
   private readonly originalLogs = new Map<string, number | undefined>();
   private readonly clocks = new HsmClocks();
   private readonly hsmEvents = new HsmEvents(this.tables);
@@ -82,7 +82,7 @@ export class Replay implements EventVisitor {
    * replay
    */
   *readNew(given: readonly RecordLog[]): Steps<boolean> {
-    if (this.isReading || !this.isGrown(given)) return false;
+    if (this.isReading || !this.haveOnlyGrown(given)) return false;
     this.isReading = true; // stays set if the generator is abandoned halfway
     const named: RecordLog[] = [];
     const isAlone = given.filter(({ isCopy }) => !isCopy).length === 1;
@@ -90,33 +90,34 @@ export class Replay implements EventVisitor {
       // An archive has 100,000 short logs, whose records mostly name their HSMs.
       const isNamed = log.table.length < shortLogEvents && !streamsOf(log.table).has(undefined);
       if (log.isCopy || isNamed || log.streamOf !== undefined) named.push(log);
-      else named.push(yield* (this.unnamed[number] ??= new UnnamedHsms()).named(log, isAlone));
+      else
+        named.push(yield* (this.unnamed[number] ??= new UnnamedHsms()).assignNames(log, isAlone));
     }
     const logs = yield* nameCopiedLogs(named);
     // The HSMs of a log may get other names once it has grown, or once another log has been added.
     const firstHsm = (one: RecordLog | undefined): string | undefined => one?.streamOf?.(0);
     if (this.logs.some((log, index) => firstHsm(log) !== firstHsm(logs[index]))) return false;
     this.logs = logs;
-    const from = logs.map((_, log) => this.read[log]?.rows ?? 0);
-    const events = yield* startEvents(logs, from);
-    if (this.read.length > 0 && !events.every((one) => this.follows(one))) return false;
+    const from = logs.map((_, log) => this.progress[log]?.rows ?? 0);
+    const events = yield* groupEventsByBoot(logs, from);
+    if (this.progress.length > 0 && !events.every((one) => this.follows(one))) return false;
     if (!this.senderEvents.followsSessions && events.some((one) => one.closesSessions)) {
-      if (this.read.length > 0) return false;
+      if (this.progress.length > 0) return false;
       this.senderEvents.followsSessions = true;
     }
-    const areSeveral = this.lives.size > 1 || events.some(({ hsm }) => hsm !== events[0]?.hsm);
+    const areSeveral = this.hsms.size > 1 || events.some(({ hsm }) => hsm !== events[0]?.hsm);
     if (areSeveral && !(yield* this.clocks.read(events, logs))) return false;
     this.tables.logins.areSlow = this.clocks.areLoginsSlow;
-    this.tables.copies.clockError = this.clocks.maxError;
+    this.tables.copies.clockErrorUsecs = this.clocks.maxError;
     const late = this.lateFacts;
-    const starts = events.map((one) => ({ start: this.startFor(one), rows: one.rows }));
+    const boots = events.map((one) => ({ boot: this.getOrAddBoot(one), rows: one.rows }));
     for (const one of events) this.count(one);
-    if (this.read.length === 0)
+    if (this.progress.length === 0)
       this.reserve(events.reduce((sum, { rows }) => sum + rows.length, 0));
-    this.time = Math.max(this.time, yield* visitInOrder(starts, this.logs, this.time, this));
-    if (this.lateFacts > late) this.answers = {};
-    this.gaps = this.certainGaps();
-    this.read = logs.map((log) => {
+    this.time = Math.max(this.time, yield* visitInOrder(boots, this.logs, this.time, this));
+    if (this.lateFacts > late) this.senderVersion = {};
+    this.gaps = this.classifyGaps();
+    this.progress = logs.map((log) => {
       const rows = log.table.length;
       return { rows, last: rows === 0 ? '' : rowFingerprint(log, rows - 1) };
     });
@@ -124,13 +125,13 @@ export class Replay implements EventVisitor {
     return true;
   }
 
-  private partId(log: number, { hsm, rebootCounter }: Gap | StartEvents): string {
-    const id = startId(hsm, rebootCounter);
+  private partId(log: number, { hsm, rebootCounter }: HsmGap | BootEvents): string {
+    const id = bootId(hsm, rebootCounter);
     return `${this.logs[log]?.isCopy ? this.originalLogs.get(id) : log} ${id}`;
   }
 
-  private count(events: StartEvents): void {
-    this.originalLogs.set(startId(events.hsm, events.rebootCounter), events.originalLog);
+  private count(events: BootEvents): void {
+    this.originalLogs.set(bootId(events.hsm, events.rebootCounter), events.originalLog);
     const { logs, firsts, ends } = events.rows;
     for (let run = 0; run < logs.length; run++) {
       const id = this.partId(logs.at(run), events);
@@ -139,25 +140,27 @@ export class Replay implements EventVisitor {
   }
 
   /** Marks the gaps that look filtered or are guessed. If HSMs are mixed, keeps only the gaps of identified ones. */
-  private certainGaps(): readonly Gap[] {
+  private classifyGaps(): readonly HsmGap[] {
     const { isMixed, identified } = this;
-    const parts = [...groupedBy(this.tables.gaps, (gap) => this.partId(logOf(gap.before), gap))];
+    const parts = [...groupBy(this.tables.gaps, (gap) => this.partId(logOf(gap.before), gap))];
     const filtered = new Set(
       parts.flatMap(([id, own]) => (isWidespread(own.length, this.counts.get(id) ?? 0) ? own : [])),
     );
     // Where one HSM's log follows another's, a gap lies between neighbouring events and is no guess.
-    const isGuess = ({ hsm }: Gap): boolean =>
+    const isGuess = ({ hsm }: HsmGap): boolean =>
       this.unnamed.some((log) => log.isInterleaved && log.hasNamed(hsm));
     return this.tables.gaps
       .filter((gap) => !isMixed || identified.has(gap.hsm))
-      .map((gap): Gap => (filtered.has(gap) ? { ...gap, looksFiltered: true } : gap))
+      .map((gap): HsmGap => (filtered.has(gap) ? { ...gap, looksFiltered: true } : gap))
       .map((gap) => (isGuess(gap) ? { ...gap, isGuessed: true } : gap));
   }
 
   /** Counts the facts that also change the sender of earlier commands. */
   private get lateFacts(): number {
     const { userIds, logins, witnesses, names, layout } = this.tables;
-    return userIds.learned + logins.foundLate + witnesses.size + names.respelled + layout.changes;
+    return (
+      userIds.learnedCount + logins.foundLate + witnesses.size + names.respelled + layout.changes
+    );
   }
 
   /** Preallocates the columns for a busy log, to avoid copying them as they grow. */
@@ -165,14 +168,14 @@ export class Replay implements EventVisitor {
     const { logins, keys, copies } = this.tables;
     const rows = Math.ceil(events / 4);
     reserveRows(logins.hsmLogins, rows);
-    reserveRows(logins.all, Math.ceil(rows / Math.max(1, this.lives.size)));
-    if (this.lives.size > 1) reserveRows(copies, 2 * rows);
+    reserveRows(logins.all, Math.ceil(rows / Math.max(1, this.hsms.size)));
+    if (this.hsms.size > 1) reserveRows(copies, 2 * rows);
     if (this.commandEvents === undefined) return;
     for (const table of [keys, keys.all]) reserveRows(table, rows);
   }
 
-  private isGrown(logs: readonly RecordLog[]): boolean {
-    return this.read.every(({ rows, last }, index) => {
+  private haveOnlyGrown(logs: readonly RecordLog[]): boolean {
+    return this.progress.every(({ rows, last }, index) => {
       const log = logs[index];
       if (log === undefined || log.name !== this.logs[index]?.name) return false;
       return log.table.length >= rows && (rows === 0 || rowFingerprint(log, rows - 1) === last);
@@ -180,19 +183,19 @@ export class Replay implements EventVisitor {
   }
 
   /** Whether a boot's new events come after those already replayed. */
-  private follows(events: StartEvents): boolean {
+  private follows(events: BootEvents): boolean {
     const { hsm, rebootCounter, rows, isNamed, isOneHsm, since } = events;
-    const start = this.starts.get(startId(hsm, rebootCounter));
-    if (since !== undefined || start?.renumbered !== undefined) return false;
+    const boot = this.boots.get(bootId(hsm, rebootCounter));
+    if (since !== undefined || boot?.renumbered !== undefined) return false;
     const table = this.logs[rows.logs.at(0)]?.table;
     const time = table?.time(rows.firsts.at(0)) ?? NaN;
-    if (time < this.time - maxLate) return false;
+    if (time < this.time - maxLateUsecs) return false;
     // Copies are not tracked for a single HSM, so a second one needs a new replay.
-    if (start === undefined) return this.lives.size !== 1 || this.lives.has(hsm);
+    if (boot === undefined) return this.hsms.size !== 1 || this.hsms.has(hsm);
     // Nothing is inferred from a mixed boot, so new events cannot invalidate it.
-    if (!start.isOneHsm) return true;
+    if (!boot.isOneHsm) return true;
     const next = Number(table?.exactSequence(rows.firsts.at(0)));
-    return isOneHsm && (isNamed ? next > start.sequence : next === start.sequence + 1);
+    return isOneHsm && (isNamed ? next > boot.sequence : next === boot.sequence + 1);
   }
 
   visit(event: ReplayEvent): void {
@@ -200,25 +203,25 @@ export class Replay implements EventVisitor {
     if (this.commandEvents === undefined) event.fields.learnNames();
     this.hsmEvents.next(event);
     this.senderEvents.read(event);
-    const isCopy = this.lives.size > 1 && this.senderEvents.fold(event);
+    const isCopy = this.hsms.size > 1 && this.senderEvents.pairWithOriginal(event);
     this.commandEvents?.read(event, isCopy);
     this.hsmEvents.read(event);
   }
 
-  private startFor({ hsm, rebootCounter, isOneHsm, isNamed, since }: StartEvents): ReplayStart {
-    const id = startId(hsm, rebootCounter);
-    const create = (): ReplayStart => {
-      const life = getOrAdd(this.lives, hsm, () => new HsmLife(hsm));
-      const start = new ReplayStart(life, rebootCounter, isOneHsm, this.tables.logins.hsmLogins);
-      start.ahead = this.clocks.aheadOf(id);
-      life.isMixed ||= !isOneHsm;
+  private getOrAddBoot({ hsm, rebootCounter, isOneHsm, isNamed, since }: BootEvents): ReplayBoot {
+    const id = bootId(hsm, rebootCounter);
+    const create = (): ReplayBoot => {
+      const entry = getOrAdd(this.hsms, hsm, () => new HsmEntry(hsm));
+      const boot = new ReplayBoot(entry, rebootCounter, isOneHsm, this.tables.logins.hsmLogins);
+      boot.aheadUsecs = this.clocks.aheadOf(id);
+      entry.isMixed ||= !isOneHsm;
       if (hsmIdIn(hsm) === hsm || (isNamed && !this.isGuessed(hsm))) this.identified.add(hsm);
-      return start;
+      return boot;
     };
-    let start = getOrAdd(this.starts, id, create);
-    if (since === undefined) return start;
-    while (start.renumbered !== undefined) ({ start } = start.renumbered);
-    return (start.renumbered = { since, start: create() }).start;
+    let boot = getOrAdd(this.boots, id, create);
+    if (since === undefined) return boot;
+    while (boot.renumbered !== undefined) ({ boot } = boot.renumbered);
+    return (boot.renumbered = { since, boot: create() }).boot;
   }
 
   isGuessed(hsm: string): boolean {
@@ -226,12 +229,12 @@ export class Replay implements EventVisitor {
   }
 
   get isMixed(): boolean {
-    return [...this.starts.values()].some(({ isOneHsm }) => !isOneHsm);
+    return [...this.boots.values()].some(({ isOneHsm }) => !isOneHsm);
   }
 
   /** The HSM boot that an event belongs to; undefined if the log mixes several HSMs. */
-  startOf(log: RecordLog, row: number): ReplayStart | undefined {
-    const start = this.starts.get(startId(hsmOf(log, row), log.table.rebootCounter(row)));
-    return start?.isOneHsm === true ? start : undefined;
+  bootOf(log: RecordLog, row: number): ReplayBoot | undefined {
+    const boot = this.boots.get(bootId(hsmOfRow(log, row), log.table.rebootCounter(row)));
+    return boot?.isOneHsm === true ? boot : undefined;
   }
 }

@@ -1,41 +1,41 @@
-import { LoginStart } from '../tables/connections';
+import { BootConnections } from '../tables/connections';
 import type { EventReader } from './eventReader';
-import type { HsmLife } from '../tables/hsms';
+import type { HsmEntry } from '../tables/hsms';
 import type { HsmLoginColumns } from '../tables/loginColumns';
-import { noEvent, type Place } from '../recordLog';
+import { noEvent, type EventRef } from '../recordLog';
 
 /** The state of one HSM boot during the replay. */
-export class ReplayStart extends LoginStart {
+export class ReplayBoot extends BootConnections {
   /** Whether it is the latest boot of its HSM so far. */
   isCurrent = false;
   /** The previous event, or NaN. */
-  before = noEvent;
+  previousEvent = noEvent;
   /** The time of the last event that has one, Unix µs. */
   time = NaN;
   /** The number of events since the last one with a sequence number. */
   unnumbered = 0;
   /** The rest of the same boot, if its sequence numbers restart. */
-  renumbered: { readonly since: number; readonly start: ReplayStart } | undefined;
+  renumbered: { readonly since: number; readonly boot: ReplayBoot } | undefined;
 
   constructor(
-    readonly life: HsmLife,
+    readonly hsmEntry: HsmEntry,
     readonly rebootCounter: bigint | undefined,
     /** See `BootEvents.isOneHsm`. */
     readonly isOneHsm: boolean,
     hsmLogins: HsmLoginColumns,
   ) {
-    super(life.name, hsmLogins);
+    super(hsmEntry.name, hsmLogins);
   }
 }
 
 /** The event that is being replayed. The object is reused for the next one. */
 export interface ReplayEvent {
-  readonly place: Place;
+  readonly ref: EventRef;
   /** Unix µs; if missing or far ahead, the previous event's time. */
   readonly time: number;
-  readonly printed: number;
+  readonly printedTime: number;
   /** Rounded above 2^53; if missing, slightly above the previous event's. */
   readonly sequence: number;
-  readonly start: ReplayStart;
+  readonly boot: ReplayBoot;
   readonly fields: EventReader;
 }

@@ -1,5 +1,5 @@
 import { IntegerList } from '../tables/columns';
-import { type EventRefs, logOf, type Place, placeOf, rowOf } from '../recordLog';
+import { type EventRefs, logOf, type EventRef, toEventRef, rowOf } from '../recordLog';
 
 /** A list of events, stored as runs of consecutive rows: the log of one HSM is a single run. */
 export class RowRuns {
@@ -10,9 +10,9 @@ export class RowRuns {
   /** The number of events. */
   length = 0;
 
-  static of(places: Iterable<Place>): RowRuns {
+  static of(refs: Iterable<EventRef>): RowRuns {
     const runs = new RowRuns();
-    for (const place of places) runs.add(logOf(place), rowOf(place), rowOf(place) + 1);
+    for (const ref of refs) runs.add(logOf(ref), rowOf(ref), rowOf(ref) + 1);
     return runs;
   }
 
@@ -29,17 +29,17 @@ export class RowRuns {
     this.ends.add(end);
   }
 
-  places(): EventRefs {
-    const places = new Float64Array(this.length);
+  toRefs(): EventRefs {
+    const refs = new Float64Array(this.length);
     for (let run = 0, at = 0; run < this.logs.length; run++) {
       const [log, end] = [this.logs.at(run), this.ends.at(run)];
-      for (let row = this.firsts.at(run); row < end; row++) places[at++] = placeOf(log, row);
+      for (let row = this.firsts.at(run); row < end; row++) refs[at++] = toEventRef(log, row);
     }
-    return places as EventRefs;
+    return refs as EventRefs;
   }
 
   /** The rows, split wherever the log changes. */
-  byLog(): readonly { readonly log: number; readonly rows: Uint32Array }[] {
+  splitByLog(): readonly { readonly log: number; readonly rows: Uint32Array }[] {
     const rows = new Uint32Array(this.length);
     const parts = [];
     for (let run = 0, at = 0, from = 0; run < this.logs.length; run++) {

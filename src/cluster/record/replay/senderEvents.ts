@@ -1,14 +1,14 @@
 import { OutcomeCode } from '../../../log/event/outcome';
 import { sessionInConnection } from '../../../log/event/sessionHandle';
 import type { ExactNumber } from '../../../log/text/exactNumber';
-import { actorOf, printedId } from '../actors';
-import type { Command } from '../../../log/reference/opcode';
+import { findSender, printedUserId } from '../actors';
+import type { ReplayCommand } from '../../../log/reference/opcode';
 import type { Connection } from '../tables/connections';
 import type { RecordTables } from '../tables/recordTables';
 import type { ReplayEvent } from './replayEvent';
 
 /** Commands that a client sends to every HSM. */
-const sentToAll: ReadonlySet<Command> = new Set([
+const sentToAll: ReadonlySet<ReplayCommand> = new Set([
   'login',
   'create-user',
   'delete-user',
@@ -32,7 +32,7 @@ export class SenderEvents {
   read(event: ReplayEvent): void {
     const { facts } = event.fields;
     const { command } = facts;
-    if (facts.ended !== OutcomeCode.success || facts.isOfService) return;
+    if (facts.ended !== OutcomeCode.success || facts.isSentByService) return;
     if (facts.namesId) this.learnId(event);
     if (command === 'create-user' || command === 'delete-user') this.onUser(event);
     const changesLogin =
@@ -46,17 +46,17 @@ export class SenderEvents {
     const user = changesLogin ? event.fields.user : undefined;
     this.tables.layout.read(command, user, connection, event.time);
     if (changesLogin) this.onConnection(event, connection);
-    else if (facts.isExecutedOnce) connection.worked = connection.last;
+    else if (facts.isExecutedOnce) connection.workingLogin = connection.last;
     if (this.followsSessions) this.onSession(event, connection);
   }
 
-  private onUser({ fields, start, time }: ReplayEvent): void {
+  private onUser({ fields, boot, time }: ReplayEvent): void {
     const { userIds } = this.tables;
     const { user = '', targetUser = user } = fields;
     const isCreated = fields.facts.command === 'create-user';
     if (isCreated) userIds.create(targetUser, time);
     const id = fields.table.detail(fields.row, 'targetUserId') ?? '';
-    if (/^[1-9]\d*$/.test(id)) userIds.learn(start.hsmNumber, id, targetUser, time);
+    if (/^[1-9]\d*$/.test(id)) userIds.learn(boot.hsmNumber, id, targetUser, time);
     if (!isCreated) userIds.delete(targetUser, time);
   }
 
@@ -71,11 +71,11 @@ export class SenderEvents {
     }
   }
 
-  private learnId({ fields, start, time }: ReplayEvent): void {
-    const id = printedId(fields);
+  private learnId({ fields, boot, time }: ReplayEvent): void {
+    const id = printedUserId(fields);
     const name = fields.user;
     if (id !== undefined && name !== undefined) {
-      this.tables.userIds.learn(start.hsmNumber, id, name, time);
+      this.tables.userIds.learn(boot.hsmNumber, id, name, time);
     }
   }
 
@@ -91,7 +91,7 @@ export class SenderEvents {
     else if (command !== 'login') logins.end(connection, user, type, event, command === 'logout');
     else if (user !== undefined) {
       const original = logins.login(connection, user, type, event);
-      if (original !== undefined) copies.add(event.place, original);
+      if (original !== undefined) copies.add(event.ref, original);
     }
   }
 
@@ -99,11 +99,11 @@ export class SenderEvents {
    * Pairs an event with its original on another HSM. `read` does this for successful logins.
    * @returns whether it repeats a successful command that was sent to every HSM
    */
-  fold(event: ReplayEvent): boolean {
+  pairWithOriginal(event: ReplayEvent): boolean {
     const { fields } = event;
     const { command, ended } = event.fields.facts;
     if (ended !== OutcomeCode.success) {
-      if (ended === OutcomeCode.failure && sentToAll.has(command)) this.foldFailure(event);
+      if (ended === OutcomeCode.failure && sentToAll.has(command)) this.pairFailure(event);
       return false;
     }
     switch (command) {
@@ -112,58 +112,63 @@ export class SenderEvents {
       case 'change-password': {
         const name = fields.targetUser ?? fields.user;
         // The copies of a command on a masked name are paired by their time alone.
-        return (name !== undefined || fields.facts.shape.user >= 0) && this.isCopy(event, name);
+        return (
+          (name !== undefined || fields.facts.shape.user >= 0) && this.pairCommand(event, name)
+        );
       }
       case 'set-quorum':
       case 'get-token':
       case 'approve-token':
       case 'delete-token':
-        return this.isCopy(event, fields.user);
+        return this.pairCommand(event, fields.user);
       case 'destroy-key':
       case 'tombstone-key':
       case 'change-key': {
         const handle = fields.key || undefined;
         // Older firmware does not print which key was shared.
-        return (handle !== undefined || command === 'change-key') && this.isCopy(event, handle);
+        return (
+          (handle !== undefined || command === 'change-key') && this.pairCommand(event, handle)
+        );
       }
       case 'extract-key':
       case 'insert-key':
-        this.foldKey(event, fields.key);
-        this.foldKey(event, fields.secondKey);
+        this.pairKeyCopy(event, fields.key);
+        this.pairKeyCopy(event, fields.secondKey);
         return false;
       default:
         return false;
     }
   }
 
-  private foldKey(event: ReplayEvent, handle: ExactNumber): void {
+  private pairKeyCopy(event: ReplayEvent, handle: ExactNumber): void {
     if (handle === 0) return;
-    if (event.fields.facts.command === 'extract-key') this.tables.copies.keyOut(handle, event);
-    else this.tables.copies.keyIn(handle, event);
+    if (event.fields.facts.command === 'extract-key')
+      this.tables.copies.addExtraction(handle, event);
+    else this.tables.copies.addInsertion(handle, event);
   }
 
   /** A command that several HSMs refuse for the same reason is one attempt. */
-  private foldFailure(event: ReplayEvent): void {
+  private pairFailure(event: ReplayEvent): void {
     const { fields } = event;
     const subject = fields.key || (fields.targetUser ?? fields.user);
-    this.isCopy(event, subject, `${fields.facts.opcode} ${fields.facts.responseCode}`);
+    this.pairCommand(event, subject, `${fields.facts.opcode} ${fields.facts.responseCode}`);
   }
 
   /** Whether another HSM already recorded this command. */
-  private isCopy(
+  private pairCommand(
     event: ReplayEvent,
     subject: string | ExactNumber | undefined,
     command = event.fields.facts.opcode,
   ): boolean {
-    const { fields, start, place } = event;
+    const { fields, boot, ref } = event;
     const { copies, userIds, witnesses } = this.tables;
-    const { name } = actorOf(fields, start.isOneHsm ? start : undefined, userIds, false);
+    const { name } = findSender(fields, boot.isOneHsm ? boot : undefined, userIds, false);
     const hasFailed = fields.facts.ended === OutcomeCode.failure;
-    const original = copies.fold(command, subject, event, name, hasFailed);
+    const original = copies.pair(command, subject, event, name, hasFailed);
     if (original === undefined) return false;
     if (subject !== undefined && name !== original.by) {
-      if (name === undefined) witnesses.set(place, original.event);
-      else witnesses.set(original.event, place);
+      if (name === undefined) witnesses.set(ref, original.event);
+      else witnesses.set(original.event, ref);
     }
     return true;
   }

@@ -1,8 +1,8 @@
 import { OutcomeCode } from '../../../log/event/outcome';
-import { connectionOf } from '../../../log/event/sessionHandle';
+import { connectionOfSession } from '../../../log/event/sessionHandle';
 import { userKey } from '../../../log/event/who';
 import { partitionPoint } from '../../../log/ordering/binarySearch';
-import { logOf, type Place, placeOf, type RecordLog, rowOf } from '../recordLog';
+import { logOf, type EventRef, toEventRef, type RecordLog, rowOf } from '../recordLog';
 import { NumberList } from '../tables/columns';
 import { EventReader } from './eventReader';
 import { RowRuns } from './rowRuns';
@@ -12,10 +12,10 @@ const rowsPerStep = 32_768;
 const maxLookAhead = 256;
 
 /** The successful logins of one boot of an HSM, in the order of its log. A login is its index. */
-export class StartLogins {
+export class BootLogins {
   /** Unix µs, by the HSM's own clock. */
   readonly times = new NumberList();
-  private readonly places = new NumberList<Place>();
+  private readonly refs = new NumberList<EventRef>();
   /** All events in the order written, which need not be that of the file, and each login's run. */
   private readonly rows = new RowRuns();
   private readonly runs = new NumberList();
@@ -53,7 +53,7 @@ export class StartLogins {
       if (command !== 'login' || ended !== OutcomeCode.success) continue;
       if (Number.isNaN(fields.time)) continue;
       this.times.add(fields.time);
-      this.places.add(placeOf(log, row));
+      this.refs.add(toEventRef(log, row));
       this.runs.add(this.rows.logs.length - 1);
     }
   }
@@ -72,7 +72,7 @@ export class StartLogins {
   endsHere(login: number): boolean {
     const fields = this.eventOf(login);
     const { logs, firsts, ends } = this.rows;
-    const connection = connectionOf(fields.session ?? 0);
+    const connection = connectionOfSession(fields.session ?? 0);
     let run = this.runs.at(login);
     let { row } = fields;
     for (let read = 1; read < maxLookAhead; read++) {
@@ -80,7 +80,7 @@ export class StartLogins {
       const table = run < logs.length ? this.logs[logs.at(run)]?.table : undefined;
       if (table === undefined) break;
       fields.moveTo(table, row);
-      if (connectionOf(fields.session ?? 0) !== connection) continue;
+      if (connectionOfSession(fields.session ?? 0) !== connection) continue;
       const { command } = fields.facts;
       if (command === 'login' || command === 'connect') return false;
       if (command === 'logout' || command === 'finalize' || command === 'close-session')
@@ -90,9 +90,9 @@ export class StartLogins {
   }
 
   private eventOf(login: number): EventReader {
-    const place = this.places.at(login);
-    const table = this.logs[logOf(place)]?.table;
-    if (table !== undefined) this.fields.moveTo(table, rowOf(place));
+    const ref = this.refs.at(login);
+    const table = this.logs[logOf(ref)]?.table;
+    if (table !== undefined) this.fields.moveTo(table, rowOf(ref));
     return this.fields;
   }
 }

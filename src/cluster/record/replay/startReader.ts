@@ -2,22 +2,22 @@ import { EventReader } from './eventReader';
 import type { RecordLog } from '../recordLog';
 
 /** A boot whose sequence numbers restart at `since`. Its later events count as a separate boot. */
-interface Renumbered<Start> {
-  readonly renumbered: { readonly since: number; readonly start: Start } | undefined;
+interface Renumbered<Boot> {
+  readonly renumbered: { readonly since: number; readonly boot: Boot } | undefined;
 }
 
 /** Reads events together with their HSM boot, caching the lookup of each boot. */
-export class StartReader<Start extends Renumbered<Start> | undefined> {
+export class BootReader<Boot extends Renumbered<Boot> | undefined> {
   /** By the container's stream, then by `bootKey`. */
-  private readonly known = new Map<string | undefined, Map<string, Start>>();
-  private last: Start | undefined;
+  private readonly known = new Map<string | undefined, Map<string, Boot>>();
+  private last: Boot | undefined;
   private lastKey: string | undefined;
   private lastStream: string | undefined;
 
   /** @param find called once per boot, with the first row requested */
   constructor(
     private readonly log: RecordLog,
-    private readonly find: (row: number) => Start,
+    private readonly find: (row: number) => Boot,
     readonly fields = new EventReader(),
   ) {}
 
@@ -26,27 +26,27 @@ export class StartReader<Start extends Renumbered<Start> | undefined> {
     return this;
   }
 
-  get start(): Start | undefined {
-    const { startKey, row } = this.fields;
+  get boot(): Boot | undefined {
+    const { bootKey, row } = this.fields;
     const stream = this.log.streamOf?.(row);
-    if (startKey !== this.lastKey || stream !== this.lastStream) {
-      this.last = this.lookUp(stream, startKey);
+    if (bootKey !== this.lastKey || stream !== this.lastStream) {
+      this.last = this.lookUp(stream, bootKey);
     }
     // Assigned even if equal: identical string objects compare faster.
-    this.lastKey = startKey;
+    this.lastKey = bootKey;
     this.lastStream = stream;
-    let start = this.last;
-    while (start?.renumbered && this.fields.time >= start.renumbered.since)
-      ({ start } = start.renumbered);
-    return start;
+    let boot = this.last;
+    while (boot?.renumbered && this.fields.time >= boot.renumbered.since)
+      ({ boot } = boot.renumbered);
+    return boot;
   }
 
-  private lookUp(stream: string | undefined, key: string): Start | undefined {
-    let starts = this.known.get(stream);
-    if (starts === undefined) this.known.set(stream, (starts = new Map<string, Start>()));
-    if (starts.has(key)) return starts.get(key);
-    const start = this.find(this.fields.row);
-    starts.set(key, start);
-    return start;
+  private lookUp(stream: string | undefined, key: string): Boot | undefined {
+    let boots = this.known.get(stream);
+    if (boots === undefined) this.known.set(stream, (boots = new Map<string, Boot>()));
+    if (boots.has(key)) return boots.get(key);
+    const boot = this.find(this.fields.row);
+    boots.set(key, boot);
+    return boot;
   }
 }

@@ -1,14 +1,14 @@
 import { guessedHsm, hsmIdIn } from '../../../log/event/hsmId';
 import { partitionOf } from '../../../log/event/sessionHandle';
 import { areOfOneHsm } from '../../subjects/hsmStarts';
-import { Kind, type EventTable } from '../../../log/table/eventTable';
+import { RowKind, type EventTable } from '../../../log/table/eventTable';
 import { tallyOf } from '../../../log/table/pieceTally';
 import type { RecordLog } from '../recordLog';
 import { formatHex } from '../../../log/text/exactNumber';
-import { widened } from '../../../log/typedArrays';
+import { growArray } from '../../../log/typedArrays';
 
 /** The events of one start whose session handles share their first byte. */
-interface Part {
+interface PartitionRows {
   readonly partition: number;
   readonly rows: number[];
   /** The last sequence number. */
@@ -38,14 +38,14 @@ export class UnnamedHsms {
   private readonly seen = new Map<number, number>();
   private names: ReadonlySet<string | undefined> = new Set();
   /** The row count, partition count and result of the last check. */
-  private looked = { rows: 0, bytes: 0, areHsms: false };
+  private lastCheck = { rows: 0, bytes: 0, areHsms: false };
 
   /**
    * Scans the new rows, in steps.
    * @param isAlone false if another log may have the same partitions; the names then include the log's
    * @returns the log with these HSM names, or unchanged if it needs none or cannot be separated
    */
-  *named(log: RecordLog, isAlone = true): Generator<undefined, RecordLog, undefined> {
+  *assignNames(log: RecordLog, isAlone = true): Generator<undefined, RecordLog, undefined> {
     const { table, name, streamOf } = log;
     if (streamOf !== undefined) return log;
     let hasUnknown = false;
@@ -59,13 +59,13 @@ export class UnnamedHsms {
       return isOnly ? { ...log, streamOf: () => stream } : log;
     }
     // A single HSM may change its partition at a restart, but does not switch back.
-    if (this.seen.size < 2 || (!this.isInterleaved && !this.overlap(table))) return log;
-    const { rows, bytes } = this.looked;
+    if (this.seen.size < 2 || (!this.isInterleaved && !this.hasOverlap(table))) return log;
+    const { rows, bytes } = this.lastCheck;
     if (hasUnknown || bytes !== this.seen.size || this.rows >= 2 * rows) {
       const areAll = areHsms(table, this.partitions);
-      this.looked = { rows: this.rows, bytes: this.seen.size, areHsms: areAll };
+      this.lastCheck = { rows: this.rows, bytes: this.seen.size, areHsms: areAll };
     }
-    if (!this.looked.areHsms) return log;
+    if (!this.lastCheck.areHsms) return log;
     const names = Array.from({ length: 256 }, (_, byte) =>
       guessedHsm(formatHex(byte), isAlone ? undefined : name),
     );
@@ -83,10 +83,10 @@ export class UnnamedHsms {
   }
 
   /** Whether what looks like a restart goes over the same time again, as in concatenated logs. */
-  private overlap(table: EventTable): boolean {
+  private hasOverlap(table: EventTable): boolean {
     const spans = [...this.seen.values()].map((first, at, firsts) => {
       const ends = [table.time(first), table.time((firsts[at + 1] ?? table.length) - 1)];
-      return { start: table.startKey(first), from: Math.min(...ends), to: Math.max(...ends) };
+      return { start: table.bootKey(first), from: Math.min(...ends), to: Math.max(...ends) };
     });
     return spans.some((one) => {
       const middle = (one.from + one.to) / 2;
@@ -114,7 +114,7 @@ export class UnnamedHsms {
     if (this.streams.size > 0) return false;
     if (table.length > this.partitions.length) {
       const length = Math.max(table.length, 2 * this.partitions.length);
-      this.partitions = widened(this.partitions, length);
+      this.partitions = growArray(this.partitions, length);
     }
     const hasWide = tally.kinds.some(({ shape }) => shape.sessionHigh >= 0);
     for (let row = from; row < end; row++) {
@@ -138,12 +138,12 @@ export class UnnamedHsms {
  * continues
  */
 function areHsms(table: EventTable, partitions: Uint8Array): boolean {
-  const starts = new Map<string, Part[]>();
+  const boots = new Map<string, PartitionRows[]>();
   for (let row = 0; row < table.length; row++) {
-    if (table.kind(row) === Kind.certificate) continue;
-    const key = table.startKey(row);
-    let parts = starts.get(key);
-    if (parts === undefined) starts.set(key, (parts = []));
+    if (table.kind(row) === RowKind.certificate) continue;
+    const key = table.bootKey(row);
+    let parts = boots.get(key);
+    if (parts === undefined) boots.set(key, (parts = []));
     const sequence = Number(table.exactSequence(row));
     const own = partitions[row] ?? 0;
     let part = parts.find(
@@ -157,15 +157,16 @@ function areHsms(table: EventTable, partitions: Uint8Array): boolean {
     part.rows.push(row);
     part.last = sequence;
   }
-  const areOne = (rows: readonly number[]): boolean => areOfOneHsm(table, inOrder(table, rows));
-  for (const parts of starts.values()) {
+  const areOne = (rows: readonly number[]): boolean =>
+    areOfOneHsm(table, sortBySequence(table, rows));
+  for (const parts of boots.values()) {
     if (parts.length > 1 && areOne(parts.flatMap(({ rows }) => rows))) return false;
     if (!parts.every(({ rows }) => areOne(rows))) return false;
   }
   return true;
 }
 
-function inOrder(table: EventTable, rows: readonly number[]): Uint32Array {
+function sortBySequence(table: EventTable, rows: readonly number[]): Uint32Array {
   const number = (row: number): number => Number(table.exactSequence(row));
   return Uint32Array.from(rows).sort((one, other) => number(one) - number(other) || one - other);
 }

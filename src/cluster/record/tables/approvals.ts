@@ -1,7 +1,7 @@
 import { getOrAdd } from '../../../log/maps';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import type { Change } from './presence';
-import type { Place } from '../recordLog';
+import type { EventRef } from '../recordLog';
 
 /** Who holds a token: a login's number, or the connection if the login is not in the log. */
 export type TokenHolder = number | object;
@@ -25,11 +25,11 @@ const maxTokens = 64;
  */
 export class Approvals {
   /** By the event that approved it. */
-  private readonly tokens = new Map<Place, Token>();
+  private readonly tokens = new Map<EventRef, Token>();
   /** Oldest first. A holder that has only requested a token has an empty list. */
   private readonly held = new Map<TokenHolder, Token[]>();
   /** The commands of holders, each with the approval that it used. */
-  private readonly commands = new Map<Place, Change | undefined>();
+  private readonly commands = new Map<EventRef, Change | undefined>();
 
   get isEmpty(): boolean {
     return this.held.size === 0;
@@ -55,7 +55,7 @@ export class Approvals {
    * Spends the holder's oldest token on a successful command.
    * @param command the original, if another HSM recorded it first
    */
-  use(holder: TokenHolder, command: Place): void {
+  use(holder: TokenHolder, command: EventRef): void {
     const tokens = this.held.get(holder);
     if (tokens === undefined || this.commands.get(command) !== undefined) return;
     const token = tokens.find(({ isSpent }) => !isSpent);
@@ -78,12 +78,12 @@ export class Approvals {
   }
 
   /** Whether the command's login had requested a token, approved or not. */
-  hadToken(command: Place): boolean {
+  hadToken(command: EventRef): boolean {
     return this.commands.has(command);
   }
 
   /** The approval that a command used, if any. */
-  of(command: Place): Change | undefined {
+  approvalOf(command: EventRef): Change | undefined {
     return this.commands.get(command);
   }
 }

@@ -1,5 +1,5 @@
 import { lastNotAbove } from '../../../log/ordering/binarySearch';
-import { type Float64ArrayOf, widened } from '../../../log/typedArrays';
+import { type Float64ArrayOf, growArray } from '../../../log/typedArrays';
 
 /** The index that means "no row". */
 export const none = -1;
@@ -15,7 +15,7 @@ export class NumberList<Value extends number = number> {
   }
 
   reserve(length: number): void {
-    if (length > this.buffer.length) this.buffer = widened(this.buffer, length);
+    if (length > this.buffer.length) this.buffer = growArray(this.buffer, length);
   }
 
   /** The index must already exist. */
@@ -52,7 +52,7 @@ export class IntegerList {
   }
 
   reserve(length: number): void {
-    if (length > this.buffer.length) this.buffer = widened(this.buffer, length);
+    if (length > this.buffer.length) this.buffer = growArray(this.buffer, length);
   }
 
   at(index: number): number {
@@ -68,7 +68,7 @@ export function reserveRows(table: object, rows: number): void {
 }
 
 /** Values that each apply from a time or sequence number onward. Sequential lookups avoid the binary search. */
-export class Timeline<Value> {
+export class StepFunction<Value> {
   private beginnings: number[] = [];
   values: Value[] = [];
   private latest = -Infinity;

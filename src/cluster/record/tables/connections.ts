@@ -1,6 +1,6 @@
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import type { HsmLoginColumns } from './loginColumns';
-import { none, Timeline } from './columns';
+import { none, StepFunction } from './columns';
 
 /** Bounds the sessions that are remembered for a connection. */
 const maxSessions = 64;
@@ -8,26 +8,26 @@ const maxSessions = 64;
 /** A client connection within one boot of an HSM. */
 export class Connection {
   /** Its HSM logins, by first sequence number. */
-  readonly hsmLogins = new Timeline<number>();
+  readonly hsmLogins = new StepFunction<number>();
   /** The latest HSM login. */
   last = none;
   /** The last sequence number that cannot belong to the next login. */
-  free = -1;
+  lastClosedSequence = -1;
   /** Who last logged in on it, until it logs out here or is reused. */
   user: string | undefined;
   /** The sequence number of its last login or logout. */
-  changed = -1;
+  lastChangeSequence = -1;
   /** The latest HSM login that has run a command which no other HSM records. */
-  worked = none;
+  workingLogin = none;
   /** The latest HSM login that was ended because it may be the copy of a twin that logged out. */
-  doubted = none;
+  doubtedLogin = none;
   /** The sessions that have written an event since the last login or logout, and are not closed. */
   private readonly sessions: number[] = [];
   private sessionCount = 0;
 
   /** @param index among all connections of the cluster */
   constructor(
-    readonly start: LoginStart,
+    readonly boot: BootConnections,
     readonly index: number,
   ) {}
 
@@ -56,21 +56,21 @@ export class Connection {
 
   /** The open HSM login, or `none`. */
   get open(): number {
-    return this.last !== none && this.start.hsmLogins.isOpen(this.last) ? this.last : none;
+    return this.last !== none && this.boot.hsmLogins.isOpen(this.last) ? this.last : none;
   }
 
   /** The sequence number up to which the login state is known. */
-  get settled(): number {
-    const { last, free } = this;
-    if (last === none) return free;
-    const { from, to } = this.start.hsmLogins;
-    return Math.max(free, to.at(last) === Infinity ? from.at(last) : to.at(last));
+  get settledSequence(): number {
+    const { last, lastClosedSequence } = this;
+    if (last === none) return lastClosedSequence;
+    const { from, to } = this.boot.hsmLogins;
+    return Math.max(lastClosedSequence, to.at(last) === Infinity ? from.at(last) : to.at(last));
   }
 }
 
 /** Events on a connection that belong together. */
 export interface ConnectionSession {
-  readonly start: LoginStart;
+  readonly boot: BootConnections;
   readonly connection: ExactNumber;
   /** Unique within the connection. */
   readonly number: number;
@@ -79,13 +79,13 @@ export interface ConnectionSession {
 }
 
 /** The connections and gaps of one boot of an HSM. */
-export class LoginStart {
+export class BootConnections {
   readonly connections = new Map<ExactNumber, Connection>();
   /**
    * How far its clock is ahead, in µs. Times are reported as printed, and compared between HSMs by
    * the cluster's clock: as printed, minus this.
    */
-  ahead = 0;
+  aheadUsecs = 0;
   /** Its first login or gap, by sequence number. Before that, nobody can have been logged in. */
   firstPossibleLogin = Infinity;
   /** The last sequence number so far. */
@@ -96,7 +96,7 @@ export class LoginStart {
   /** The time of the last event before that gap. */
   gapStartTime = -Infinity;
   /** The ends of gaps that could hide a login. */
-  private readonly doubts = new Timeline<number>();
+  private readonly doubtfulGapEnds = new StepFunction<number>();
   readonly hsmNumber: number;
 
   /** @param hsmLogins shared by the whole cluster */
@@ -113,7 +113,7 @@ export class LoginStart {
     this.gapEnd = end;
     this.gapStartTime = from;
     this.gapEndTime = time;
-    if (isDoubtful) this.doubts.add(end, end);
+    if (isDoubtful) this.doubtfulGapEnds.add(end, end);
   }
 
   /**
@@ -128,7 +128,7 @@ export class LoginStart {
     const to = hsmLogins.to.at(hsmLogin);
     const isOver =
       to === Infinity
-        ? time - this.ahead > hsmLogins.logins.clusterUntil.at(hsmLogins.login.at(hsmLogin))
+        ? time - this.aheadUsecs > hsmLogins.logins.clusterUntil.at(hsmLogins.login.at(hsmLogin))
         : sequence > to;
     return isOver ? none : hsmLogin;
   }
@@ -144,19 +144,22 @@ export class LoginStart {
   /** An event's session: a login, or the stretch before, between or after logins. */
   sessionAt(connection: ExactNumber, sequence: number, time: number): ConnectionSession {
     // An event without a sequence number cannot be placed among the logins.
-    if (Number.isNaN(sequence)) return { start: this, connection, number: -2, isOver: false };
+    if (Number.isNaN(sequence)) return { boot: this, connection, number: -2, isOver: false };
     const known = this.connections.get(connection)?.hsmLogins;
     const at = known?.indexAt(sequence) ?? none;
     const hsmLogin = this.hsmLoginAt(connection, sequence, time);
     const isOver =
       at + 1 < (known?.values.length ?? 0) ||
       (hsmLogin !== none && !this.hsmLogins.isOpen(hsmLogin));
-    return { start: this, connection, number: 2 * at + (hsmLogin === none ? 1 : 0), isOver };
+    return { boot: this, connection, number: 2 * at + (hsmLogin === none ? 1 : 0), isOver };
   }
 
   /** Whether a gap between the login and an event could hide another login. */
   isDoubtful(hsmLogin: number, sequence: number): boolean {
-    const index = this.doubts.indexAt(sequence);
-    return index !== none && (this.doubts.values[index] ?? 0) > this.hsmLogins.named.at(hsmLogin);
+    const index = this.doubtfulGapEnds.indexAt(sequence);
+    return (
+      index !== none &&
+      (this.doubtfulGapEnds.values[index] ?? 0) > this.hsmLogins.named.at(hsmLogin)
+    );
   }
 }

@@ -3,7 +3,7 @@ import { getOrAdd } from '../../../log/maps';
 import type { ShapeFacts } from '../../../log/scan/shape';
 import { knownResponse } from '../../../log/search/shapeWords';
 import { documentedName, type CommandFacts } from '../commands';
-import type { Place } from '../recordLog';
+import type { EventRef } from '../recordLog';
 import { NumberList } from './columns';
 
 /** Responses that say the HSM was out of sessions or busy, not that it turned the user down. */
@@ -16,34 +16,34 @@ const alreadyLoggedIn = 159;
 export const Unsuccessful = { refusedLogin: 0, failed: 1, unreadable: 2, secondLogin: 3 } as const;
 
 /** The documented name of an opcode, for its successful events, or a value of `Unsuccessful`. */
-export type ListName = string | number;
+export type EventListName = string | number;
 
 /** The commands of a cluster by opcode and outcome, in the order of the replay and with their copies. */
 export class EventLists {
-  readonly lists = new Map<ListName, NumberList<Place>>();
+  readonly lists = new Map<EventListName, NumberList<EventRef>>();
   /** The successful commands on keys, users and the quorum, whatever their opcode. */
-  readonly work = new NumberList<Place>();
+  readonly work = new NumberList<EventRef>();
   /** The documented name of each opcode in the logs, with its number. */
   readonly opcodes = new Map<string, bigint | undefined>();
-  private readonly byShape = new Map<CommandFacts, NumberList<Place> | null>();
+  private readonly byShape = new Map<CommandFacts, NumberList<EventRef> | null>();
 
-  add(place: Place, facts: CommandFacts): void {
+  add(ref: EventRef, facts: CommandFacts): void {
     let list = this.byShape.get(facts);
     if (list === undefined) this.byShape.set(facts, (list = this.listOf(facts.shape.facts)));
     if (list === null) return;
-    list.add(place);
-    if (facts.verb !== undefined && facts.ended === OutcomeCode.success) this.work.add(place);
+    list.add(ref);
+    if (facts.verb !== undefined && facts.ended === OutcomeCode.success) this.work.add(ref);
   }
 
-  private listOf(facts: ShapeFacts): NumberList<Place> | null {
+  private listOf(facts: ShapeFacts): NumberList<EventRef> | null {
     const opcode = documentedName(facts.opcode ?? '');
     this.opcodes.set(opcode, facts.opcodeCode ?? this.opcodes.get(opcode));
     const name = listNameOf(opcode, facts);
-    return name === undefined ? null : getOrAdd(this.lists, name, () => new NumberList<Place>());
+    return name === undefined ? null : getOrAdd(this.lists, name, () => new NumberList<EventRef>());
   }
 }
 
-function listNameOf(opcode: string, facts: ShapeFacts): ListName | undefined {
+function listNameOf(opcode: string, facts: ShapeFacts): EventListName | undefined {
   const { ended, responseCode, logType } = facts;
   if (ended === OutcomeCode.failure) {
     if (opcode !== 'CN_LOGIN' || busyResponses.has(responseCode)) return Unsuccessful.failed;

@@ -1,4 +1,4 @@
-import { exactNumber, type ExactNumber } from '../../../log/text/exactNumber';
+import { joinHalves, type ExactNumber } from '../../../log/text/exactNumber';
 import { IntegerList, none } from './columns';
 
 /** 2^32 divided by the golden ratio: the multiplier of Fibonacci hashing. */
@@ -20,7 +20,7 @@ export class HandleNumbers {
   }
 
   handle(number: number): ExactNumber {
-    return exactNumber(this.highs.at(number) >>> 0, this.lows.at(number) >>> 0);
+    return joinHalves(this.highs.at(number) >>> 0, this.lows.at(number) >>> 0);
   }
 
   /** The number of a handle, or `none`. */

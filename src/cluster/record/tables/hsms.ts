@@ -1,5 +1,5 @@
-import { noEvent, type Place, type TimedEvent } from '../recordLog';
-import { copyDelay } from './copies';
+import { noEvent, type EventRef, type TimedEvent } from '../recordLog';
+import { copyDelayUsecs } from './copies';
 
 /** An HSM, as seen in its own log. */
 export interface Hsm {
@@ -18,19 +18,19 @@ export interface Hsm {
   readonly replaces: string | undefined;
   readonly restores: readonly Restore[];
   /** What happened to the HSM itself, in the order of its log. */
-  readonly turns: readonly Turn[];
+  readonly transitions: readonly HsmTransition[];
   /** Its events whose sequence number was used before in the same boot, or starts again. */
   readonly renumbered: readonly TimedEvent[];
   /** Whether its events do not fit one HSM. */
   readonly isMixed: boolean;
   /** Its latest event; NaN if no event has a time. */
-  readonly lastEvent: Place;
+  readonly lastEvent: EventRef;
   /** Pairs of consecutive events between which the other HSMs logged two or more logins. */
   readonly pauses: readonly { readonly before: TimedEvent; readonly after: TimedEvent }[];
 }
 
 /** An event at which an HSM restarted, set its clock back, began a restore or ended. */
-export interface Turn extends TimedEvent {
+export interface HsmTransition extends TimedEvent {
   readonly what: 'restart' | 'setback' | 'restore' | 'end';
   /** For a restart or a setback, the previous event. For a redated event, that event with its printed time. */
   readonly before?: TimedEvent | undefined;
@@ -40,7 +40,7 @@ export interface Turn extends TimedEvent {
 export interface Restore {
   /** Unix µs. */
   readonly at: number;
-  readonly event: Place;
+  readonly event: EventRef;
   /**
    * `cluster` if the backup is not in the log, which assumes all of the cluster's contents;
    * `nothing` for an erasure.
@@ -56,7 +56,7 @@ export interface Backup {
 }
 
 /** The mutable state of an HSM during the replay. */
-export class HsmLife implements Hsm {
+export class HsmEntry implements Hsm {
   /** Its index among the cluster's HSMs, set at its first event. */
   index = -1;
   first = NaN;
@@ -66,15 +66,15 @@ export class HsmLife implements Hsm {
   ended: number | undefined;
   replaces: string | undefined;
   readonly restores: Restore[] = [];
-  readonly turns: Turn[] = [];
+  readonly transitions: HsmTransition[] = [];
   readonly renumbered: TimedEvent[] = [];
   isMixed = false;
   lastEvent = noEvent;
   readonly pauses: Hsm['pauses'][number][] = [];
   /** Its previous event, and how many logins the cluster had then. */
-  private readonly previous = { place: noEvent, time: NaN, logins: 0 };
+  private readonly previous = { ref: noEvent, time: NaN, logins: 0 };
   /** `BootConnections.aheadUsecs` of its current boot. */
-  ahead = 0;
+  aheadUsecs = 0;
   /** The end of its last gap, Unix µs. */
   gapEnd = -Infinity;
   /** The start time of the backup in progress. */
@@ -85,32 +85,32 @@ export class HsmLife implements Hsm {
   constructor(readonly name: string) {}
 
   /** @param logins the number of logins in the cluster so far */
-  saw({ place, time }: TimedEvent, logins: number): void {
+  addEvent({ ref, time }: TimedEvent, logins: number): void {
     if (!Number.isFinite(time)) return;
     if (!(time >= this.first)) this.first = time;
     if (!(time < this.last)) {
       this.last = time;
-      this.lastEvent = place;
+      this.lastEvent = ref;
     }
     const { previous } = this;
-    if (logins > previous.logins + 1 && time - previous.time > 2 * copyDelay)
-      this.pauses.push({ before: { ...previous }, after: { place, time } });
-    previous.place = place;
+    if (logins > previous.logins + 1 && time - previous.time > 2 * copyDelayUsecs)
+      this.pauses.push({ before: { ...previous }, after: { ref, time } });
+    previous.ref = ref;
     previous.time = time;
     previous.logins = logins;
   }
 }
 
 /** A range of sequence numbers missing from one boot of an HSM. */
-export interface Gap {
+export interface HsmGap {
   readonly hsm: string;
   readonly rebootCounter: bigint | undefined;
   /** The first and the last missing number. */
   readonly first: bigint;
   readonly last: bigint;
   /** The events on either side. `after` is undefined at the beginning of a boot. */
-  readonly after: Place | undefined;
-  readonly before: Place;
+  readonly after: EventRef | undefined;
+  readonly before: EventRef;
   /** Whether the missing events precede the HSM's log, as when they have expired. `from` is then -Infinity. */
   readonly isBeginning: boolean;
   /** The times of those events, Unix µs. */
@@ -123,7 +123,7 @@ export interface Gap {
 }
 
 /** Counts the events that are missing in the middle of a log, not those before its beginning. */
-export function missingEvents(gaps: readonly Gap[]): bigint {
+export function countMissingEvents(gaps: readonly HsmGap[]): bigint {
   return gaps
     .filter(({ isBeginning }) => !isBeginning)
     .reduce((sum, { first, last }) => sum + (last - first + 1n), 0n);

@@ -1,16 +1,16 @@
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import { HandleNumbers } from './handleNumbers';
-import type { Hsm, HsmLife } from './hsms';
+import type { Hsm, HsmEntry } from './hsms';
 import { IntegerList, none, NumberList } from './columns';
-import type { Mark } from './presence';
-import { noEvent, type Place, type TimedEvent } from '../recordLog';
+import type { PresenceMark } from './presence';
+import { noEvent, type EventRef, type TimedEvent } from '../recordLog';
 
 /** The flags of a key. */
 export const KeyIs = {
   /** `begin` is its creation. */
-  made: 1,
+  created: 1,
   /** It was created in a gap; `begin` is its copy on another HSM. */
-  madeInGap: 2,
+  createdInGap: 2,
   /** `begin` is its first event, and it is not older than the log. */
   appeared: 4,
   generated: 8,
@@ -35,16 +35,16 @@ export class KeyColumns {
   readonly handles = new HandleNumbers();
   /** Numbers of `handles`. */
   readonly handle = new IntegerList();
-  readonly begin = new NumberList<Place>();
+  readonly begin = new NumberList<EventRef>();
   readonly beginTime = new NumberList();
-  readonly end = new NumberList<Place>();
+  readonly end = new NumberList<EventRef>();
   readonly endTime = new NumberList();
   /** When it was first seen on an HSM. */
   readonly since = new NumberList();
   /** Who created it, as an index of `sessionKeyBalances`; `none` if the creation is not in the log. */
-  private readonly maker = new IntegerList();
+  private readonly creator = new IntegerList();
   /** For each creator, its keys that are `destroyed` minus its other keys. */
-  private readonly sessionLeads: number[] = [];
+  private readonly sessionKeyBalances: number[] = [];
   private readonly bits = new IntegerList();
   private readonly firstHsm = new IntegerList();
   /** The other HSMs that have it, as a linked list in `marks`, newest first. */
@@ -62,12 +62,12 @@ export class KeyColumns {
     return this.handle.length;
   }
 
-  add(handle: number, bits: number, hsm: HsmLife, { place, time }: TimedEvent): number {
+  add(handle: number, bits: number, hsm: HsmEntry, { ref, time }: TimedEvent): number {
     this.handle.add(handle);
     this.bits.add(bits);
     this.firstHsm.add(hsm.index);
     this.since.add(time);
-    this.begin.add(place);
+    this.begin.add(ref);
     this.beginTime.add(time);
     this.end.add(noEvent);
     this.endTime.add(NaN);
@@ -83,27 +83,27 @@ export class KeyColumns {
     this.bits.set(key, (this.bits.at(key) & ~cleared) | set);
   }
 
-  setEnd(key: number, { place, time }: TimedEvent, bits = 0): void {
-    this.end.set(key, place);
+  setEnd(key: number, { ref, time }: TimedEvent, bits = 0): void {
+    this.end.set(key, ref);
     this.endTime.set(key, time);
     this.setBits(key, KeyIs.ended | bits);
   }
 
   /** @param creator numbered from 0 */
-  setMaker(key: number, maker: number): void {
-    this.maker.set(key, maker);
-    this.sessionLeads[maker] = (this.sessionLeads[maker] ?? 0) - 1;
+  setCreator(key: number, creator: number): void {
+    this.creator.set(key, creator);
+    this.sessionKeyBalances[creator] = (this.sessionKeyBalances[creator] ?? 0) - 1;
   }
 
   /** Records that a key's own connection deleted it with the command for session keys. */
   setDestroyed(key: number): void {
-    const maker = this.maker.at(key);
+    const creator = this.creator.at(key);
     this.setBits(key, KeyIs.destroyed);
-    this.sessionLeads[maker] = (this.sessionLeads[maker] ?? 0) + 2;
+    this.sessionKeyBalances[creator] = (this.sessionKeyBalances[creator] ?? 0) + 2;
   }
 
   /** Records the first time a key is seen on an HSM. */
-  addMark(key: number, { index }: HsmLife, time: number): void {
+  addMark(key: number, { index }: HsmEntry, time: number): void {
     if (this.firstHsm.at(key) === index) return;
     const { marks, lastMark } = this;
     for (let mark = lastMark.at(key); mark !== none; mark = marks.before.at(mark)) {
@@ -115,13 +115,13 @@ export class KeyColumns {
     marks.time.add(time);
   }
 
-  isFirstOn(key: number, { index }: HsmLife): boolean {
+  isFirstOn(key: number, { index }: HsmEntry): boolean {
     return this.firstHsm.at(key) === index;
   }
 
-  marksOf(key: number): readonly Mark[] {
+  marksOf(key: number): readonly PresenceMark[] {
     const { hsm, time, before } = this.marks;
-    const all: Mark[] = [];
+    const all: PresenceMark[] = [];
     for (let mark = this.lastMark.at(key); mark !== none; mark = before.at(mark)) {
       all.push(this.mark(hsm.at(mark), time.at(mark)));
     }
@@ -129,7 +129,7 @@ export class KeyColumns {
     return all.reverse();
   }
 
-  private mark(index: number, time: number): Mark {
+  private mark(index: number, time: number): PresenceMark {
     const hsm = this.hsms[index];
     if (hsm === undefined) throw new RangeError(`no HSM ${index}`);
     return { hsm, time, isThere: true };
@@ -152,8 +152,8 @@ export class KeyColumns {
   kindOf(key: number): 'token' | 'session' | undefined {
     if (this.is(key, KeyIs.token)) return 'token';
     if (this.is(key, KeyIs.destroyed)) return 'session';
-    const maker = this.maker.at(key);
-    if (maker === none || this.is(key, KeyIs.usedElsewhere)) return undefined;
-    return (this.sessionLeads[maker] ?? 0) > 0 ? 'session' : undefined;
+    const creator = this.creator.at(key);
+    if (creator === none || this.is(key, KeyIs.usedElsewhere)) return undefined;
+    return (this.sessionKeyBalances[creator] ?? 0) > 0 ? 'session' : undefined;
   }
 }

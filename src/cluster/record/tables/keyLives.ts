@@ -2,9 +2,9 @@ import { lastNotAbove } from '../../../log/ordering/binarySearch';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import type { Hsm } from './hsms';
 import { KeyIs, type KeyColumns } from './keyColumns';
-import type { KeyLife, KeyOrigin } from './keys';
+import type { KeyEntry, KeyOrigin } from './keys';
 import { none, RowViews } from './columns';
-import { lastRestore, type Change, type Mark } from './presence';
+import { lastRestore, type Change, type PresenceMark } from './presence';
 
 /** Keys grouped by handle number. Group n runs from `starts[n]` up to `starts[n + 1]`. */
 interface ByHandle {
@@ -13,7 +13,7 @@ interface ByHandle {
 }
 
 /** The keys of a record, in the order of their first events. */
-export class KeyLives extends RowViews<KeyLife> {
+export class KeyEntries extends RowViews<KeyEntry> {
   private byHandle: ByHandle | undefined;
 
   constructor(private readonly columns: KeyColumns) {
@@ -21,13 +21,13 @@ export class KeyLives extends RowViews<KeyLife> {
   }
 
   /** The keys that had a handle, oldest first. HSMs reuse handles. */
-  withHandle(handle: ExactNumber): RowViews<KeyLife> {
+  withHandle(handle: ExactNumber): RowViews<KeyEntry> {
     const { keys, from, count } = this.rangeOf(handle);
     return new RowViews(count, (index) => this.at(keys[from + index] ?? 0));
   }
 
   /** The key that had a handle at a time (Unix µs), or else the first to get it later. */
-  withHandleAt(handle: ExactNumber, time: number): KeyLife | undefined {
+  withHandleAt(handle: ExactNumber, time: number): KeyEntry | undefined {
     const key = this.indexAt(handle, time);
     return key === none ? undefined : this.at(key);
   }
@@ -42,7 +42,7 @@ export class KeyLives extends RowViews<KeyLife> {
   }
 
   /** The keys that may exist at a time, Unix µs. Excludes those created later or permanently deleted. */
-  candidatesAt(time: number): RowViews<KeyLife> {
+  candidatesAt(time: number): RowViews<KeyEntry> {
     const { columns } = this;
     const restored = columns.hsms.reduce(
       (last, hsm) => Math.max(last, lastRestore(hsm, time)?.at ?? last),
@@ -50,7 +50,7 @@ export class KeyLives extends RowViews<KeyLife> {
     );
     const found: number[] = [];
     for (let key = 0; key < this.length; key++) {
-      if (columns.beginTime.at(key) > time && columns.is(key, KeyIs.made | KeyIs.appeared))
+      if (columns.beginTime.at(key) > time && columns.is(key, KeyIs.created | KeyIs.appeared))
         continue;
       const end = columns.endTime.at(key);
       const isDeleted = end <= time && columns.hasEnded(key);
@@ -60,7 +60,7 @@ export class KeyLives extends RowViews<KeyLife> {
   }
 
   private rangeOf(handle: ExactNumber): { keys: Int32Array; from: number; count: number } {
-    const { keys, starts } = (this.byHandle ??= this.sorted());
+    const { keys, starts } = (this.byHandle ??= this.sortByHandle());
     const number = this.columns.handles.find(handle);
     if (number === none) return { keys, from: 0, count: 0 };
     const from = starts[number] ?? 0;
@@ -68,7 +68,7 @@ export class KeyLives extends RowViews<KeyLife> {
   }
 
   /** A counting sort. */
-  private sorted(): ByHandle {
+  private sortByHandle(): ByHandle {
     const { handle, handles } = this.columns;
     const starts = new Int32Array(handles.length + 1);
     for (let key = 0; key < this.length; key++)
@@ -87,8 +87,8 @@ export class KeyLives extends RowViews<KeyLife> {
 
 const noHsms: readonly Hsm[] = [];
 
-class KeyView implements KeyLife {
-  private knownMarks: readonly Mark[] | undefined;
+class KeyView implements KeyEntry {
+  private knownMarks: readonly PresenceMark[] | undefined;
 
   constructor(
     private readonly columns: KeyColumns,
@@ -108,7 +108,7 @@ class KeyView implements KeyLife {
     return this.columns.handleOf(this.key);
   }
 
-  get kind(): KeyLife['kind'] {
+  get kind(): KeyEntry['kind'] {
     return this.columns.kindOf(this.key);
   }
 
@@ -118,9 +118,9 @@ class KeyView implements KeyLife {
     return this.is(KeyIs.derived) ? 'derived' : undefined;
   }
 
-  get made(): Change | undefined {
-    if (!this.is(KeyIs.made)) return undefined;
-    return this.is(KeyIs.madeInGap) ? { ...this.begin, isCopy: true } : this.begin;
+  get created(): Change | undefined {
+    if (!this.is(KeyIs.created)) return undefined;
+    return this.is(KeyIs.createdInGap) ? { ...this.begin, isCopy: true } : this.begin;
   }
 
   get appeared(): Change | undefined {
@@ -133,7 +133,7 @@ class KeyView implements KeyLife {
     return { time: columns.endTime.at(key), event: columns.end.at(key) };
   }
 
-  get wentUnseen(): boolean {
+  get endedUnlogged(): boolean {
     return this.is(KeyIs.disconnected | KeyIs.replaced) && this.columns.hasEnded(this.key);
   }
 
@@ -141,7 +141,7 @@ class KeyView implements KeyLife {
     return this.kind !== 'session';
   }
 
-  get marks(): readonly Mark[] {
+  get marks(): readonly PresenceMark[] {
     return (this.knownMarks ??= this.columns.marksOf(this.key));
   }
 

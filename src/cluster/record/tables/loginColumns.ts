@@ -1,5 +1,5 @@
 import { IntegerList, none, NumberList, unlessNaN } from './columns';
-import type { Place } from '../recordLog';
+import type { EventRef } from '../recordLog';
 
 /** A client's login, counted once across all HSMs. */
 export interface Login {
@@ -13,7 +13,7 @@ export interface Login {
   /** The earliest time it is known to be open: `since`, or else the end of the gap. */
   readonly known: number;
   /** The event that recorded it first. */
-  readonly event: Place | undefined;
+  readonly event: EventRef | undefined;
   /** Unix µs; undefined while it is open. */
   readonly until: number | undefined;
   /**
@@ -27,19 +27,19 @@ export interface Login {
 export interface HsmLogin {
   readonly login: Login;
   /** The CN_LOGIN on this HSM. */
-  readonly event: Place | undefined;
+  readonly event: EventRef | undefined;
   /** The sequence number of its first event. */
   readonly from: number;
   /** The sequence number of the last event on the connection that names the user. */
   readonly named: number;
   /** The logout that names the user, if the CN_LOGIN is missing. */
-  readonly logout: Place | undefined;
+  readonly logout: EventRef | undefined;
 }
 
 /** The part of a `BootConnections` that places its events among those of other HSMs. */
 export interface HsmClock {
   readonly hsmNumber: number;
-  readonly ahead: number;
+  readonly aheadUsecs: number;
 }
 
 /** `Login` in typed arrays, which the garbage collector skips. NaN means undefined. A login is its index. */
@@ -52,7 +52,7 @@ export class LoginColumns {
   readonly hsms: string[] = [];
   private readonly hsmNumbers = new Map<string, number>();
   readonly known = new NumberList();
-  readonly event = new NumberList<Place>();
+  readonly event = new NumberList<EventRef>();
   /** Infinity while it is open. */
   readonly until = new NumberList();
   readonly left = new NumberList();
@@ -66,22 +66,27 @@ export class LoginColumns {
     return this.known.length;
   }
 
-  add(account: number, { hsmNumber: hsm, ahead }: HsmClock, known: number, event: Place): number {
+  add(
+    account: number,
+    { hsmNumber: hsm, aheadUsecs }: HsmClock,
+    known: number,
+    event: EventRef,
+  ): number {
     this.account.add(account);
     this.hsm.add(hsm);
     this.known.add(known);
     this.event.add(event);
     this.until.add(Infinity);
     this.left.add(NaN);
-    this.clusterKnown.add(known - ahead);
+    this.clusterKnown.add(known - aheadUsecs);
     this.clusterUntil.add(Infinity);
     return this.length - 1;
   }
 
   /** @param time by the clock of the given HSM */
-  end(login: number, { ahead }: HsmClock, time: number): void {
+  end(login: number, { aheadUsecs }: HsmClock, time: number): void {
     this.until.set(login, Math.max(time, this.known.at(login)));
-    this.clusterUntil.set(login, time - ahead);
+    this.clusterUntil.set(login, time - aheadUsecs);
   }
 
   hsmNumber(name: string): number {
@@ -119,7 +124,7 @@ export class HsmLoginColumns {
   readonly login = new IntegerList();
   /** `Connection.index`. */
   readonly connection = new IntegerList();
-  readonly event = new NumberList<Place>();
+  readonly event = new NumberList<EventRef>();
   readonly from = new NumberList();
   /** The last sequence number; Infinity if it is still open or ended on another HSM. */
   readonly to = new NumberList();
@@ -127,11 +132,11 @@ export class HsmLoginColumns {
   /** The same login on the next HSM. */
   readonly next = new IntegerList();
   /** Sparse. */
-  readonly logout = new Map<number, Place>();
+  readonly logout = new Map<number, EventRef>();
 
   constructor(readonly logins: LoginColumns) {}
 
-  add(login: number, connection: number, event: Place, from: number): number {
+  add(login: number, connection: number, event: EventRef, from: number): number {
     const hsmLogin = this.login.length;
     this.login.add(login);
     this.connection.add(connection);
@@ -149,7 +154,7 @@ export class HsmLoginColumns {
   }
 
   /** A login's HSM logins, the one that executes its commands first. */
-  of(login: number): readonly number[] {
+  listForLogin(login: number): readonly number[] {
     const all: number[] = [];
     for (let one = this.logins.firstHsmLogin.at(login); one !== none; one = this.next.at(one))
       all.push(one);

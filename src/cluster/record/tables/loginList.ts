@@ -20,7 +20,7 @@ export class LoginList extends RowViews<Login> {
   }
 
   /** Each user's most recently open login as of a time, Unix µs. */
-  lastOpenUpTo(time: number): ReadonlyMap<string, Login> {
+  findLastOpen(time: number): ReadonlyMap<string, Login> {
     const { columns } = this;
     const endOf = (login: number): number => Math.min(columns.until.at(login), time);
     const ofAccount = new Int32Array(columns.accounts.length).fill(none);

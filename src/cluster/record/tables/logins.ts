@@ -1,23 +1,23 @@
 import type { ExactNumber } from '../../../log/text/exactNumber';
-import { Connection, type LoginStart } from './connections';
-import { copyDelay } from './copies';
+import { Connection, type BootConnections } from './connections';
+import { copyDelayUsecs } from './copies';
 import { LoginColumns, HsmLoginColumns } from './loginColumns';
 import { IntegerList, none } from './columns';
-import { noEvent, type Place, type TimedEvent } from '../recordLog';
+import { noEvent, type EventRef, type TimedEvent } from '../recordLog';
 import { TwinLogins } from './twinLogins';
 
 /** Called for a connection that ended during a gap. */
 export type OnConnectionLost = (connection: Connection, end: TimedEvent) => void;
 
 /** The maximum delay before another HSM records the same login, in µs. */
-const maxDelay = 1_000_000;
+const maxDelayUsecs = 1_000_000;
 /** Two logins of one user are twins if they begin within this many µs. */
-const twinDelay = 250_000;
+const twinDelayUsecs = 250_000;
 /** Limits the search through a burst of logins by one user. */
 const maxAtOnce = 128;
 
 /** Tracks a cluster's logins during the replay. */
-export class Logins {
+export class LoginTracker {
   readonly all = new LoginColumns();
   readonly hsmLogins = new HsmLoginColumns(this.all);
   /** Counts logins known only from their end. Each changes the sender of earlier events. */
@@ -37,15 +37,15 @@ export class Logins {
   constructor(private readonly onConnectionLost: OnConnectionLost) {}
 
   private get delay(): number {
-    return this.areSlow ? copyDelay : maxDelay;
+    return this.areSlow ? copyDelayUsecs : maxDelayUsecs;
   }
 
-  connection(start: LoginStart, number: ExactNumber): Connection {
-    let connection = start.connections.get(number);
+  connection(boot: BootConnections, number: ExactNumber): Connection {
+    let connection = boot.connections.get(number);
     if (connection === undefined) {
-      connection = new Connection(start, this.connections.length);
+      connection = new Connection(boot, this.connections.length);
       this.connections.push(connection);
-      start.connections.set(number, connection);
+      boot.connections.set(number, connection);
     }
     return connection;
   }
@@ -70,27 +70,31 @@ export class Logins {
     user: string,
     userType: string | undefined,
     event: TimedEvent,
-  ): Place | undefined {
+  ): EventRef | undefined {
     const { all } = this;
-    const { start } = connection;
-    start.firstPossibleLogin = Math.min(start.firstPossibleLogin, start.sequence);
-    this.replace(connection, event);
+    const { boot } = connection;
+    boot.firstPossibleLogin = Math.min(boot.firstPossibleLogin, boot.sequence);
+    this.endOnReuse(connection, event);
     const account = this.account(user, userType);
     const latest = this.latest.at(account);
-    const now = event.time - start.ahead;
-    const original = this.lastNotOn(latest, start.hsmNumber, now);
-    const login = original === none ? all.add(account, start, event.time, event.place) : original;
-    const hsmLogin = this.addHsmLogin(login, connection, event.place, start.sequence);
-    if (!all.isOpen(login)) this.hsmLogins.to.set(hsmLogin, start.sequence);
+    const now = event.time - boot.aheadUsecs;
+    const original = this.findOriginal(latest, boot.hsmNumber, now);
+    const login = original === none ? all.add(account, boot, event.time, event.ref) : original;
+    const hsmLogin = this.addHsmLogin(login, connection, event.ref, boot.sequence);
+    if (!all.isOpen(login)) this.hsmLogins.to.set(hsmLogin, boot.sequence);
     if (original !== none) {
       const before = this.before.at(original);
       const isRecent = all.clusterKnown.at(before) >= now - this.delay;
-      if (isRecent && !this.isRecordedOn(before, start.hsmNumber)) this.twins.add(before, original);
+      if (isRecent && !this.isRecordedOn(before, boot.hsmNumber)) this.twins.add(before, original);
       return all.event.at(original);
     }
     this.before.set(login, latest);
     this.latest.set(account, login);
-    if (all.hsms.length > 1 && all.isOpen(latest) && now - all.clusterKnown.at(latest) <= twinDelay)
+    if (
+      all.hsms.length > 1 &&
+      all.isOpen(latest) &&
+      now - all.clusterKnown.at(latest) <= twinDelayUsecs
+    )
       this.twins.add(latest, login);
     return undefined;
   }
@@ -100,7 +104,7 @@ export class Logins {
    * @param latest where to start in the account's list
    * @param now by the cluster's clock
    */
-  private lastNotOn(latest: number, hsm: number, now: number): number {
+  private findOriginal(latest: number, hsm: number, now: number): number {
     if (this.all.hsms.length === 1) return none;
     let login = latest;
     for (let left = maxAtOnce; left > 0 && login !== none; left--) {
@@ -123,8 +127,8 @@ export class Logins {
     isLogout: boolean,
   ): void {
     const { hsmLogins } = this;
-    const { start, open, last } = connection;
-    const { sequence, gapEnd } = start;
+    const { boot, open, last } = connection;
+    const { sequence, gapEnd } = boot;
     const isLast = last !== none && (user === undefined || user === hsmLogins.user(last));
     const kind = isLogout ? 'logout' : 'close';
     if (isLast && open !== none) {
@@ -134,40 +138,48 @@ export class Logins {
       hsmLogins.named.set(open, sequence);
       this.all.left.set(login, event.time);
       if (endsTwin) this.twins.separate(open);
-      if (isLogout || endsTwin) this.all.end(login, start, event.time);
-      this.leave(open, sequence, event);
-    } else if (isLast && connection.doubted === last && connection.free < hsmLogins.from.at(last)) {
+      if (isLogout || endsTwin) this.all.end(login, boot, event.time);
+      this.endHsmLogin(open, sequence, event);
+    } else if (
+      isLast &&
+      connection.doubtedLogin === last &&
+      connection.lastClosedSequence < hsmLogins.from.at(last)
+    ) {
       hsmLogins.to.set(last, sequence);
       hsmLogins.named.set(last, sequence);
       this.foundLate++;
       const login = hsmLogins.login.at(last);
       const isCopy =
         this.copiedEnds[kind] &&
-        [login, ...this.twins.of(login)].some((one) => this.hasJustEnded(one, start, event));
-      if (!isCopy) this.endTwin(login, start, event);
+        [login, ...this.twins.twinsOf(login)].some((one) => this.hasJustEnded(one, boot, event));
+      if (!isCopy) this.endTwin(login, boot, event);
     } else {
       const endedElsewhere = isLast && hsmLogins.to.at(last) === Infinity;
-      if (endedElsewhere && this.hasJustEnded(hsmLogins.login.at(last), start, event))
+      if (endedElsewhere && this.hasJustEnded(hsmLogins.login.at(last), boot, event))
         this.copiedEnds[kind] = true;
       // Another user logged in, at the latest during the last gap. Without a gap the log is
       // inconsistent, so no login is added.
-      this.leave(open, gapEnd - 1, event);
-      if (user !== undefined && gapEnd > connection.settled)
+      this.endHsmLogin(open, gapEnd - 1, event);
+      if (user !== undefined && gapEnd > connection.settledSequence)
         this.addFromGap(connection, user, userType, event);
     }
-    connection.free = sequence;
+    connection.lastClosedSequence = sequence;
   }
 
-  private hasJustEnded(login: number, { ahead }: LoginStart, { time }: TimedEvent): boolean {
-    return Math.abs(time - ahead - this.all.clusterUntil.at(login)) <= maxDelay;
+  private hasJustEnded(
+    login: number,
+    { aheadUsecs }: BootConnections,
+    { time }: TimedEvent,
+  ): boolean {
+    return Math.abs(time - aheadUsecs - this.all.clusterUntil.at(login)) <= maxDelayUsecs;
   }
 
   /** Handles the logout of a connection whose pairing was in doubt: ends its login, or else an idle twin. */
-  private endTwin(own: number, start: LoginStart, { time }: TimedEvent): void {
-    const login = this.all.isOpen(own) ? own : this.twins.idleOf(own);
+  private endTwin(own: number, boot: BootConnections, { time }: TimedEvent): void {
+    const login = this.all.isOpen(own) ? own : this.twins.findIdleTwin(own);
     if (login === none) return;
-    this.all.hsm.set(login, start.hsmNumber);
-    this.all.end(login, start, time);
+    this.all.hsm.set(login, boot.hsmNumber);
+    this.all.end(login, boot, time);
   }
 
   /** Adds a login that began in the last gap and is known only from its end. */
@@ -178,29 +190,29 @@ export class Logins {
     end: TimedEvent,
   ): void {
     const { all, hsmLogins } = this;
-    const { start } = connection;
-    const { sequence, gapEnd, gapEndTime, hsmNumber } = start;
-    let login = this.recordedElsewhere(start, user);
-    if (login === none) login = all.add(this.account(user, userType), start, gapEndTime, noEvent);
+    const { boot } = connection;
+    const { sequence, gapEnd, gapEndTime, hsmNumber } = boot;
+    let login = this.findRecordedElsewhere(boot, user);
+    if (login === none) login = all.add(this.account(user, userType), boot, gapEndTime, noEvent);
     this.foundLate++;
     all.hsm.set(login, hsmNumber);
-    all.end(login, start, end.time);
+    all.end(login, boot, end.time);
     all.left.set(login, end.time);
     const hsmLogin = this.addHsmLogin(login, connection, noEvent, gapEnd);
     hsmLogins.to.set(hsmLogin, sequence);
     hsmLogins.named.set(hsmLogin, sequence);
-    hsmLogins.logout.set(hsmLogin, end.place);
+    hsmLogins.logout.set(hsmLogin, end.ref);
   }
 
   /** A user's open login that other HSMs recorded during this one's last gap, or `none`. */
-  private recordedElsewhere(
-    { hsmNumber, gapStartTime, gapEndTime, ahead }: LoginStart,
+  private findRecordedElsewhere(
+    { hsmNumber, gapStartTime, gapEndTime, aheadUsecs }: BootConnections,
     user: string,
   ): number {
     const { all } = this;
     for (let login = all.length - 1; login >= 0; login--) {
-      const known = all.clusterKnown.at(login) + ahead;
-      if (known < gapStartTime - maxDelay) break;
+      const known = all.clusterKnown.at(login) + aheadUsecs;
+      if (known < gapStartTime - maxDelayUsecs) break;
       const isOpen = known <= gapEndTime && all.isOpen(login) && all.user(login) === user;
       if (isOpen && !this.isRecordedOn(login, hsmNumber)) return login;
     }
@@ -209,41 +221,41 @@ export class Logins {
 
   /** Starts a connection. Its number may be reused, so any login on it ends. */
   connect(connection: Connection, event: TimedEvent): void {
-    this.replace(connection, event);
-    connection.free = connection.start.sequence;
+    this.endOnReuse(connection, event);
+    connection.lastClosedSequence = connection.boot.sequence;
   }
 
   /**
    * Ends the open login on a reused connection. If that login was a copy, it also ends on the
    * executing HSM, provided a gap there could hide the logout.
    */
-  private replace({ open, start }: Connection, event: TimedEvent): void {
+  private endOnReuse({ open, boot }: Connection, event: TimedEvent): void {
     if (open === none) return;
     const { hsmLogins } = this;
-    this.leave(open, start.sequence - 1, event);
+    this.endHsmLogin(open, boot.sequence - 1, event);
     const first = this.all.firstHsmLogin.at(hsmLogins.login.at(open));
     const executing = this.connections[hsmLogins.connection.at(first)];
     if (executing === undefined || hsmLogins.to.at(first) !== Infinity) return;
-    const { gapEnd, gapEndTime } = executing.start;
+    const { gapEnd, gapEndTime } = executing.boot;
     if (gapEnd <= hsmLogins.from.at(first)) return;
-    const end = { place: event.place, time: gapEndTime };
-    this.leave(first, gapEnd - 1, end);
+    const end = { ref: event.ref, time: gapEndTime };
+    this.endHsmLogin(first, gapEnd - 1, end);
     this.onConnectionLost(executing, end);
   }
 
   /** Ends all logins on an HSM that restarts or shuts down. */
-  stop(start: LoginStart, event: TimedEvent): void {
-    for (const { open } of start.connections.values()) {
+  stop(boot: BootConnections, event: TimedEvent): void {
+    for (const { open } of boot.connections.values()) {
       if (open !== none) this.twins.handOver(open);
-      this.leave(open, start.sequence, event);
+      this.endHsmLogin(open, boot.sequence, event);
     }
   }
 
   /** Whether an HSM lacks a login that others have recorded since a time. */
-  isMissingOn({ hsmNumber, ahead }: LoginStart, since: number): boolean {
+  isMissingOn({ hsmNumber, aheadUsecs }: BootConnections, since: number): boolean {
     const { all } = this;
     // The copy of an earlier login may still have been on its way.
-    const from = since - ahead - maxDelay;
+    const from = since - aheadUsecs - maxDelayUsecs;
     for (let login = all.length - 1; login >= 0 && all.clusterKnown.at(login) >= from; login--) {
       if (!Number.isNaN(all.event.at(login)) && !this.isRecordedOn(login, hsmNumber)) return true;
     }
@@ -253,25 +265,30 @@ export class Logins {
   private isRecordedOn(login: number, hsm: number): boolean {
     const { next, connection } = this.hsmLogins;
     for (let one = this.all.firstHsmLogin.at(login); one !== none; one = next.at(one)) {
-      if (this.connections[connection.at(one)]?.start.hsmNumber === hsm) return true;
+      if (this.connections[connection.at(one)]?.boot.hsmNumber === hsm) return true;
     }
     return false;
   }
 
-  private addHsmLogin(login: number, connection: Connection, event: Place, from: number): number {
+  private addHsmLogin(
+    login: number,
+    connection: Connection,
+    event: EventRef,
+    from: number,
+  ): number {
     connection.last = this.hsmLogins.add(login, connection.index, event, from);
     connection.hsmLogins.add(from, connection.last);
     return connection.last;
   }
 
   /** Ends a login on one HSM, or on all if that HSM executes its commands. */
-  private leave(hsmLogin: number, last: number, { time }: TimedEvent): void {
+  private endHsmLogin(hsmLogin: number, last: number, { time }: TimedEvent): void {
     if (hsmLogin === none) return;
     const { all, hsmLogins } = this;
     hsmLogins.to.set(hsmLogin, Math.max(hsmLogins.from.at(hsmLogin), last));
     const login = hsmLogins.login.at(hsmLogin);
     if (all.firstHsmLogin.at(login) !== hsmLogin || !all.isOpen(login)) return;
-    const start = this.connections[hsmLogins.connection.at(hsmLogin)]?.start;
-    if (start !== undefined) all.end(login, start, time);
+    const boot = this.connections[hsmLogins.connection.at(hsmLogin)]?.boot;
+    if (boot !== undefined) all.end(login, boot, time);
   }
 }

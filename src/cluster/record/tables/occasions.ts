@@ -6,13 +6,13 @@ const incidentDays = 7;
 const day = 86_400e6;
 
 /** Counts how often an assumption about the log was tested, and how often it held. */
-export class Occasions {
+export class AssumptionTally {
   count = 0;
   held = 0;
   private readonly missed = new Set<number>();
 
   /** @param minShare the fraction of tests in which the assumption must hold */
-  constructor(private readonly leastShare: number) {}
+  constructor(private readonly minShare: number) {}
 
   /** @param time Unix µs */
   add(isHeld: boolean, time: number): void {
@@ -33,7 +33,7 @@ export class Occasions {
   }
 
   get result(): 'holds' | 'fails' | 'not-seen' {
-    if (this.held > 0 && this.held >= this.leastShare * this.count) return 'holds';
+    if (this.held > 0 && this.held >= this.minShare * this.count) return 'holds';
     if (this.missed.size >= independentDays) return 'fails';
     const span = Math.max(...this.missed) - Math.min(...this.missed);
     const hasNeverHeld = this.held === 0 && this.count >= independentDays && span > incidentDays;

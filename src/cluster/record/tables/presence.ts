@@ -1,8 +1,8 @@
 import type { Restore, Hsm } from './hsms';
-import type { Place } from '../recordLog';
+import type { EventRef } from '../recordLog';
 
 /** An observation that a user or key is, or is not, on an HSM. */
-export interface Mark {
+export interface PresenceMark {
   readonly hsm: Hsm;
   /** Unix µs. */
   readonly time: number;
@@ -13,20 +13,20 @@ export interface Mark {
 export interface Change {
   /** Unix µs. */
   readonly time: number;
-  readonly event: Place;
+  readonly event: EventRef;
   /** The event itself is in a gap: `event` is its copy on another HSM. */
   readonly isCopy?: true;
 }
 
 /** The lifecycle shared by users and keys. */
-export interface Life {
+export interface Lifetime {
   /** Undefined if the creation is not in the log. */
-  readonly made: Change | undefined;
+  readonly created: Change | undefined;
   /** Its first event, if the creation is missing and it cannot predate the log. */
   readonly appeared: Change | undefined;
   readonly ended: Change | undefined;
   /** In time order. */
-  readonly marks: readonly Mark[];
+  readonly marks: readonly PresenceMark[];
   /** The HSMs known to have missed the deletion. */
   readonly keptOn: readonly Hsm[];
   /** Whether backups include it. */
@@ -34,10 +34,10 @@ export interface Life {
 }
 
 /** Whether an HSM holds a user or a key at a time, as far as the log shows. */
-export function isOn(life: Life, hsm: Hsm, time: number): boolean {
+export function isOnHsm(lifetime: Lifetime, hsm: Hsm, time: number): boolean {
   if (hsm.ended !== undefined && hsm.ended <= time) return false;
-  const { ended } = life;
-  const mark = lastMark(life.marks, hsm, time);
+  const { ended } = lifetime;
+  const mark = lastMark(lifetime.marks, hsm, time);
   const restore = lastRestore(hsm, time);
   const since = Math.max(mark?.time ?? -Infinity, restore?.at ?? -Infinity);
   // A deletion applies here too, unless the HSM was later restored from an older backup.
@@ -45,18 +45,25 @@ export function isOn(life: Life, hsm: Hsm, time: number): boolean {
     ended !== undefined &&
     ended.time <= time &&
     ended.time >= since &&
-    !life.keptOn.includes(hsm)
+    !lifetime.keptOn.includes(hsm)
   ) {
     return false;
   }
   if (mark !== undefined && (restore === undefined || mark.time >= restore.at)) return mark.isThere;
-  if (restore === undefined || restore.backup === 'nothing' || !life.isBackedUp) return false;
-  if (restore.backup === 'cluster') return isAlive(life, restore.at);
-  return isOn(life, restore.backup.hsm, restore.backup.at) || isOld(life, restore.backup.at);
+  if (restore === undefined || restore.backup === 'nothing' || !lifetime.isBackedUp) return false;
+  if (restore.backup === 'cluster') return isAlive(lifetime, restore.at);
+  return (
+    isOnHsm(lifetime, restore.backup.hsm, restore.backup.at) ||
+    predatesLog(lifetime, restore.backup.at)
+  );
 }
 
 /** An HSM's last mark at or before a time. A plain loop, because this runs for every login. */
-export function lastMark(marks: readonly Mark[], hsm: Hsm, time: number): Mark | undefined {
+export function lastMark(
+  marks: readonly PresenceMark[],
+  hsm: Hsm,
+  time: number,
+): PresenceMark | undefined {
   for (let index = marks.length - 1; index >= 0; index--) {
     const mark = marks[index];
     if (mark?.hsm === hsm && mark.time <= time) return mark;
@@ -74,19 +81,19 @@ export function lastRestore({ restores }: Hsm, time: number): Restore | undefine
 }
 
 /** Whether it predates the log and had not yet been seen on any HSM. */
-function isOld(life: Life, time: number): boolean {
-  const [first] = life.marks;
-  return beginOf(life) === -Infinity && (first === undefined || time < first.time);
+function predatesLog(lifetime: Lifetime, time: number): boolean {
+  const [first] = lifetime.marks;
+  return beginOf(lifetime) === -Infinity && (first === undefined || time < first.time);
 }
 
 /** The earliest time it is known to exist, Unix µs. */
-function beginOf({ made, appeared }: Life): number {
-  return (made ?? appeared)?.time ?? -Infinity;
+function beginOf({ created, appeared }: Lifetime): number {
+  return (created ?? appeared)?.time ?? -Infinity;
 }
 
-function isAlive(life: Life, time: number): boolean {
-  if (beginOf(life) > time) return false;
-  return life.ended === undefined || life.ended.time > time;
+function isAlive(lifetime: Lifetime, time: number): boolean {
+  if (beginOf(lifetime) > time) return false;
+  return lifetime.ended === undefined || lifetime.ended.time > time;
 }
 
 /** Returns `time`, or the last HSM's final moment if none is left by then. Its backup keeps the users and keys. */
@@ -97,23 +104,23 @@ export function lastMomentWithHsm(hsms: readonly Hsm[], time: number): number {
 }
 
 /** Whether a user or key exists at a time. Quicker than `findHoldingHsms`. */
-export function exists(life: Life, hsms: readonly Hsm[], time: number): boolean {
-  return isAlive(life, time) || hsmsHolding(life, hsms, time) !== undefined;
+export function existsAt(lifetime: Lifetime, hsms: readonly Hsm[], time: number): boolean {
+  return isAlive(lifetime, time) || findHoldingHsms(lifetime, hsms, time) !== undefined;
 }
 
 /** The HSMs known to hold a user or key at a time; undefined if it does not exist then. */
-export function hsmsHolding(
-  life: Life,
+export function findHoldingHsms(
+  lifetime: Lifetime,
   hsms: readonly Hsm[],
   time: number,
 ): readonly Hsm[] | undefined {
-  if (beginOf(life) > time) return undefined;
-  const { ended, keptOn } = life;
+  if (beginOf(lifetime) > time) return undefined;
+  const { ended, keptOn } = lifetime;
   // Fast path: most keys are deleted, and only a restore can bring one back.
   if (ended !== undefined && ended.time <= time && keptOn.length === 0) {
-    const isFilled = hsms.some(({ restores }) => restores.some(({ at }) => at > ended.time));
-    if (!isFilled) return undefined;
+    const isRestored = hsms.some(({ restores }) => restores.some(({ at }) => at > ended.time));
+    if (!isRestored) return undefined;
   }
-  const on = hsms.filter((hsm) => isOn(life, hsm, time));
-  return on.length > 0 || isAlive(life, time) ? on : undefined;
+  const on = hsms.filter((hsm) => isOnHsm(lifetime, hsm, time));
+  return on.length > 0 || isAlive(lifetime, time) ? on : undefined;
 }

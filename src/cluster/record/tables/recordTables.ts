@@ -1,51 +1,51 @@
-import { connectionOf } from '../../../log/event/sessionHandle';
+import { connectionOfSession } from '../../../log/event/sessionHandle';
 import { UserIds } from '../actors';
 import { Approvals } from './approvals';
 import type { Connection } from './connections';
 import { Copies } from './copies';
 import { EventLists } from './eventLists';
-import type { HsmLife, Gap } from './hsms';
-import { Keys } from './keys';
-import { Logins } from './logins';
+import type { HsmEntry, HsmGap } from './hsms';
+import { KeyTracker } from './keys';
+import { LoginTracker } from './logins';
 import type { Change } from './presence';
-import { noEvent, type Place } from '../recordLog';
+import { noEvent, type EventRef } from '../recordLog';
 import { SessionLayout } from './sessionLayout';
 import { UserNames } from './userNames';
-import { Users } from './users';
+import { UserTracker } from './users';
 import type { ReplayEvent } from '../replay/replayEvent';
 
 /** The tables that the replay fills. */
 export class RecordTables {
-  readonly hsms: HsmLife[] = [];
-  readonly users = new Users();
+  readonly hsms: HsmEntry[] = [];
+  readonly users = new UserTracker();
   readonly names = new UserNames((before, name) => this.users.rename(before, name));
-  readonly keys = new Keys(this.hsms);
-  readonly logins = new Logins((connection, end) => this.keys.disconnect(connection, end));
+  readonly keys = new KeyTracker(this.hsms);
+  readonly logins = new LoginTracker((connection, end) => this.keys.disconnect(connection, end));
   readonly approvals = new Approvals();
   readonly copies = new Copies();
   readonly events = new EventLists();
   /** Maps a command whose sender is hidden by a gap to the same command on an HSM that knows the sender. */
-  readonly witnesses = new Map<Place, Place>();
+  readonly witnesses = new Map<EventRef, EventRef>();
   readonly userIds = new UserIds();
   readonly layout = new SessionLayout();
-  readonly gaps: Gap[] = [];
+  readonly gaps: HsmGap[] = [];
   /** The times at which the events that are dated far ahead were replayed, Unix µs. */
-  readonly redated = new Map<Place, number>();
+  readonly redated = new Map<EventRef, number>();
   /** The commands that set how many approvals are needed. */
   readonly quorums: Change[] = [];
 
   /** Caches the last result of `connectionOf`, which is called several times for each event. */
-  private lastPlace = noEvent;
+  private lastRef = noEvent;
   private lastConnection: Connection | undefined;
 
   /** An event's connection; undefined if it has no session or its HSM is unknown. */
-  connectionOf({ fields, start, place }: ReplayEvent): Connection | undefined {
-    if (place === this.lastPlace) return this.lastConnection;
+  connectionOf({ fields, boot, ref }: ReplayEvent): Connection | undefined {
+    if (ref === this.lastRef) return this.lastConnection;
     const { session } = fields;
-    this.lastPlace = place;
+    this.lastRef = ref;
     return (this.lastConnection =
-      session === undefined || !start.isOneHsm
+      session === undefined || !boot.isOneHsm
         ? undefined
-        : this.logins.connection(start, connectionOf(session)));
+        : this.logins.connection(boot, connectionOfSession(session)));
   }
 }

@@ -1,6 +1,6 @@
-import type { Command } from '../../../log/reference/opcode';
+import type { ReplayCommand } from '../../../log/reference/opcode';
 import type { Connection } from './connections';
-import { Occasions } from './occasions';
+import { AssumptionTally } from './occasions';
 
 /**
  * Tests whether a session handle names its connection as the replay assumes. AWS does not document that, and every
@@ -8,19 +8,24 @@ import { Occasions } from './occasions';
  */
 export class SessionLayout {
   /** Logouts and commands on keys, which need a login on their connection. */
-  readonly commands = new Occasions(0.9);
+  readonly commands = new AssumptionTally(0.9);
   /** Logouts, which must name the user who logged in on their connection. Otherwise inferred senders are wrong. */
-  readonly logouts = new Occasions(0.9995);
+  readonly logouts = new AssumptionTally(0.9995);
 
   /** Whether either test fails, and how often that has changed. Each change affects earlier events. */
-  isOther = false;
+  isRefuted = false;
   changes = 0;
 
   /** Call before the event changes the connection. @param user the name that the event prints */
-  read(command: Command, user: string | undefined, connection: Connection, time: number): void {
-    const { start } = connection;
+  read(
+    command: ReplayCommand,
+    user: string | undefined,
+    connection: Connection,
+    time: number,
+  ): void {
+    const { boot } = connection;
     // A gap may hide the login.
-    const isKnown = connection.changed >= start.gapEnd;
+    const isKnown = connection.lastChangeSequence >= boot.gapEnd;
     switch (command) {
       case 'generate-key':
       case 'import-key':
@@ -35,21 +40,21 @@ export class SessionLayout {
           this.add(this.commands, connection.user !== undefined, time);
         if (isKnown && user !== undefined && connection.user !== undefined)
           this.add(this.logouts, connection.user === user, time);
-        connection.changed = start.sequence;
+        connection.lastChangeSequence = boot.sequence;
         return;
       case 'login':
         // What follows a login without a readable name says nothing about session handles.
-        connection.changed = user === undefined ? -Infinity : start.sequence;
+        connection.lastChangeSequence = user === undefined ? -Infinity : boot.sequence;
         return;
       default:
     }
   }
 
-  private add(occasions: Occasions, isHeld: boolean, time: number): void {
-    occasions.add(isHeld, time);
-    if (isHeld && !this.isOther) return;
-    const isOther = this.commands.result === 'fails' || this.logouts.result === 'fails';
-    if (isOther !== this.isOther) this.changes++;
-    this.isOther = isOther;
+  private add(tally: AssumptionTally, isHeld: boolean, time: number): void {
+    tally.add(isHeld, time);
+    if (isHeld && !this.isRefuted) return;
+    const isRefuted = this.commands.result === 'fails' || this.logouts.result === 'fails';
+    if (isRefuted !== this.isRefuted) this.changes++;
+    this.isRefuted = isRefuted;
   }
 }

@@ -30,7 +30,7 @@ export class TwinLogins {
   }
 
   /** A login's twins, the later ones first. */
-  of(login: number): readonly number[] {
+  twinsOf(login: number): readonly number[] {
     const found: number[] = [];
     for (const side of [this.later, this.earlier]) {
       let twin = side.at(login);
@@ -40,14 +40,14 @@ export class TwinLogins {
     return found;
   }
 
-  private openOf(login: number): readonly number[] {
-    return this.of(login).filter((twin) => this.hsmLogins.logins.isOpen(twin));
+  private openTwinsOf(login: number): readonly number[] {
+    return this.twinsOf(login).filter((twin) => this.hsmLogins.logins.isOpen(twin));
   }
 
   /** A login's open twin whose own commands have not been seen, or `none`. */
-  idleOf(login: number): number {
+  findIdleTwin(login: number): number {
     const { firstHsmLogin } = this.hsmLogins.logins;
-    return this.openOf(login).find((twin) => !this.hasWorked(firstHsmLogin.at(twin))) ?? none;
+    return this.openTwinsOf(login).find((twin) => !this.hasWorked(firstHsmLogin.at(twin))) ?? none;
   }
 
   /**
@@ -57,17 +57,17 @@ export class TwinLogins {
   separate(ending: number): void {
     const { hsmLogins } = this;
     const login = hsmLogins.login.at(ending);
-    const [first] = hsmLogins.of(login);
+    const [first] = hsmLogins.listForLogin(login);
     // A client runs its commands and logs out on one HSM, so another such connection is a twin's.
     const other = hsmLogins
-      .of(login)
+      .listForLogin(login)
       .find(
         (one) => one !== ending && hsmLogins.isOpen(one) && (one === first || this.hasWorked(one)),
       );
-    const idle = other === undefined ? none : this.idleOf(login);
+    const idle = other === undefined ? none : this.findIdleTwin(login);
     if (other !== undefined && idle !== none) this.move(other, idle, ending);
-    for (const twin of [login, ...this.openOf(login)]) {
-      for (const copy of hsmLogins.of(twin).slice(1)) {
+    for (const twin of [login, ...this.openTwinsOf(login)]) {
+      for (const copy of hsmLogins.listForLogin(twin).slice(1)) {
         if (copy !== ending && !this.hasWorked(copy)) this.doubt(copy);
       }
     }
@@ -80,7 +80,7 @@ export class TwinLogins {
   handOver(stopping: number): void {
     const { hsmLogins } = this;
     const login = hsmLogins.login.at(stopping);
-    const all = hsmLogins.of(login);
+    const all = hsmLogins.listForLogin(login);
     const next = all.find(
       (one) => one !== stopping && hsmLogins.isOpen(one) && this.hasWorked(one),
     );
@@ -92,7 +92,7 @@ export class TwinLogins {
   private move(moved: number, twin: number, ending: number): void {
     const login = this.hsmLogins.login.at(moved);
     const hsm = this.hsmOf(moved);
-    const [own, its] = [this.hsmLogins.of(login), this.hsmLogins.of(twin)];
+    const [own, its] = [this.hsmLogins.listForLogin(login), this.hsmLogins.listForLogin(twin)];
     this.assign(
       twin,
       moved,
@@ -119,16 +119,16 @@ export class TwinLogins {
   private doubt(copy: number): void {
     const connection = this.connectionOf(copy);
     if (connection?.open !== copy) return;
-    this.hsmLogins.to.set(copy, connection.start.sequence);
-    connection.doubted = copy;
+    this.hsmLogins.to.set(copy, connection.boot.sequence);
+    connection.doubtedLogin = copy;
   }
 
   private hasWorked(hsmLogin: number): boolean {
-    return this.connectionOf(hsmLogin)?.worked === hsmLogin;
+    return this.connectionOf(hsmLogin)?.workingLogin === hsmLogin;
   }
 
   private hsmOf(hsmLogin: number): number {
-    return this.connectionOf(hsmLogin)?.start.hsmNumber ?? none;
+    return this.connectionOf(hsmLogin)?.boot.hsmNumber ?? none;
   }
 
   private connectionOf(hsmLogin: number): Connection | undefined {

@@ -45,7 +45,7 @@ export class UserNames {
   }
 
   /** The spelling of a name in any case. An unknown name is returned as it is. */
-  of(name: string): string {
+  canonical(name: string): string {
     return this.spellings.get(userKey(name))?.name ?? name;
   }
 }

@@ -1,10 +1,10 @@
-import { copyDelay } from './copies';
-import type { Hsm, HsmLife } from './hsms';
-import { isOn, lastMark, type Change, type Life, type Mark } from './presence';
-import type { Place } from '../recordLog';
+import { copyDelayUsecs } from './copies';
+import type { Hsm, HsmEntry } from './hsms';
+import { isOnHsm, lastMark, type Change, type Lifetime, type PresenceMark } from './presence';
+import type { EventRef } from '../recordLog';
 
 /** A user from creation to deletion. */
-export interface UserLife extends Life {
+export interface UserEntry extends Lifetime {
   readonly name: string;
   /** As last printed: `CN_CRYPTO_USER`. Undefined if the user only appears as a target, in newer firmware. */
   readonly type: string | undefined;
@@ -17,31 +17,31 @@ export interface UserLife extends Life {
   readonly denials: readonly Change[];
 }
 
-class User implements UserLife {
+class User implements UserEntry {
   appeared: Change | undefined;
   activated: Change | undefined;
   readonly passwords: Change[] = [];
   readonly denials: Change[] = [];
   ended: Change | undefined;
-  readonly marks: Mark[] = [];
+  readonly marks: PresenceMark[] = [];
   readonly keptOn: Hsm[] = [];
   readonly isBackedUp = true;
 
   constructor(
     public name: string,
     public type: string | undefined,
-    readonly made: Change | undefined,
+    readonly created: Change | undefined,
     readonly isFirst: boolean,
   ) {}
 
-  isOn(hsm: HsmLife, time: number): void {
-    if (!isOn(this, hsm, time)) this.marks.push({ hsm, time, isThere: true });
+  markPresent(hsm: HsmEntry, time: number): void {
+    if (!isOnHsm(this, hsm, time)) this.marks.push({ hsm, time, isThere: true });
   }
 
-  isNotOn(hsm: HsmLife, time: number): void {
+  markAbsent(hsm: HsmEntry, time: number): void {
     const last = lastMark(this.marks, hsm, Infinity);
-    const filled = hsm.restores.at(-1)?.at ?? -Infinity;
-    if (last?.isThere === false && last.time >= filled) return;
+    const restoredAt = hsm.restores.at(-1)?.at ?? -Infinity;
+    if (last?.isThere === false && last.time >= restoredAt) return;
     this.marks.push({ hsm, time, isThere: false });
   }
 }
@@ -59,16 +59,16 @@ interface UserCommand extends Change {
   readonly hsm: Hsm;
   readonly isDeletion: boolean;
   /** How far that HSM's clock was ahead, in µs. */
-  readonly ahead: number;
+  readonly aheadUsecs: number;
 }
 
 /** Tracks a cluster's users during the replay. */
-export class Users {
-  readonly all: UserLife[] = [];
+export class UserTracker {
+  readonly all: UserEntry[] = [];
   /** By name, the latest user of each type, newest first. */
   private readonly latest = new Map<string, User[]>();
   /** Creations and deletions, for `check`. */
-  private readonly told: UserCommand[] = [];
+  private readonly commands: UserCommand[] = [];
   /** The cluster's initialisation, if it is in the log. */
   private initialised: Change | undefined;
   /** Whether the log starts at the cluster's initialisation, so that no user predates it. */
@@ -78,9 +78,9 @@ export class Users {
     return this.latest.get(name)?.find((user) => isSameType(user.type, type));
   }
 
-  private add(name: string, type: string | undefined, made: Change | undefined): User {
+  private add(name: string, type: string | undefined, created: Change | undefined): User {
     const first = type === preOfficer ? this.initialised : undefined;
-    const user = new User(name, type, first ?? made, first !== undefined);
+    const user = new User(name, type, first ?? created, first !== undefined);
     this.all.push(user);
     const others = this.latest.get(name)?.filter((one) => !isSameType(one.type, type));
     this.latest.set(name, others === undefined ? [user] : [user, ...others]);
@@ -96,7 +96,7 @@ export class Users {
     for (const user of users) user.name = name;
   }
 
-  initialise(time: number, event: Place): void {
+  initialise(time: number, event: EventRef): void {
     this.initialised ??= { time, event };
   }
 
@@ -104,7 +104,7 @@ export class Users {
   create(
     name: string,
     type: string | undefined,
-    hsm: HsmLife,
+    hsm: HsmEntry,
     { time, event }: Change,
     isCopy: boolean,
   ): void {
@@ -114,17 +114,17 @@ export class Users {
     const isSame =
       known !== undefined &&
       known.ended === undefined &&
-      (!isOn(known, hsm, time) || hsm.gapEnd <= (known.made?.time ?? hsm.first));
+      (!isOnHsm(known, hsm, time) || hsm.gapEnd <= (known.created?.time ?? hsm.first));
     if (known !== undefined && (isCopy || isSame)) {
-      known.isOn(hsm, time);
+      known.markPresent(hsm, time);
       return;
     }
     const user = this.add(name, type, { time, event });
-    user.isOn(hsm, time);
-    this.told.push({ user, hsm, time, event, isDeletion: false, ahead: hsm.ahead });
+    user.markPresent(hsm, time);
+    this.commands.push({ user, hsm, time, event, isDeletion: false, aheadUsecs: hsm.aheadUsecs });
   }
 
-  delete(name: string, type: string | undefined, hsm: HsmLife, { time, event }: Change): void {
+  delete(name: string, type: string | undefined, hsm: HsmEntry, { time, event }: Change): void {
     let user = this.find(name, type);
     if (user === undefined) {
       user = this.add(name, type, undefined);
@@ -132,21 +132,21 @@ export class Users {
     }
     if (user.ended === undefined) {
       user.ended = { time, event };
-      this.told.push({ user, hsm, time, event, isDeletion: true, ahead: hsm.ahead });
+      this.commands.push({ user, hsm, time, event, isDeletion: true, aheadUsecs: hsm.aheadUsecs });
     }
-    user.isNotOn(hsm, time);
+    user.markAbsent(hsm, time);
   }
 
   /** @param type as printed; the precrypto officer's password change activates the cluster */
   changePassword(
     name: string,
     type: string | undefined,
-    hsm: HsmLife,
+    hsm: HsmEntry,
     change: Change,
     isCopy: boolean,
   ): void {
     const isActivation = type === preOfficer || this.find(name, type)?.type === preOfficer;
-    const user = this.seen(name, type, hsm, change);
+    const user = this.markSeen(name, type, hsm, change);
     if (isCopy) return;
     user.passwords.push(change);
     if (!isActivation) return;
@@ -155,30 +155,30 @@ export class Users {
   }
 
   /** Records that an HSM has a user. */
-  seen(name: string, type: string | undefined, hsm: HsmLife, { time, event }: Change): User {
+  markSeen(name: string, type: string | undefined, hsm: HsmEntry, { time, event }: Change): User {
     let user = this.find(name, type);
-    if (user?.ended !== undefined && !isOn(user, hsm, time)) {
+    if (user?.ended !== undefined && !isOnHsm(user, hsm, time)) {
       // Either this HSM missed the deletion, or the user was recreated without an event.
-      if (isOn(user, hsm, user.ended.time - 1)) user.keptOn.push(hsm);
+      if (isOnHsm(user, hsm, user.ended.time - 1)) user.keptOn.push(hsm);
       else user = undefined;
     }
     if (user === undefined) {
       user = this.add(name, type, undefined);
-      if (user.made !== undefined) user.isOn(hsm, user.made.time);
+      if (user.created !== undefined) user.markPresent(hsm, user.created.time);
       else if (this.isFromStart) user.appeared = { time, event };
     }
     if (type !== undefined && type !== preOfficer) user.type = type;
-    user.isOn(hsm, time);
+    user.markPresent(hsm, time);
     return user;
   }
 
   /** Records that an HSM lacks a user. */
-  missing(name: string, type: string | undefined, hsm: HsmLife, denial: Change): void {
+  markMissing(name: string, type: string | undefined, hsm: HsmEntry, denial: Change): void {
     const user = this.find(name, type);
     // An HSM gives the same answer for a known name under another role.
     if (user === undefined || (type !== undefined && type !== user.type)) return;
-    if (!isOn(user, hsm, denial.time)) return;
-    user.isNotOn(hsm, denial.time);
+    if (!isOnHsm(user, hsm, denial.time)) return;
+    user.markAbsent(hsm, denial.time);
     user.denials.push(denial);
   }
 
@@ -186,22 +186,23 @@ export class Users {
    * Checks whether an HSM applied the creations and deletions that others recorded. If its log has
    * a gap there, assumes that it did.
    */
-  check(hsm: HsmLife, { time }: Pick<Change, 'time'>): void {
-    while (hsm.changesChecked < this.told.length) {
-      const told = this.told[hsm.changesChecked];
-      if (told === undefined) return;
+  check(hsm: HsmEntry, { time }: Pick<Change, 'time'>): void {
+    while (hsm.changesChecked < this.commands.length) {
+      const command = this.commands[hsm.changesChecked];
+      if (command === undefined) return;
       // By this HSM's clock.
-      const sent = told.time - told.ahead + hsm.ahead;
-      if (sent + copyDelay > time) return;
+      const sent = command.time - command.aheadUsecs + hsm.aheadUsecs;
+      if (sent + copyDelayUsecs > time) return;
       hsm.changesChecked++;
-      const { user, isDeletion } = told;
-      if (told.hsm === hsm || !(hsm.first <= sent)) continue;
+      const { user, isDeletion } = command;
+      if (command.hsm === hsm || !(hsm.first <= sent)) continue;
       const hasGap = hsm.gapEnd >= sent;
       if (!isDeletion) {
-        if (hasGap && user.ended === undefined) user.isOn(hsm, told.time);
-      } else if (!hasGap && isOn(user, hsm, told.time - 1)) {
-        const did = (lastMark(user.marks, hsm, Infinity)?.time ?? -Infinity) >= sent - copyDelay;
-        if (!did) user.keptOn.push(hsm);
+        if (hasGap && user.ended === undefined) user.markPresent(hsm, command.time);
+      } else if (!hasGap && isOnHsm(user, hsm, command.time - 1)) {
+        const wasDeleted =
+          (lastMark(user.marks, hsm, Infinity)?.time ?? -Infinity) >= sent - copyDelayUsecs;
+        if (!wasDeleted) user.keptOn.push(hsm);
       }
     }
   }

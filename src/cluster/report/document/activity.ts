@@ -1,6 +1,6 @@
 /** All that is not an open incident: routine, minor changes, and what has been accepted. */
 import * as l10n from '@vscode/l10n';
-import { groupedBy } from '../../../log/maps';
+import { groupBy } from '../../../log/maps';
 import { capitalised } from '../../../log/text/printable';
 import { shortHsm } from '../../../log/event/hsmId';
 import { formatInteger } from '../../../log/text/quantities';
@@ -8,12 +8,12 @@ import type { Routine } from '../../findings/activity/routine';
 import { byTime, dayOf } from '../../findings/series';
 import type { Verdict } from '../../findings/verdict';
 import type { DescribedFinding } from '../../findings/words/describedFinding';
-import type { Place } from '../../record/recordLog';
-import { hsmsOf } from '../periodFacts';
-import { type Inline, inlinesOf, type Section, type Text } from './document';
-import { type DocumentFacts, isDated, sentenceOf } from './documentFacts';
-import { daysOf } from './incidents';
-import { column, evidenceColumn, muted, note, tableOf } from './wording';
+import type { EventRef } from '../../record/recordLog';
+import { hsmsInPeriod } from '../periodFacts';
+import { type Inline, inlinesOf, type DocSection, type DocText } from './document';
+import { type DocumentFacts, isDated, markInferred } from './documentFacts';
+import { formatIncidentDays } from './incidents';
+import { column, evidenceColumn, muted, note, buildDocTable } from './wording';
 
 const maxRoutine = 60;
 const maxChanges = 60;
@@ -25,9 +25,9 @@ export function routineInPeriod({ routine, from }: Verdict): readonly Routine[] 
   return routine.filter(({ last }) => last >= from);
 }
 
-export function routineSection(known: DocumentFacts): Section {
-  const routine = routineInPeriod(known.verdict);
-  const table = tableOf(
+export function buildRoutineSection(input: DocumentFacts): DocSection {
+  const routine = routineInPeriod(input.verdict);
+  const table = buildDocTable(
     [
       column(l10n.t('Who')),
       column(l10n.t('Does what')),
@@ -35,13 +35,13 @@ export function routineSection(known: DocumentFacts): Section {
       column(l10n.t('When'), 'short'),
       column(l10n.t('In this period'), 'number'),
     ],
-    [...groupedBy(routine, ({ who }) => who).values()].flat(),
+    [...groupBy(routine, ({ who }) => who).values()].flat(),
     (one) => [
       one.who,
       capitalised(one.what),
       capitalised(one.howOften),
-      known.calendar.days(one.first, one.last),
-      spark(one, known),
+      input.calendar.days(one.first, one.last),
+      buildSparkline(one, input),
     ],
     maxRoutine,
   );
@@ -56,7 +56,7 @@ export function routineSection(known: DocumentFacts): Section {
   };
 }
 
-function spark({ perDay }: Routine, { begin, facts }: DocumentFacts): Inline {
+function buildSparkline({ perDay }: Routine, { begin, facts }: DocumentFacts): Inline {
   const first = dayOf(begin);
   const days = dayOf(facts.end) - first + 1;
   const each = Math.ceil(days / maxSparkPoints);
@@ -72,19 +72,19 @@ function spark({ perDay }: Routine, { begin, facts }: DocumentFacts): Inline {
 interface Change {
   readonly time: number;
   readonly isDated: boolean;
-  readonly text: Text;
-  readonly events: readonly Place[];
+  readonly text: DocText;
+  readonly events: readonly EventRef[];
 }
 
-export function changesSection(known: DocumentFacts): Section {
-  const { verdict, calendar, evidence } = known;
+export function buildChangesSection(input: DocumentFacts): DocSection {
+  const { verdict, calendar, evidence } = input;
   const groupOf = (finding: DescribedFinding): unknown =>
     verdict.changes.length > maxSingleChanges
       ? `${finding.rule.id} ${finding.users[0] ?? ''}`
       : finding;
-  const changes = [...groupedBy(verdict.changes, groupOf).values()]
-    .flatMap((group) => latestOf(group, known))
-    .concat(hsmChanges(known))
+  const changes = [...groupBy(verdict.changes, groupOf).values()]
+    .flatMap((group) => describeLatest(group, input))
+    .concat(listHsmChanges(input))
     .sort((one, other) => other.time - one.time);
   return {
     id: 'changes',
@@ -93,7 +93,7 @@ export function changesSection(known: DocumentFacts): Section {
       `${l10n.t('Minor findings and changes to the HSMs, newest first. See also')} `,
       { kind: 'link', target: 'history', text: l10n.t('Appendix A') },
     ],
-    blocks: tableOf(
+    blocks: buildDocTable(
       [column(l10n.t('Date'), 'short'), column(l10n.t('What changed')), evidenceColumn()],
       changes,
       (one) => [one.isDated ? calendar.day(one.time) : '', one.text, evidence.cite(one.events)],
@@ -103,12 +103,12 @@ export function changesSection(known: DocumentFacts): Section {
 }
 
 /** @param findings newest first */
-function latestOf(
+function describeLatest(
   [latest, ...earlier]: readonly DescribedFinding[],
   { facts }: DocumentFacts,
 ): readonly Change[] {
   if (latest === undefined) return [];
-  const text = [...inlinesOf(sentenceOf(latest, facts))];
+  const text = [...inlinesOf(markInferred(latest, facts))];
   if (earlier.length > 0)
     text.push(
       ' ',
@@ -118,10 +118,10 @@ function latestOf(
 }
 
 /** Lists the HSMs that replaced another or left. Restarts and restores are left out, because they are findings. */
-function hsmChanges({ facts }: DocumentFacts): readonly Change[] {
+function listHsmChanges({ facts }: DocumentFacts): readonly Change[] {
   const change = (time: number, text: string): Change[] =>
-    facts.isInTime(time) ? [{ time, isDated: true, text, events: [] }] : [];
-  return hsmsOf(facts).flatMap(({ name, first, ended = NaN, replaces }) => {
+    facts.isInPeriod(time) ? [{ time, isDated: true, text, events: [] }] : [];
+  return hsmsInPeriod(facts).flatMap(({ name, first, ended = NaN, replaces }) => {
     const hsm = shortHsm(name);
     return [
       ...(replaces === undefined
@@ -136,8 +136,8 @@ function hsmChanges({ facts }: DocumentFacts): readonly Change[] {
 }
 
 /** Reviewed incidents and known exceptions. There is no such section without them. */
-export function acceptedSections(known: DocumentFacts): readonly Section[] {
-  const { verdict, evidence } = known;
+export function buildAcceptedSections(input: DocumentFacts): readonly DocSection[] {
+  const { verdict, evidence } = input;
   const reviewed = verdict.incidents.flatMap((incident) => {
     const { review, headline, events } = incident;
     if (review === undefined) return [];
@@ -145,15 +145,21 @@ export function acceptedSections(known: DocumentFacts): readonly Section[] {
     const time = Date.parse(review.date ?? '') * 1000;
     const by = Number.isNaN(time)
       ? who
-      : l10n.t('{0} on {1}', who, known.calendar.days(time, time, true));
-    return { days: daysOf(incident, known), what: headline, reason: review.reason, by, events };
+      : l10n.t('{0} on {1}', who, input.calendar.days(time, time, true));
+    return {
+      days: formatIncidentDays(incident, input),
+      what: headline,
+      reason: review.reason,
+      by,
+      events,
+    };
   });
-  const excepted = [...groupedBy(verdict.findings, ({ exception }) => exception)].flatMap(
+  const excepted = [...groupBy(verdict.findings, ({ exception }) => exception)].flatMap(
     ([exception, findings]) => {
       const own = findings.toSorted(byTime);
       const [first, latest] = [own[0], own.at(-1)];
       if (exception === undefined || first === undefined || latest === undefined) return [];
-      const days = daysOf({ findings, time: first.time, last: latest.last }, known);
+      const days = formatIncidentDays({ findings, time: first.time, last: latest.last }, input);
       const what =
         own.length === 1
           ? latest.headline
@@ -180,13 +186,11 @@ export function acceptedSections(known: DocumentFacts): readonly Section[] {
       id: 'accepted',
       title: l10n.t('Reviewed and accepted'),
       aside: l10n.t('The reasons are from the rules file'),
-      blocks: tableOf(columns, [...reviewed, ...excepted], ({ days, what, reason, by, events }) => [
-        days,
-        what,
-        reason,
-        by,
-        evidence.cite(events),
-      ]),
+      blocks: buildDocTable(
+        columns,
+        [...reviewed, ...excepted],
+        ({ days, what, reason, by, events }) => [days, what, reason, by, evidence.cite(events)],
+      ),
     },
   ];
 }

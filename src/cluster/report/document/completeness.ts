@@ -1,54 +1,59 @@
 /** The first page's timeline of the HSMs' logs. */
 import * as l10n from '@vscode/l10n';
-import { nameInPath } from '../../../log/containers/streamNames';
+import { lastPathPart } from '../../../log/containers/streamNames';
 import { formatList } from '../../../log/text/lists';
 import { printable } from '../../../log/text/printable';
-import { counted, countedOrNone, eventCount, formatInteger } from '../../../log/text/quantities';
-import { differs } from '../../checkpoints/checkpointTest';
-import { rangeRuns } from '../../checkpoints/ranges';
+import {
+  pluralise,
+  pluraliseOrNone,
+  formatEventCount,
+  formatInteger,
+} from '../../../log/text/quantities';
+import { isChangedOrMissing } from '../../checkpoints/checkpointTest';
+import { joinComparedRanges } from '../../checkpoints/ranges';
 import { formatAssumptions } from '../../findings/detect/assumptions/assumptions';
 import { joinSentences } from '../../findings/phrases';
 import { day, distinct } from '../../findings/series';
-import { type Hsm, missingEvents } from '../../record/tables/hsms';
-import { hsmsOf } from '../periodFacts';
-import type { Section, Stretch, Text, Timeline } from './document';
+import { type Hsm, countMissingEvents } from '../../record/tables/hsms';
+import { hsmsInPeriod } from '../periodFacts';
+import type { DocSection, BarSegment, DocText, TimelineBlock } from './document';
 import type { DocumentFacts } from './documentFacts';
 import { column, note } from './wording';
 
 /** How many rows of HSMs fit on the first page. */
 const maxHsms = 5;
 
-export function hsmLines({ facts }: DocumentFacts): number {
-  return Math.min(hsmsOf(facts).length, maxHsms);
+export function countHsmRows({ facts }: DocumentFacts): number {
+  return Math.min(hsmsInPeriod(facts).length, maxHsms);
 }
 
-export function eventsInPeriod({ facts, eventCounts }: DocumentFacts): number {
-  return hsmsOf(facts).reduce((sum, { name }) => sum + (eventCounts.get(name) ?? 0), 0);
+export function countPeriodEvents({ facts, eventCounts }: DocumentFacts): number {
+  return hsmsInPeriod(facts).reduce((sum, { name }) => sum + (eventCounts.get(name) ?? 0), 0);
 }
 
 /** Why the files, or another view, have more events than `countPeriodEvents`. */
-function uncountedEvents({ facts, eventCounts, uncounted }: DocumentFacts): string | false {
+function describeUncounted({ facts, eventCounts, uncounted }: DocumentFacts): string | false {
   const hsms = new Set(facts.record.hsms.map(({ name }) => name));
   const others = [...eventCounts].reduce(
     (sum, [log, count]) => sum + (hsms.has(log) ? 0 : count),
     0,
   );
   const parts = [
-    countedOrNone(others, '', '1 certificate event', '{0} certificate events'),
-    countedOrNone(uncounted.duplicates, '', '1 duplicate', '{0} duplicates'),
-    countedOrNone(uncounted.untimed, '', '1 event without a time', '{0} events without a time'),
+    pluraliseOrNone(others, '', '1 certificate event', '{0} certificate events'),
+    pluraliseOrNone(uncounted.duplicates, '', '1 duplicate', '{0} duplicates'),
+    pluraliseOrNone(uncounted.untimed, '', '1 event without a time', '{0} events without a time'),
   ].filter((part) => part !== '');
   return parts.length > 0 && l10n.t('Not counted: {0}.', formatList(parts));
 }
 
-export function completenessSection(known: DocumentFacts): Section {
-  const { facts, checkpoint, verdict } = known;
-  const hsms = hsmsOf(facts);
-  const events = eventCount(eventsInPeriod(known));
-  const from = counted(hsms.length, '{1} from 1 HSM', '{1} from {0} HSMs', events);
-  const left = facts.membersAt(facts.end).length;
+export function buildCompleteness(input: DocumentFacts): DocSection {
+  const { facts, checkpoint, verdict } = input;
+  const hsms = hsmsInPeriod(facts);
+  const events = formatEventCount(countPeriodEvents(input));
+  const from = pluralise(hsms.length, '{1} from 1 HSM', '{1} from {0} HSMs', events);
+  const left = facts.hsmsAt(facts.end).length;
   const remarks = [
-    uncountedEvents(known),
+    describeUncounted(input),
     l10n.t(
       'Each HSM numbers its events, so a lost event leaves a gap, unless it was among the last before a restart or the end.',
     ),
@@ -73,24 +78,24 @@ export function completenessSection(known: DocumentFacts): Section {
       : left === hsms.length
         ? from
         : l10n.t('{0}, {1} of them still in the cluster', from, left),
-    blocks: [timeline(hsms, known), note(joinSentences(...remarks))],
+    blocks: [buildTimeline(hsms, input), note(joinSentences(...remarks))],
   };
 }
 
-function timeline(hsms: readonly Hsm[], known: DocumentFacts): Timeline {
-  const { facts, begin, calendar, checkpoint, eventCounts } = known;
+function buildTimeline(hsms: readonly Hsm[], input: DocumentFacts): TimelineBlock {
+  const { facts, begin, calendar, checkpoint, eventCounts } = input;
   const { end } = facts;
   const byName = new Map(hsms.map((hsm) => [hsm.name, hsm]));
   // The checkpoint may know an HSM whose whole log is gone.
   const names = distinct([
     ...byName.keys(),
-    ...(checkpoint?.ranges ?? []).filter(differs).map(({ boot }) => boot.hsm),
+    ...(checkpoint?.ranges ?? []).filter(isChangedOrMissing).map(({ boot }) => boot.hsm),
   ]);
   const groups = names.map((name) => [name]);
   if (names.length > maxHsms) groups.splice(maxHsms - 1, Infinity, names.slice(maxHsms - 1));
   const share = (time: number): number =>
     (Math.min(Math.max(time, begin), end) - begin) / Math.max(1, end - begin);
-  const rows = groups.map((group): readonly Text[] => {
+  const rows = groups.map((group): readonly DocText[] => {
     const own = group.flatMap((name) => byName.get(name) ?? []);
     const first = Math.max(begin, Math.min(...own.map((hsm) => hsm.first)));
     const last = Math.min(end, Math.max(...own.map((hsm) => hsm.last)));
@@ -100,24 +105,24 @@ function timeline(hsms: readonly Hsm[], known: DocumentFacts): Timeline {
       .reduce((sum, range) => sum + range.events, 0);
     return [
       group.length === 1
-        ? printable(nameInPath(group.join()), 24)
+        ? printable(lastPathPart(group.join()), 24)
         : l10n.t('{0} more HSMs', group.length),
       first <= last ? calendar.days(first, last) : '–',
       formatInteger(group.reduce((sum, name) => sum + (eventCounts.get(name) ?? 0), 0)),
       // Take the larger count: events removed since the checkpoint may also leave a gap, and must not count twice.
       facts.record.isMixed
         ? l10n.t('unknown')
-        : formatInteger(Math.max(Number(missingEvents(gaps)), gone)),
+        : formatInteger(Math.max(Number(countMissingEvents(gaps)), gone)),
     ];
   });
   const bars = groups.map((group) =>
-    stretches(group, byName, known).map(({ kind, from, to }) => ({
+    buildSegments(group, byName, input).map(({ kind, from, to }) => ({
       kind,
       from: share(from),
       to: share(to),
     })),
   );
-  const made = (checkpoint?.made ?? NaN) * 1000;
+  const created = (checkpoint?.made ?? NaN) * 1000;
   const columns = [
     column(l10n.t('HSM'), 'short'),
     column(l10n.t('Logged')),
@@ -133,8 +138,8 @@ function timeline(hsms: readonly Hsm[], known: DocumentFacts): Timeline {
         ? [calendar.moment(begin), calendar.moment(end)]
         : [calendar.day(begin), calendar.day(end)],
     mark:
-      made >= begin && made <= end
-        ? { at: share(made), text: l10n.t('Checkpoint, {0}', calendar.day(made)) }
+      created >= begin && created <= end
+        ? { at: share(created), text: l10n.t('Checkpoint, {0}', calendar.day(created)) }
         : undefined,
     legend: {
       verified: l10n.t('Unchanged since the checkpoint'),
@@ -148,16 +153,16 @@ function timeline(hsms: readonly Hsm[], known: DocumentFacts): Timeline {
 }
 
 /** Builds the segments of the bar for some HSMs, with their ends in Unix µs. */
-function stretches(
+function buildSegments(
   names: readonly string[],
   hsms: ReadonlyMap<string, Hsm>,
   { facts, verdict, checkpoint, begin }: DocumentFacts,
-): readonly Stretch[] {
+): readonly BarSegment[] {
   const own = names.flatMap((name) => hsms.get(name) ?? []);
-  const runs = rangeRuns(checkpoint?.ranges ?? []).filter(({ first }) =>
+  const runs = joinComparedRanges(checkpoint?.ranges ?? []).filter(({ first }) =>
     names.includes(first.boot.hsm ?? ''),
   );
-  const compared = (wanted: string, kind: Stretch['kind']): Stretch[] =>
+  const compared = (wanted: string, kind: BarSegment['kind']): BarSegment[] =>
     runs
       .filter(({ first }) => first.verdict === wanted)
       .map(({ first, last }) => {
@@ -170,8 +175,8 @@ function stretches(
         );
         return { kind, from: Math.min(to, Math.max(first.day * day, hsm?.first ?? 0)), to };
       });
-  const all: Stretch[] = [
-    ...own.map(({ first, last }): Stretch => ({ kind: 'events', from: first, to: last })),
+  const all: BarSegment[] = [
+    ...own.map(({ first, last }): BarSegment => ({ kind: 'events', from: first, to: last })),
     ...compared('same', 'verified'),
     ...compared('added', 'events'),
     ...verdict.findings
@@ -179,16 +184,16 @@ function stretches(
         ({ rule, hsms: about, count }) =>
           rule.id === 'hsm-silent' && count === 1 && names.includes(about.join()),
       )
-      .map(({ time, last }): Stretch => ({ kind: 'silent', from: time, to: last })),
+      .map(({ time, last }): BarSegment => ({ kind: 'silent', from: time, to: last })),
     ...own.flatMap(({ restarts }) =>
       restarts
         .filter((time) => time <= facts.end)
-        .map((time): Stretch => ({ kind: 'restart', from: time, to: time })),
+        .map((time): BarSegment => ({ kind: 'restart', from: time, to: time })),
     ),
     ...names
       .flatMap((name) => facts.gapsBetween(facts.from, facts.end, name))
       .filter(({ isBeginning }) => !isBeginning)
-      .map(({ from, to }): Stretch => ({ kind: 'gap', from, to })),
+      .map(({ from, to }): BarSegment => ({ kind: 'gap', from, to })),
     ...compared('missing', 'gap'),
     ...compared('changed', 'changed'),
   ];

@@ -1,8 +1,8 @@
 /** The report for people, independent of HTML and Markdown. All its strings are untrusted text. */
-import type { Frame } from '../../findings/words/incidentFrame';
+import type { IncidentFooter } from '../../findings/words/incidentFrame';
 import type { IncidentChart } from '../../findings/words/incidentChart';
 import type { Level } from '../../findings/rules/rule';
-import type { Place } from '../../record/recordLog';
+import type { EventRef } from '../../record/recordLog';
 
 export type SectionId =
   | 'incidents'
@@ -32,73 +32,73 @@ export type Inline =
   /** A sparkline: counts over equal parts of the period, and a text alternative. */
   | { readonly kind: 'spark'; readonly counts: readonly number[]; readonly text: string };
 
-export type Text = Inline | readonly Inline[];
+export type DocText = Inline | readonly Inline[];
 
-export function inlinesOf(text: Text): readonly Inline[] {
+export function inlinesOf(text: DocText): readonly Inline[] {
   return typeof text === 'string' || 'kind' in text ? [text] : text;
 }
 
-export interface Column {
+export interface DocColumn {
   readonly title: string;
   /** `short`: its cells stay on one line. `number`: and are aligned to the right. */
   readonly form?: 'short' | 'number' | 'evidence';
 }
 
-export interface Table {
+export interface DocTable {
   readonly kind: 'table';
-  readonly columns: readonly Column[];
-  readonly rows: readonly (readonly Text[])[];
+  readonly columns: readonly DocColumn[];
+  readonly rows: readonly (readonly DocText[])[];
 }
 
-export interface Story extends Frame {
+export interface StoryBlock extends IncidentFooter {
   readonly kind: 'story';
   readonly number: number;
   readonly headline: string;
-  readonly facts: readonly Text[];
-  readonly steps: Table;
+  readonly facts: readonly DocText[];
+  readonly steps: DocTable;
   readonly chart: (IncidentChart & { readonly ends: readonly string[] }) | undefined;
 }
 
-export const stretchKinds = ['verified', 'events', 'silent', 'gap', 'changed', 'restart'] as const;
+export const segmentKinds = ['verified', 'events', 'silent', 'gap', 'changed', 'restart'] as const;
 
 /** A part of an HSM's bar. Both ends are shares of the period, from 0 to 1. */
-export interface Stretch {
-  readonly kind: (typeof stretchKinds)[number];
+export interface BarSegment {
+  readonly kind: (typeof segmentKinds)[number];
   readonly from: number;
   readonly to: number;
 }
 
 /** A table of HSMs whose second column can be drawn as bars. */
-export interface Timeline {
+export interface TimelineBlock {
   readonly kind: 'timeline';
-  readonly table: Table;
+  readonly table: DocTable;
   /** One for each row. Later stretches cover earlier ones. */
-  readonly bars: readonly (readonly Stretch[])[];
+  readonly bars: readonly (readonly BarSegment[])[];
   readonly ends: readonly [first: string, last: string];
   readonly mark: { readonly at: number; readonly text: string } | undefined;
-  readonly legend: Readonly<Record<Stretch['kind'], string>>;
+  readonly legend: Readonly<Record<BarSegment['kind'], string>>;
 }
 
-export type Block =
-  | { readonly kind: 'paragraph' | 'note'; readonly text: Text }
+export type DocBlock =
+  | { readonly kind: 'paragraph' | 'note'; readonly text: DocText }
   | { readonly kind: 'heading'; readonly text: string }
-  | Table
-  | Story
-  | Timeline;
+  | DocTable
+  | StoryBlock
+  | TimelineBlock;
 
-export interface Section {
+export interface DocSection {
   /** The sections of the first page have no id. */
   readonly id?: SectionId;
   readonly title: string;
-  readonly aside?: Text;
-  readonly blocks: readonly Block[];
+  readonly aside?: DocText;
+  readonly blocks: readonly DocBlock[];
 }
 
 /** The first page, which stands alone. */
 export interface FrontPage {
-  readonly scope: readonly (readonly [term: string, text: Text])[];
-  readonly verdict: readonly Text[];
-  readonly sections: readonly Section[];
+  readonly scope: readonly (readonly [term: string, text: DocText])[];
+  readonly verdict: readonly DocText[];
+  readonly sections: readonly DocSection[];
   /** What the signature confirms. */
   readonly attestation: string;
   /** What the reviewer fills in. */
@@ -112,9 +112,9 @@ export interface ReportDocument {
   readonly period: string;
   readonly footer: string;
   readonly front: FrontPage;
-  readonly sections: readonly Section[];
+  readonly sections: readonly DocSection[];
   /** The cited events follow the last of these. */
-  readonly appendices: readonly Section[];
+  readonly appendices: readonly DocSection[];
   /** The refs of the cited events, in the order of their numbers. */
-  readonly evidence: readonly Place[];
+  readonly evidence: readonly EventRef[];
 }

@@ -1,16 +1,16 @@
 import * as l10n from '@vscode/l10n';
-import { nameInPath } from '../../../log/containers/streamNames';
+import { lastPathPart } from '../../../log/containers/streamNames';
 import { shortHsm } from '../../../log/event/hsmId';
 import { getOrAdd } from '../../../log/maps';
 import { printable } from '../../../log/text/printable';
 import type { RecordFacts } from '../../findings/activity/recordFacts';
 import type { IncidentStep } from '../../findings/activity/wording';
 import { distinct } from '../../findings/series';
-import type { Inventory } from '../../names/inventory';
-import type { Place } from '../../record/recordLog';
-import type { Access } from '../periodFacts';
+import type { ClusterInventory } from '../../names/inventory';
+import type { EventRef } from '../../record/recordLog';
+import type { LoginCounts } from '../periodFacts';
 import type { ReportRequest } from '../report';
-import type { Inline, Text } from './document';
+import type { Inline, DocText } from './document';
 import { type Calendar, muted } from './wording';
 
 /** The input shared by all sections. */
@@ -19,25 +19,25 @@ export interface DocumentFacts extends ReportRequest {
   /** The first moment of the period, Unix µs. `facts.end` is the last. */
   readonly begin: number;
   /** At the end of the period, or of the last HSM if none is left. Without session keys. */
-  readonly state: Inventory;
-  readonly access: readonly Access[];
+  readonly state: ClusterInventory;
+  readonly access: readonly LoginCounts[];
   readonly calendar: Calendar;
-  readonly evidence: Evidence;
+  readonly evidence: EvidenceList;
 }
 
 /** The most events that one statement cites. */
 const maxCited = 8;
 
 /** Numbers events in the order in which they are first cited. */
-export class Evidence {
-  private readonly numbers = new Map<Place, number>();
+export class EvidenceList {
+  private readonly numbers = new Map<EventRef, number>();
 
-  get places(): readonly Place[] {
+  get refs(): readonly EventRef[] {
     return [...this.numbers.keys()];
   }
 
   /** Cites events by number. Of a long list, only the first and last few are cited. */
-  cite(events: readonly (Place | undefined)[]): Inline {
+  cite(events: readonly (EventRef | undefined)[]): Inline {
     const all = distinct(events);
     const cited = all.toSpliced(maxCited / 2, Math.max(0, all.length - maxCited));
     const numbers = cited.map((ref) => getOrAdd(this.numbers, ref, () => this.numbers.size + 1));
@@ -54,21 +54,21 @@ export function isDated(
 }
 
 /** A step's sentence, with its sender marked if that is inferred. */
-export function sentenceOf(
+export function markInferred(
   { sentence, sure, event }: Pick<IncidentStep, 'sentence' | 'sure' | 'event'>,
   { record }: RecordFacts,
-): Text {
+): DocText {
   if (sure !== 'inferred') return sentence;
-  const sender = event === undefined ? undefined : record.actor(event).name;
+  const sender = event === undefined ? undefined : record.senderOf(event).name;
   return sender !== undefined && sentence.startsWith(`${sender} `)
     ? [{ kind: 'inferred', text: sender }, sentence.slice(sender.length)]
     : [`${sentence} `, muted(l10n.t('(inferred)'))];
 }
 
 /** The HSMs that logged some events, by the start of their ids. */
-export function hsmsNamed(events: readonly Place[], facts: RecordFacts): Inline {
+export function nameHsms(events: readonly EventRef[], facts: RecordFacts): Inline {
   const names = distinct(events.map((event) => facts.hsmOf(event))).map((name) =>
-    printable(shortHsm(nameInPath(name)), 16),
+    printable(shortHsm(lastPathPart(name)), 16),
   );
   return muted(names.length > 2 ? l10n.t('{0} HSMs', names.length) : names.join(', '));
 }

@@ -1,21 +1,21 @@
 import * as l10n from '@vscode/l10n';
 import { formatList } from '../../../log/text/lists';
 import { printable } from '../../../log/text/printable';
-import { counted, formatInteger } from '../../../log/text/quantities';
+import { pluralise, formatInteger } from '../../../log/text/quantities';
 import type { Routine } from '../../findings/activity/routine';
-import { inGroups } from '../../findings/incidentGroups';
+import { groupIncidents } from '../../findings/incidentGroups';
 import { formatLength, formatLostUsers, formatNames, joinSentences } from '../../findings/phrases';
 import { isSerious, isUrgent } from '../../findings/rules/rule';
 import { day, distinct } from '../../findings/series';
 import { openIncidents } from '../../findings/verdict';
 import type { Change } from '../../record/tables/presence';
 import { routineInPeriod } from './activity';
-import { completenessSection, eventsInPeriod, hsmLines } from './completeness';
-import { type FrontPage, inlinesOf, type Section, type Text } from './document';
+import { buildCompleteness, countPeriodEvents, countHsmRows } from './completeness';
+import { type FrontPage, inlinesOf, type DocSection, type DocText } from './document';
 import { type DocumentFacts, isDated } from './documentFacts';
-import { incidentLines } from './incidents';
-import { keyCount } from './inventory';
-import { daysWithoutLog, isPartlyRead, logSentences } from './logSentence';
+import { buildIncidentLines } from './incidents';
+import { formatKeyCount } from './inventory';
+import { listUnloggedDays, isPartlyRead, describeLogIntegrity } from './logSentence';
 import { rulesTurnedOff, testedRules } from './rules';
 import { muted } from './wording';
 
@@ -32,22 +32,22 @@ export function folderTitle({ cluster, folder }: DocumentFacts['subject']): stri
   return cluster === undefined && folder !== undefined ? printable(folder, 36) : undefined;
 }
 
-export function frontPage(known: DocumentFacts): FrontPage {
-  const { subject, calendar, begin, facts } = known;
+export function buildFrontPage(input: DocumentFacts): FrontPage {
+  const { subject, calendar, begin, facts } = input;
   const length = facts.end - begin;
   const days =
     length < 2 * day ? formatLength(length) : l10n.t('{0} days', Math.round(length / day));
   const given = (term: string, text: string | undefined): FrontPage['scope'] =>
     text === undefined ? [] : [[term, printable(text, 40)]];
-  const lacking = formatList(daysWithoutLog(known));
-  const leading = [incidentSentence(known), ...logSentences(known)];
+  const lacking = formatList(listUnloggedDays(input));
+  const leading = [describeIncidents(input), ...describeLogIntegrity(input)];
   const verdict = [
     // A changed log comes first, because every other statement depends on the log.
-    ...(known.checkpoint?.result === 'changed' ? leading.toReversed() : leading),
-    inventorySentence(known),
-    ...lostUsers(known),
-    routineSentence(known),
-    ...unknownCommands(known),
+    ...(input.checkpoint?.result === 'changed' ? leading.toReversed() : leading),
+    describeInventory(input),
+    ...describeLostUsers(input),
+    describeRoutine(input),
+    ...describeUnknownCommands(input),
   ];
   return {
     scope: [
@@ -62,7 +62,10 @@ export function frontPage(known: DocumentFacts): FrontPage {
         : [[l10n.t('Requested, but not in the log'), { kind: 'alarm', text: lacking }] as const]),
     ],
     verdict,
-    sections: [incidentList(known, roomBeside(verdict, known)), completenessSection(known)],
+    sections: [
+      buildIncidentList(input, measureFreeHeight(verdict, input)),
+      buildCompleteness(input),
+    ],
     attestation: l10n.t(
       'I have reviewed this report on the period above: its incidents, the log’s completeness and what was not tested.',
     ),
@@ -70,20 +73,20 @@ export function frontPage(known: DocumentFacts): FrontPage {
   };
 }
 
-function statement(lead: string, rest: string): Text {
+function statement(lead: string, rest: string): DocText {
   return [{ kind: 'strong', text: lead }, ` ${rest}`];
 }
 
-function quietSentence(known: DocumentFacts): Text {
-  const { verdict } = known;
-  const lead = isPartlyRead(known)
+function describeNoIncidents(input: DocumentFacts): DocText {
+  const { verdict } = input;
+  const lead = isPartlyRead(input)
     ? l10n.t('No incident needs attention in the part that was read:')
     : l10n.t('No incident needs attention:');
-  if (eventsInPeriod(known) === 0)
+  if (countPeriodEvents(input) === 0)
     return statement(lead, l10n.t('no HSM logged an event in this period.'));
   const tested = testedRules(verdict).length;
   const untested = verdict.notTested.length;
-  const unfed = verdict.rulesWithoutInput.length;
+  const withoutInput = verdict.rulesWithoutInput.length;
   const off = rulesTurnedOff(verdict).length;
   const found = verdict.findings.some(({ level }) => isSerious(level))
     ? l10n.t('all that the {0} tested rules found is minor or has been accepted', tested)
@@ -91,18 +94,18 @@ function quietSentence(known: DocumentFacts): Text {
   const others = formatList(
     [
       untested > 0 ? l10n.t('{0} more could not be tested', untested) : [],
-      unfed > 0 ? l10n.t('{0} had no input', unfed) : [],
+      withoutInput > 0 ? l10n.t('{0} had no input', withoutInput) : [],
       off > 0 ? l10n.t('the rules file turns off {0} more', off) : [],
     ].flat(),
   );
   return statement(lead, others === '' ? `${found}.` : l10n.t('{0}; {1}.', found, others));
 }
 
-function incidentSentence(known: DocumentFacts): Text {
-  const { verdict, calendar, facts } = known;
+function describeIncidents(input: DocumentFacts): DocText {
+  const { verdict, calendar, facts } = input;
   const open = openIncidents(verdict);
   const [first] = open;
-  if (first === undefined) return quietSentence(known);
+  if (first === undefined) return describeNoIncidents(input);
   const urgent = open.filter(({ level }) => isUrgent(level)).length;
   const headline = printable(first.headline, maxHeadline);
   // A silence, a gap or a shortage lasts, so it has no day on which it happened.
@@ -112,42 +115,42 @@ function incidentSentence(known: DocumentFacts): Text {
     ? l10n.t('{0} ({1}).', headline, calendar.day(first.lead?.time ?? first.time))
     : `${headline}.`;
   return [
-    { kind: urgent > 0 ? 'alarm' : 'strong', text: openCount(open.length, urgent) },
+    { kind: urgent > 0 ? 'alarm' : 'strong', text: formatOpenCount(open.length, urgent) },
     ` ${open.length === 1 ? rest : l10n.t('The first: {0}', rest)}`,
   ];
 }
 
-function openCount(open: number, urgent: number): string {
+function formatOpenCount(open: number, urgent: number): string {
   if (open === 1)
     return urgent ? l10n.t('One urgent incident is open:') : l10n.t('One incident is open:');
   const lead = l10n.t('{0} incidents are open', formatInteger(open));
   return urgent ? l10n.t('{0}, {1} of them urgent.', lead, formatInteger(urgent)) : `${lead}.`;
 }
 
-function inventorySentence(known: DocumentFacts): Text {
-  const { facts, state } = known;
-  const users = (count: number): string => counted(count, '1 user', '{0} users');
-  const isIn = (change: Change | undefined): boolean => facts.isInTime(change?.time ?? NaN);
-  const unseen = facts.lastingKeys.filter((key) => key.wentUnseen && isIn(key.ended)).length;
-  const changed = (end: 'made' | 'ended', without = 0): string => {
+function describeInventory(input: DocumentFacts): DocText {
+  const { facts, state } = input;
+  const users = (count: number): string => pluralise(count, '1 user', '{0} users');
+  const isIn = (change: Change | undefined): boolean => facts.isInPeriod(change?.time ?? NaN);
+  const unseen = facts.lastingKeys.filter((key) => key.endedUnlogged && isIn(key.ended)).length;
+  const changed = (end: 'created' | 'ended', without = 0): string => {
     const ofUsers = facts.record.users.filter((user) => isIn(user[end])).length;
     const ofKeys = facts.lastingKeys.filter((key) => isIn(key[end])).length - without;
     if (ofUsers + ofKeys === 0) return '';
-    const keys = counted(ofKeys, '1 key', '{0} keys');
+    const keys = pluralise(ofKeys, '1 key', '{0} keys');
     const what = formatList([ofUsers > 0 ? users(ofUsers) : [], ofKeys > 0 ? keys : []].flat());
     if (ofUsers + ofKeys === 1)
-      return end === 'made' ? l10n.t('{0} was created', what) : l10n.t('{0} was deleted', what);
-    return end === 'made' ? l10n.t('{0} were created', what) : l10n.t('{0} were deleted', what);
+      return end === 'created' ? l10n.t('{0} was created', what) : l10n.t('{0} was deleted', what);
+    return end === 'created' ? l10n.t('{0} were created', what) : l10n.t('{0} were deleted', what);
   };
-  const [made, ended] = [changed('made'), changed('ended', unseen)];
-  const keys = keyCount(state.keys.map(({ kind }) => kind));
+  const [created, ended] = [changed('created'), changed('ended', unseen)];
+  const keys = formatKeyCount(state.keys.map(({ kind }) => kind));
   // The log may lack idle users and keys that are older than it, or were created in a gap.
   const isAll =
-    facts.isWhole &&
+    facts.showsAllUsers &&
     facts.gapsBetween(-Infinity, facts.end).length === 0 &&
-    !isPartlyRead(known) &&
-    !known.facts.isOneOfSeveral &&
-    known.verdict.history.unseenCopies.length === 0;
+    !isPartlyRead(input) &&
+    !input.facts.isOneOfSeveral &&
+    input.verdict.history.unseenCopies.length === 0;
   // A key of unknown kind may have gone with its connection.
   const isUpperLimit = isAll && state.keys.some(({ kind }) => kind === null);
   const most = isUpperLimit ? l10n.t('up to {0}', keys) : keys;
@@ -170,54 +173,54 @@ function inventorySentence(known: DocumentFacts): Text {
       lead,
       l10n.t('changes cannot be counted, because not all events were audited.'),
     );
-  const second = made === '' ? l10n.t('none was created') : ended || l10n.t('none was deleted');
+  const second = created === '' ? l10n.t('none was created') : ended || l10n.t('none was deleted');
   const changes =
-    made === '' && ended === ''
+    created === '' && ended === ''
       ? l10n.t('none was created or deleted in this period')
-      : l10n.t('in this period, {0}, and {1}', made || ended, second);
-  const gone = counted(unseen, '1 key', '{0} keys');
-  const hasPairs = known.verdict.history.activities.some(({ isOfPairs }) => isOfPairs);
+      : l10n.t('in this period, {0}, and {1}', created || ended, second);
+  const gone = pluralise(unseen, '1 key', '{0} keys');
+  const hasPairs = input.verdict.history.activities.some(({ isOfPairs }) => isOfPairs);
   const rest = joinSentences(
     `${changes}.`,
     unseen > 0 && l10n.t('{0} went without a deletion, as session keys do.', gone),
-    facts.sessionKeys > 0 && l10n.t('Session keys are not counted.'),
+    facts.sessionKeyCount > 0 && l10n.t('Session keys are not counted.'),
     hasPairs && l10n.t('A key pair counts as two keys.'),
   );
   return statement(lead, rest);
 }
 
-function lostUsers({ state: { lostUsers: names } }: DocumentFacts): readonly Text[] {
-  const lead = counted(names.length, 'A user is gone.', '{0} users are gone.');
+function describeLostUsers({ state: { lostUsers: names } }: DocumentFacts): readonly DocText[] {
+  const lead = pluralise(names.length, 'A user is gone.', '{0} users are gone.');
   return names.length === 0 ? [] : [statement(lead, formatLostUsers(names))];
 }
 
-function routineSentence({ verdict }: DocumentFacts): Text {
+function describeRoutine({ verdict }: DocumentFacts): DocText {
   const busiest = new Map<string, Routine>();
   for (const one of routineInPeriod(verdict).toSorted((a, b) => weightOf(b) - weightOf(a)))
     if (!busiest.has(one.who)) busiest.set(one.who, one);
-  const told = [...busiest.values()]
+  const phrases = [...busiest.values()]
     .slice(0, maxRoutine)
     .map(
       ({ who, laterWho = who, what, howOften }) =>
         `${printable(laterWho, 32)} ${what} (${howOften})`,
     );
-  if (told.length === 0) {
+  if (phrases.length === 0) {
     return statement(
       l10n.t('Nothing counts as routine:'),
       l10n.t('no work in this period has been repeated for long enough.'),
     );
   }
-  return statement(l10n.t('The rest is mostly routine:'), `${formatList(told)}.`);
+  return statement(l10n.t('The rest is mostly routine:'), `${formatList(phrases)}.`);
 }
 
-function unknownCommands({ verdict }: DocumentFacts): readonly Text[] {
+function describeUnknownCommands({ verdict }: DocumentFacts): readonly DocText[] {
   const all = verdict.context.activities
     .filter(({ isOfUnknownCommand }) => isOfUnknownCommand)
-    .map((one) => ({ detail: one.detail, count: one.between(verdict.from, verdict.to) }))
+    .map((one) => ({ detail: one.detail, count: one.countBetween(verdict.from, verdict.to) }))
     .filter(({ count }) => count > 0);
   if (all.length === 0) return [];
   const count = all.reduce((sum, one) => sum + one.count, 0);
-  const lead = counted(
+  const lead = pluralise(
     count,
     '1 command is not in AWS’s reference:',
     '{0} commands are not in AWS’s reference:',
@@ -231,8 +234,8 @@ function weightOf({ verb, count }: Routine): number {
 }
 
 /** The height that the verdict, the HSMs and the remarks on what the log lacks leave for incidents. */
-function roomBeside(verdict: readonly Text[], known: DocumentFacts): number {
-  const { facts } = known;
+function measureFreeHeight(verdict: readonly DocText[], input: DocumentFacts): number {
+  const { facts } = input;
   const { page, paragraph, verdictLine, row, line } = heights;
   const sentences = verdict.map((sentence) => {
     const parts = inlinesOf(sentence).map((one) =>
@@ -245,17 +248,17 @@ function roomBeside(verdict: readonly Text[], known: DocumentFacts): number {
     .some(({ isBeginning }) => isBeginning);
   const remarks =
     Number(beginsLate) +
-    Number(known.checkpoint !== undefined) +
-    2 * Math.sign(daysWithoutLog(known).length);
-  const others = remarks * line + hsmLines(known) * (row + line);
+    Number(input.checkpoint !== undefined) +
+    2 * Math.sign(listUnloggedDays(input).length);
+  const others = remarks * line + countHsmRows(input) * (row + line);
   return page - sentences.reduce((sum, height) => sum + height, others);
 }
 
-function incidentList(known: DocumentFacts, room: number): Section {
-  const open = openIncidents(known.verdict);
-  const reviewed = known.verdict.incidents.length - open.length;
-  const excepted = known.verdict.findings.filter(({ exception }) => exception !== undefined).length;
-  const minor = known.verdict.changes.length;
+function buildIncidentList(input: DocumentFacts, room: number): DocSection {
+  const open = openIncidents(input.verdict);
+  const reviewed = input.verdict.incidents.length - open.length;
+  const excepted = input.verdict.findings.filter(({ exception }) => exception !== undefined).length;
+  const minor = input.verdict.changes.length;
   const remarks = [
     open.length > 0 && l10n.t('Details follow.'),
     open.length === 0 && l10n.t('No open incidents.'),
@@ -265,10 +268,10 @@ function incidentList(known: DocumentFacts, room: number): Section {
   ];
   const { row, line } = heights;
   const headings = distinct(['now', ...open.map(({ group }) => group)]).length;
-  const [now] = inGroups(open, known.verdict, (time) => known.calendar.moment(time));
+  const [now] = groupIncidents(open, input.verdict, (time) => input.calendar.moment(time));
   const notes = Math.ceil((now?.note?.length ?? 0) / verdictLineLength);
   let left = room - headings * (row + line) - notes * line;
-  const shown = open
+  const visible = open
     .slice(0, maxIncidents)
     .filter(
       ({ headline }, at) =>
@@ -277,6 +280,6 @@ function incidentList(known: DocumentFacts, room: number): Section {
   return {
     title: l10n.t('Incidents'),
     aside: joinSentences(...remarks),
-    blocks: incidentLines(known, 0, shown.length),
+    blocks: buildIncidentLines(input, 0, visible.length),
   };
 }

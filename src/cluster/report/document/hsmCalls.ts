@@ -1,16 +1,16 @@
 /** Who added and deleted each HSM, according to CloudTrail. */
 import * as l10n from '@vscode/l10n';
-import { nameInPath } from '../../../log/containers/streamNames';
+import { lastPathPart } from '../../../log/containers/streamNames';
 import { printable } from '../../../log/text/printable';
 import { formatCaller } from '../../findings/detect/calls/callWords';
 import { formatSome } from '../../findings/phrases';
 import type { ClusterCall } from '../../names/clusterCalls';
-import { hsmsOf } from '../periodFacts';
-import type { Block } from './document';
+import { hsmsInPeriod } from '../periodFacts';
+import type { DocBlock } from './document';
 import type { DocumentFacts } from './documentFacts';
-import { column, heading, note, tableOf } from './wording';
+import { column, heading, note, buildDocTable } from './wording';
 
-export function hsmCallBlocks({ facts, calendar }: DocumentFacts): readonly Block[] {
+export function buildHsmCallBlocks({ facts, calendar }: DocumentFacts): readonly DocBlock[] {
   const { calls } = facts.record.names;
   if (calls === undefined) return [];
   const cell = (call: ClusterCall | undefined, hasHappened: boolean): string => {
@@ -19,17 +19,17 @@ export function hsmCallBlocks({ facts, calendar }: DocumentFacts): readonly Bloc
     return hasHappened ? l10n.t('Not in the events that were read') : '–';
   };
   const sources = calls.sources.map(({ file, sha256 }) =>
-    sha256 === undefined ? printable(file) : `${printable(nameInPath(file))} (SHA-256 ${sha256})`,
+    sha256 === undefined ? printable(file) : `${printable(lastPathPart(file))} (SHA-256 ${sha256})`,
   );
   return [
     heading(l10n.t('Who added and deleted the HSMs')),
-    ...tableOf(
+    ...buildDocTable(
       [column(l10n.t('HSM')), column(l10n.t('Added by')), column(l10n.t('Deleted by'))],
-      hsmsOf(facts),
+      hsmsInPeriod(facts),
       (hsm) => [
-        nameInPath(hsm.name),
-        cell(calls.on(hsm, 'CreateHsm'), true),
-        cell(calls.on(hsm, 'DeleteHsm'), facts.endOf(hsm) <= facts.end),
+        lastPathPart(hsm.name),
+        cell(calls.findCall(hsm, 'CreateHsm'), true),
+        cell(calls.findCall(hsm, 'DeleteHsm'), facts.endOf(hsm) <= facts.end),
       ],
     ),
     note(

@@ -1,23 +1,40 @@
 import * as l10n from '@vscode/l10n';
-import { incidentChart } from '../../findings/words/incidentChart';
-import { frameOf } from '../../findings/words/incidentFrame';
+import { buildIncidentChart } from '../../findings/words/incidentChart';
+import { buildIncidentFooter } from '../../findings/words/incidentFrame';
 import type { Incident } from '../../findings/words/incident';
 import { dayOf } from '../../findings/series';
-import { groupTitle, inGroups } from '../../findings/incidentGroups';
+import { groupTitle, groupIncidents } from '../../findings/incidentGroups';
 import { openIncidents } from '../../findings/verdict';
-import { type Block, inlinesOf, type Section, type Story, type Text } from './document';
-import { type DocumentFacts, hsmsNamed, isDated, sentenceOf } from './documentFacts';
-import { clockOf, column, evidenceColumn, heading, levelOf, muted, note, tableOf } from './wording';
+import {
+  type DocBlock,
+  inlinesOf,
+  type DocSection,
+  type StoryBlock,
+  type DocText,
+} from './document';
+import { type DocumentFacts, nameHsms, isDated, markInferred } from './documentFacts';
+import {
+  formatUtcClock,
+  column,
+  evidenceColumn,
+  heading,
+  levelBadge,
+  muted,
+  note,
+  buildDocTable,
+} from './wording';
 
 /** How many incidents are described step by step, and how many more get a line. */
-const maxTold = 15;
+const maxStories = 15;
 const maxListed = 100;
 
-export function incidentsSection(known: DocumentFacts): Section {
-  const open = openIncidents(known.verdict);
-  const blocks: Block[] = open.slice(0, maxTold).map((one, index) => story(one, index + 1, known));
+export function buildIncidentsSection(input: DocumentFacts): DocSection {
+  const open = openIncidents(input.verdict);
+  const blocks: DocBlock[] = open
+    .slice(0, maxStories)
+    .map((one, index) => buildStory(one, index + 1, input));
   if (open.length === 0) blocks.push(note(l10n.t('The tested rules leave no incident open.')));
-  if (open.length > maxTold) blocks.push(...incidentLines(known, maxTold));
+  if (open.length > maxStories) blocks.push(...buildIncidentLines(input, maxStories));
   const key = note([
     `${l10n.t('E1, E2 and so on are the events in')} `,
     { kind: 'link', target: 'evidence', text: l10n.t('Appendix D') },
@@ -34,28 +51,34 @@ export function incidentsSection(known: DocumentFacts): Section {
 }
 
 /** One line for each open incident in a range of ranks, under the titles of their groups. */
-export function incidentLines(known: DocumentFacts, from: number, to?: number): readonly Block[] {
-  const { verdict, calendar } = known;
+export function buildIncidentLines(
+  input: DocumentFacts,
+  from: number,
+  to?: number,
+): readonly DocBlock[] {
+  const { verdict, calendar } = input;
   const open = openIncidents(verdict);
   const columns = [column('', 'short'), column('', 'short'), column(''), column('', 'number')];
-  const line = (incident: Incident): readonly Text[] => [
+  const line = (incident: Incident): readonly DocText[] => [
     { kind: 'strong', text: String(open.indexOf(incident) + 1) },
-    levelOf(incident.level),
+    levelBadge(incident.level),
     incident.headline,
-    muted(daysOf(incident, known)),
+    muted(formatIncidentDays(incident, input)),
   ];
-  const clock = (time: number): string => calendar.moment(time);
-  return inGroups(open, verdict, clock).flatMap(({ group, title, members, note: text }) => {
-    const own = open.slice(from, to).filter((one) => one.group === group);
-    if (own.length === 0 && from > 0) return [];
-    const isCut = from === 0 && own.length < members.length;
-    const top = heading(isCut ? l10n.t('{0}, listed in full from page 2', title) : title);
-    const table = own.length === 0 ? [] : tableOf(columns, own, line, maxListed);
-    return [top, ...(text === undefined ? [] : [note(text)]), ...table];
-  });
+  const formatTime = (time: number): string => calendar.moment(time);
+  return groupIncidents(open, verdict, formatTime).flatMap(
+    ({ group, title, members, note: text }) => {
+      const own = open.slice(from, to).filter((one) => one.group === group);
+      if (own.length === 0 && from > 0) return [];
+      const isCut = from === 0 && own.length < members.length;
+      const top = heading(isCut ? l10n.t('{0}, listed in full from page 2', title) : title);
+      const table = own.length === 0 ? [] : buildDocTable(columns, own, line, maxListed);
+      return [top, ...(text === undefined ? [] : [note(text)]), ...table];
+    },
+  );
 }
 
-export function daysOf(
+export function formatIncidentDays(
   { findings, time, last }: Pick<Incident, 'findings' | 'time' | 'last'>,
   { facts, calendar }: DocumentFacts,
   hasYear = false,
@@ -63,21 +86,25 @@ export function daysOf(
   return findings.some((one) => isDated(one, facts)) ? calendar.days(time, last, hasYear) : '';
 }
 
-function story(incident: Incident, number: number, known: DocumentFacts): Story {
+function buildStory(incident: Incident, number: number, input: DocumentFacts): StoryBlock {
   const { id, level, headline, time, last, steps, lapsedReview } = incident;
-  const { facts, calendar, evidence } = known;
+  const { facts, calendar, evidence } = input;
   const isOneDay = [last, ...steps.map((step) => step.time)].every(
     (one) => dayOf(one) === dayOf(time),
   );
-  const days = daysOf(incident, known, true);
-  const minutes = [...new Set([time, last].map((one) => clockOf(one).slice(0, 5)))].join('–');
+  const days = formatIncidentDays(incident, input, true);
+  const minutes = [...new Set([time, last].map((one) => formatUtcClock(one).slice(0, 5)))].join(
+    '–',
+  );
   const hasEvents = steps.some((step) => isDated(step, facts) || step.events.length > 0);
   const rows = steps.map((step) => {
-    const said = inlinesOf(sentenceOf(step, facts));
-    const sentence: Text = step.why ? [...said, ' ', { kind: 'why', text: step.why }] : said;
+    const inlines = inlinesOf(markInferred(step, facts));
+    const sentence: DocText = step.why
+      ? [...inlines, ' ', { kind: 'why', text: step.why }]
+      : inlines;
     if (!hasEvents) return [sentence];
-    const moment = isOneDay ? clockOf(step.time) : calendar.moment(step.time);
-    const [hsms, cited] = [hsmsNamed(step.events, facts), evidence.cite(step.events)];
+    const moment = isOneDay ? formatUtcClock(step.time) : calendar.moment(step.time);
+    const [hsms, cited] = [nameHsms(step.events, facts), evidence.cite(step.events)];
     return [isDated(step, facts) ? moment : '', sentence, hsms, cited];
   });
   const what = column(l10n.t('What happened'));
@@ -89,7 +116,7 @@ function story(incident: Incident, number: number, known: DocumentFacts): Story 
     number,
     headline,
     facts: [
-      levelOf(level),
+      levelBadge(level),
       groupTitle(incident.group),
       ...(days === '' ? [] : [isOneDay ? `${days}, ${minutes}` : days]),
       ...(incident.isOngoing ? [l10n.t('Ongoing')] : []),
@@ -97,13 +124,13 @@ function story(incident: Incident, number: number, known: DocumentFacts): Story 
       id,
     ],
     steps: { kind: 'table', columns, rows },
-    chart: chartOf(incident, known),
-    ...frameOf(incident),
+    chart: buildChart(incident, input),
+    ...buildIncidentFooter(incident),
   };
 }
 
-function chartOf(incident: Incident, { verdict, calendar }: DocumentFacts): Story['chart'] {
-  const chart = incidentChart(incident, verdict);
+function buildChart(incident: Incident, { verdict, calendar }: DocumentFacts): StoryBlock['chart'] {
+  const chart = buildIncidentChart(incident, verdict);
   if (chart === undefined) return undefined;
   const end = (time: number): string =>
     chart.isHourly ? calendar.moment(time).slice(0, -':00'.length) : calendar.day(time);

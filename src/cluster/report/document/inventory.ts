@@ -2,7 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import { openIncidents } from '../../findings/verdict';
 import { formatList } from '../../../log/text/lists';
-import { counted, formatInteger } from '../../../log/text/quantities';
+import { pluralise, formatInteger } from '../../../log/text/quantities';
 import { formatNames } from '../../findings/phrases';
 import { dayOf } from '../../findings/series';
 import type { InventoryKey, InventoryUser } from '../../names/inventory';
@@ -10,16 +10,16 @@ import {
   keyColumns,
   type KeyColumn,
   type InventoryCell,
-  inventoryCell,
+  buildInventoryCell,
   type UserColumn,
   userColumns,
 } from '../../names/inventoryColumns';
-import type { UserLife } from '../../record/tables/users';
+import type { UserEntry } from '../../record/tables/users';
 import { userRole } from '../periodFacts';
-import type { Block, Column, Inline, Section, Text } from './document';
+import type { DocBlock, DocColumn, Inline, DocSection, DocText } from './document';
 import type { DocumentFacts } from './documentFacts';
 import { isPartlyRead } from './logSentence';
-import { column, heading, muted, note, tableOf } from './wording';
+import { column, heading, muted, note, buildDocTable } from './wording';
 
 /** The most rows in the tables of users and keys. Further rows go in an appendix. */
 const maxUsers = 60;
@@ -29,17 +29,17 @@ const maxBareKeys = 8;
 /** The most ranges of handles in one row. */
 const maxRuns = 12;
 
-export function usersSection(known: DocumentFacts): Section {
-  const { state, access, facts } = known;
+export function buildUsersSection(input: DocumentFacts): DocSection {
+  const { state, access, facts } = input;
   const names = new Set(state.users.map(({ name }) => name));
   const others = access.filter(({ user }) => !names.has(user));
   const gone = others.filter(({ logins }) => logins > 0).map(({ user }) => user);
   const refused = others.filter(({ logins }) => logins === 0);
-  const hasEnded = ({ ended }: UserLife): boolean => facts.isInTime(ended?.time ?? NaN);
+  const hasEnded = ({ ended }: UserEntry): boolean => facts.isInPeriod(ended?.time ?? NaN);
   const reused = [...names].filter((name) => facts.usersNamed(name).slice(0, -1).some(hasEnded));
   const blocks = [
-    ...userTable(known, state.users.slice(0, maxUsers)),
-    ...inAppendix(state.users.length - maxUsers),
+    ...buildUserTable(input, state.users.slice(0, maxUsers)),
+    ...referToAppendix(state.users.length - maxUsers),
   ];
   if (gone.length > 0)
     blocks.push(
@@ -54,7 +54,7 @@ export function usersSection(known: DocumentFacts): Section {
     const who = formatNames(refused.map(({ user }) => user));
     blocks.push(note(l10n.t('Refused logins under other names: {0} ({1}).', count, who)));
   }
-  if (!facts.isWhole)
+  if (!facts.showsAllUsers)
     blocks.push(
       note(
         l10n.t('The log may lack users and keys that are older than it, or were created in a gap.'),
@@ -69,20 +69,20 @@ export function usersSection(known: DocumentFacts): Section {
 }
 
 /** A column, and its cell for an item; undefined if that is unknown. */
-type Field<Item> = readonly [Column, (item: Item) => Text | undefined];
+type Field<Item> = readonly [DocColumn, (item: Item) => DocText | undefined];
 
 /** Builds a table without its empty columns, such as those that need a listing. */
-function knownTable<Item>(
+function buildFilledTable<Item>(
   items: readonly Item[],
   fields: readonly Field<Item>[],
-): readonly Block[] {
+): readonly DocBlock[] {
   const filled = fields.filter(([, cellOf]) => items.some((item) => cellOf(item) !== undefined));
   const columns = filled.map(([own]) => own);
-  return tableOf(columns, items, (item) => filled.map(([, cellOf]) => cellOf(item) ?? '–'));
+  return buildDocTable(columns, items, (item) => filled.map(([, cellOf]) => cellOf(item) ?? '–'));
 }
 
 /** Renders a cell; undefined if its value is unknown. */
-function textOf(
+function renderCell(
   { value, text, look }: InventoryCell,
   { calendar }: DocumentFacts,
 ): Inline | undefined {
@@ -91,13 +91,16 @@ function textOf(
   return value === null ? muted(text) : text;
 }
 
-function userTable(known: DocumentFacts, users: readonly InventoryUser[]): readonly Block[] {
-  const { facts } = known;
-  const access = new Map(known.access.map((one) => [one.user, one]));
+function buildUserTable(
+  input: DocumentFacts,
+  users: readonly InventoryUser[],
+): readonly DocBlock[] {
+  const { facts } = input;
+  const access = new Map(input.access.map((one) => [one.user, one]));
   const all = userColumns();
   const cell = (key: UserColumn, user: InventoryUser) =>
-    textOf(inventoryCell(all, key, user), known);
-  const field = (key: UserColumn, form?: Column['form']): Field<InventoryUser> => [
+    renderCell(buildInventoryCell(all, key, user), input);
+  const field = (key: UserColumn, form?: DocColumn['form']): Field<InventoryUser> => [
     column(all[key].title, form),
     (user) => cell(key, user),
   ];
@@ -109,20 +112,20 @@ function userTable(known: DocumentFacts, users: readonly InventoryUser[]): reado
     ...user,
     role: userRole(facts, user.name, facts.end) ?? user.role,
   }));
-  return knownTable(rows, [
+  return buildFilledTable(rows, [
     field('name'),
     field('role', 'short'),
     field('mfa', 'short'),
     field('locked', 'short'),
-    [column(all.made.title), (user) => creation(cell('made', user), cell('madeBy', user))],
+    [column(all.made.title), (user) => formatCreation(cell('made', user), cell('madeBy', user))],
     field('lastLogin', 'short'),
     count(l10n.t('Logins'), 'logins'),
     count(l10n.t('Refused'), 'refused'),
   ]);
 }
 
-export function keysSection(known: DocumentFacts): Section {
-  const { shown, further } = keyParts(known);
+export function buildKeysSection(input: DocumentFacts): DocSection {
+  const { shown, further } = splitKeyRows(input);
   const labels = [...shown, ...further].some(({ label }) => label !== null)
     ? l10n.t(
         'Labels and attributes come from the lists in Appendix C. The number after a label is the key’s handle, by which the two are matched.',
@@ -136,34 +139,34 @@ export function keysSection(known: DocumentFacts): Section {
     title: l10n.t('Keys'),
     aside: l10n.t('Persistent keys at the end of the period, those in incidents first'),
     blocks: [
-      ...keyTable(known, shown),
-      ...inAppendix(
+      ...buildKeyTable(input, shown),
+      ...referToAppendix(
         further
           .flatMap(({ runs }) => runs)
           .reduce((sum, { first, last }) => sum + Number(last - first) + 1, 0),
       ),
-      note([labels, ...keysCreated(known), unlisted].join(' ')),
+      note([labels, ...describeCreatedKeys(input), unlisted].join(' ')),
     ],
   };
 }
 
 /** `3 persistent keys`, or `3 keys (1 known to be persistent)` if the others may be session keys. */
-export function keyCount(kinds: readonly (string | null | undefined)[]): string {
+export function formatKeyCount(kinds: readonly (string | null | undefined)[]): string {
   const { length } = kinds.filter((kind) => kind === 'token');
-  if (length === kinds.length) return counted(length, '1 persistent key', '{0} persistent keys');
-  const keys = counted(kinds.length, '1 key', '{0} keys');
+  if (length === kinds.length) return pluralise(length, '1 persistent key', '{0} persistent keys');
+  const keys = pluralise(kinds.length, '1 key', '{0} keys');
   return length === 0
     ? l10n.t('{0} (not known to be persistent)', keys)
     : l10n.t('{0} ({1} known to be persistent)', keys, formatInteger(length));
 }
 
 /** Repeats the number of page 1, and adds the session keys that it leaves out. */
-function keysCreated({ facts }: DocumentFacts): readonly string[] {
-  const { lastingKeys, sessionKeys, record } = facts;
-  const made = lastingKeys.filter((key) => facts.isInTime(key.made?.time ?? NaN));
+function describeCreatedKeys({ facts }: DocumentFacts): readonly string[] {
+  const { lastingKeys, sessionKeyCount, record } = facts;
+  const created = lastingKeys.filter((key) => facts.isInPeriod(key.created?.time ?? NaN));
   const counts = [
-    made.length > 0 && keyCount(made.map((key) => record.names.kindOf(key))),
-    sessionKeys > 0 && counted(sessionKeys, '1 session key', '{0} session keys'),
+    created.length > 0 && formatKeyCount(created.map((key) => record.names.kindOf(key))),
+    sessionKeyCount > 0 && pluralise(sessionKeyCount, '1 session key', '{0} session keys'),
   ].filter((count) => count !== false);
   if (counts.length === 0 || record.isMixed) return [];
   return [l10n.t('Created in this period: {0}.', formatList(counts))];
@@ -176,7 +179,7 @@ interface KeyRow extends InventoryKey {
 }
 
 /** Builds the rows of keys: those in open incidents first, by rank, then by label, then the newest first. */
-function keyRows({ state, verdict }: DocumentFacts): readonly KeyRow[] {
+function buildKeyRows({ state, verdict }: DocumentFacts): readonly KeyRow[] {
   const open = openIncidents(verdict);
   const ranks = new Map(
     open.flatMap(({ keys }, rank) => keys.map((key) => [key, rank] as const)).reverse(),
@@ -195,8 +198,8 @@ function keyRows({ state, verdict }: DocumentFacts): readonly KeyRow[] {
   let before = '';
   for (const key of keys) {
     const days = { made: dayOf(key.made ?? 0), lastExport: dayOf(key.lastExport ?? 0) };
-    const unshown = { handle: 0, event: 0, exportEvent: 0, on: key.on.length, notOn: 0 };
-    const facts = JSON.stringify({ ...key, ...days, ...unshown });
+    const ignored = { handle: 0, event: 0, exportEvent: 0, on: key.on.length, notOn: 0 };
+    const facts = JSON.stringify({ ...key, ...days, ...ignored });
     const handle = BigInt(key.handle);
     const { runs = [] } = facts === before && key.label === null ? (rows.at(-1) ?? {}) : {};
     const run = runs.at(-1);
@@ -209,8 +212,8 @@ function keyRows({ state, verdict }: DocumentFacts): readonly KeyRow[] {
 }
 
 /** The rows of the section, and those of the appendix. */
-function keyParts(known: DocumentFacts): Record<'shown' | 'further', readonly KeyRow[]> {
-  const rows = keyRows(known);
+function splitKeyRows(input: DocumentFacts): Record<'shown' | 'further', readonly KeyRow[]> {
+  const rows = buildKeyRows(input);
   let bare = 0;
   const shown = new Set(
     rows.filter(({ label }) => label !== null || ++bare <= maxBareKeys).slice(0, maxKeys),
@@ -218,60 +221,63 @@ function keyParts(known: DocumentFacts): Record<'shown' | 'further', readonly Ke
   return { shown: [...shown], further: rows.filter((row) => !shown.has(row)) };
 }
 
-function keyTable(known: DocumentFacts, keys: readonly KeyRow[]): readonly Block[] {
+function buildKeyTable(input: DocumentFacts, keys: readonly KeyRow[]): readonly DocBlock[] {
   const all = keyColumns();
-  const cell = (key: KeyColumn, row: InventoryKey) => textOf(inventoryCell(all, key, row), known);
-  const field = (key: KeyColumn, form?: Column['form']): Field<KeyRow> => [
+  const cell = (key: KeyColumn, row: InventoryKey) =>
+    renderCell(buildInventoryCell(all, key, row), input);
+  const field = (key: KeyColumn, form?: DocColumn['form']): Field<KeyRow> => [
     column(all[key].title, form),
     (row) => cell(key, row),
   ];
-  const owners = (row: KeyRow): Text | undefined => {
+  const owners = (row: KeyRow): DocText | undefined => {
     const owner = cell('owner', row);
     if (!(row.inferredSharedWith ?? row.sharedWith)?.length) return owner;
-    const { text = '' } = inventoryCell(all, 'sharedWith', row);
+    const { text = '' } = buildInventoryCell(all, 'sharedWith', row);
     return [owner ?? '–', ' ', muted(l10n.t('shared with {0}', text))];
   };
-  const maker = (row: KeyRow): Inline | undefined =>
+  const creator = (row: KeyRow): Inline | undefined =>
     row.owner === null || row.madeBy === row.owner ? undefined : cell('madeBy', row);
   // What was not read may include an export.
-  const rows = isPartlyRead(known) ? keys.map((key) => ({ ...key, isFullyLogged: false })) : keys;
-  return knownTable(rows, [
+  const rows = isPartlyRead(input) ? keys.map((key) => ({ ...key, isFullyLogged: false })) : keys;
+  return buildFilledTable(rows, [
     [column(l10n.t('Key')), (row) => keyName(row, cell('label', row))],
     field('type'),
     [column(all.owner.title), owners],
     field('extractable', 'short'),
     // With the columns of a listing, the page has no room for the origin.
     ...(keys.some(({ type }) => type !== null) ? [] : [field('origin', 'short')]),
-    [column(all.made.title), (row) => creation(cell('made', row), maker(row))],
+    [column(all.made.title), (row) => formatCreation(cell('made', row), creator(row))],
     field('lastExport', 'short'),
     field('on', 'short'),
   ]);
 }
 
 /** The handle is always there, because a label is an inference. */
-function keyName({ handle, runs, kind }: KeyRow, label: Inline | undefined): Text {
+function keyName({ handle, runs, kind }: KeyRow, label: Inline | undefined): DocText {
   const handles = runs.map(({ first, last }) => (first === last ? first : `${first}–${last}`));
   const name: Inline[] =
     label === undefined ? [handles.join(', ')] : [label, ' ', { kind: 'handle', text: handle }];
   return kind === null ? [...name, ' ', muted(l10n.t('(not known to be persistent)'))] : name;
 }
 
-function creation(day: Inline | undefined, by: Inline | undefined): Text | undefined {
+function formatCreation(day: Inline | undefined, by: Inline | undefined): DocText | undefined {
   return typeof day === 'string' && by !== undefined ? [`${l10n.t('{0} by', day)} `, by] : day;
 }
 
-function inAppendix(count: number): readonly Block[] {
+function referToAppendix(count: number): readonly DocBlock[] {
   if (count <= 0) return [];
   const link = { kind: 'link', target: 'history', text: l10n.t('Appendix A') } as const;
   return [note([`${l10n.t('{0} more: see', formatInteger(count))} `, link, '.'])];
 }
 
 /** The users and keys for which their sections have no room. */
-export function furtherInventory(known: DocumentFacts): readonly Block[] {
-  const users = known.state.users.slice(maxUsers);
-  const keys = keyParts(known).further;
+export function buildFurtherInventory(input: DocumentFacts): readonly DocBlock[] {
+  const users = input.state.users.slice(maxUsers);
+  const keys = splitKeyRows(input).further;
   return [
-    ...(users.length === 0 ? [] : [heading(l10n.t('Further users')), ...userTable(known, users)]),
-    ...(keys.length === 0 ? [] : [heading(l10n.t('Further keys')), ...keyTable(known, keys)]),
+    ...(users.length === 0
+      ? []
+      : [heading(l10n.t('Further users')), ...buildUserTable(input, users)]),
+    ...(keys.length === 0 ? [] : [heading(l10n.t('Further keys')), ...buildKeyTable(input, keys)]),
   ];
 }

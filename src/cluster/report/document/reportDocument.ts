@@ -1,56 +1,57 @@
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../log/slices';
-import { inventoryAtEnd, inventoryOf, isLasting } from '../../names/inventory';
-import { namedStateAt } from '../../names/namedState';
+import { inventoryAtEnd, buildInventory, mayBePersistent } from '../../names/inventory';
+import { buildNamedState } from '../../names/namedState';
 import { lastMomentWithHsm } from '../../record/tables/presence';
-import { accessOf, beginOf } from '../periodFacts';
+import { countLogins, coveredStart } from '../periodFacts';
 import { type ReportRequest, shortHash } from '../report';
-import { acceptedSections, changesSection, routineSection } from './activity';
-import type { ReportDocument, Section } from './document';
-import { Evidence } from './documentFacts';
-import { folderTitle, frontPage } from './frontPage';
-import { historyAppendix } from './history';
-import { incidentsSection } from './incidents';
-import { keysSection, usersSection } from './inventory';
-import { controlsAppendix, notTestedSection } from './rules';
-import { sourcesAppendix } from './sources';
+import { buildAcceptedSections, buildChangesSection, buildRoutineSection } from './activity';
+import type { ReportDocument, DocSection } from './document';
+import { EvidenceList } from './documentFacts';
+import { folderTitle, buildFrontPage } from './frontPage';
+import { buildHistoryAppendix } from './history';
+import { buildIncidentsSection } from './incidents';
+import { buildKeysSection, buildUsersSection } from './inventory';
+import { buildControlsAppendix, buildNotTestedSection } from './rules';
+import { buildSourcesAppendix } from './sources';
 import { Calendar, column } from './wording';
 
 /** The first page, then what a reviewer reads, then what an auditor looks up. */
-export function* reportDocument(request: ReportRequest): Steps<ReportDocument> {
+export function* buildReportDocument(request: ReportRequest): Steps<ReportDocument> {
   const { verdict, subject, version, rulesHash } = request;
   const { facts } = verdict;
-  const begin = beginOf(facts);
+  const begin = coveredStart(facts);
   const [atEnd, at] = [
     yield* inventoryAtEnd(facts),
     lastMomentWithHsm(facts.record.hsms, facts.end),
   ];
-  const all = at === atEnd.at ? atEnd : yield* inventoryOf(facts, namedStateAt(facts.record, at));
+  const all =
+    at === atEnd.at ? atEnd : yield* buildInventory(facts, buildNamedState(facts.record, at));
   // Where HSMs cannot be told apart, each one's copy of a user looks like another user.
   const users = [...new Map(all.users.map((user) => [user.name, user])).values()];
-  const state = { ...all, hsms: atEnd.hsms, users, keys: all.keys.filter(isLasting) };
-  const access = yield* accessOf(verdict);
-  const [calendar, evidence] = [new Calendar(begin, facts.end), new Evidence()];
-  const known = { ...request, facts, begin, state, access, calendar, evidence };
+  const state = { ...all, hsms: atEnd.hsms, users, keys: all.keys.filter(mayBePersistent) };
+  const access = yield* countLogins(verdict);
+  const [calendar, evidence] = [new Calendar(begin, facts.end), new EvidenceList()];
+  const input = { ...request, facts, begin, state, access, calendar, evidence };
   const sections = [
-    incidentsSection(known),
-    routineSection(known),
-    changesSection(known),
-    ...acceptedSections(known),
-    usersSection(known),
-    keysSection(known),
-    notTestedSection(known),
+    buildIncidentsSection(input),
+    buildRoutineSection(input),
+    buildChangesSection(input),
+    ...buildAcceptedSections(input),
+    buildUsersSection(input),
+    buildKeysSection(input),
+    buildNotTestedSection(input),
   ];
   yield;
-  const appendices: readonly Section[] = [
-    historyAppendix(known),
-    controlsAppendix(known),
-    sourcesAppendix(known),
+  const appendices: readonly DocSection[] = [
+    buildHistoryAppendix(input),
+    buildControlsAppendix(input),
+    buildSourcesAppendix(input),
     {
       id: 'evidence',
       title: l10n.t('Appendix D: Evidence'),
       aside: l10n.t('The cited events, as the HSMs logged them'),
-      blocks: evidence.places.length > 0 ? [] : [{ kind: 'paragraph', text: l10n.t('None.') }],
+      blocks: evidence.refs.length > 0 ? [] : [{ kind: 'paragraph', text: l10n.t('None.') }],
     },
   ];
   return {
@@ -62,14 +63,14 @@ export function* reportDocument(request: ReportRequest): Steps<ReportDocument> {
       version,
       shortHash(rulesHash),
     ),
-    front: frontPage(known),
-    sections: [...sections, contents(appendices)],
+    front: buildFrontPage(input),
+    sections: [...sections, buildContents(appendices)],
     appendices,
-    evidence: evidence.places,
+    evidence: evidence.refs,
   };
 }
 
-function contents(appendices: readonly Section[]): Section {
+function buildContents(appendices: readonly DocSection[]): DocSection {
   const rows = appendices.map(({ id = 'evidence', title, aside = '' }) => [
     { kind: 'link', target: id, text: title } as const,
     aside,

@@ -1,16 +1,16 @@
 /** What was and was not tested, and which requirements that answers. */
 import * as l10n from '@vscode/l10n';
-import { groupedBy } from '../../../log/maps';
-import { counted, formatInteger } from '../../../log/text/quantities';
+import { groupBy } from '../../../log/maps';
+import { pluralise, formatInteger } from '../../../log/text/quantities';
 import { formatUtcDay } from '../../../log/time/moments';
 import { checkpointNotes } from '../../checkpoints/checkpointTest';
 import { bundledRules, type Rule } from '../../findings/rules/rule';
 import type { Verdict } from '../../findings/verdict';
-import { controls, type Topic } from '../controls';
-import { limits } from '../limits';
-import type { Block, Inline, Section, SectionId } from './document';
+import { listControls, type ReportTopic } from '../controls';
+import { listLimitations } from '../limits';
+import type { DocBlock, Inline, DocSection, SectionId } from './document';
 import type { DocumentFacts } from './documentFacts';
-import { column, heading, levelOf, muted, note, tableOf } from './wording';
+import { column, heading, levelBadge, muted, note, buildDocTable } from './wording';
 
 export function testedRules({ rules, notTested }: Verdict): readonly Rule[] {
   return rules.rules.filter(({ id }) => !notTested.some(({ rule }) => rule.id === id));
@@ -22,7 +22,7 @@ export function rulesTurnedOff({ rules, rulesWithoutInput }: Verdict): readonly 
   return bundledRules.filter(({ id }) => !active.has(id));
 }
 
-function lackingInput({ id }: Rule): string {
+function explainMissingInput({ id }: Rule): string {
   switch (id) {
     case 'log-changed':
       return l10n.t('No checkpoint was given.');
@@ -33,14 +33,14 @@ function lackingInput({ id }: Rule): string {
   }
 }
 
-export function notTestedSection({ verdict, checkpoint }: DocumentFacts): Section {
+export function buildNotTestedSection({ verdict, checkpoint }: DocumentFacts): DocSection {
   const off = l10n.t('Turned off in the rules file.');
   const unapplied = [
-    ...verdict.rulesWithoutInput.map((rule) => ({ rule, reason: lackingInput(rule) })),
+    ...verdict.rulesWithoutInput.map((rule) => ({ rule, reason: explainMissingInput(rule) })),
     ...rulesTurnedOff(verdict).map((rule) => ({ rule, reason: off })),
   ];
   const table = (title: string, rules: readonly { rule: Rule; reason: string }[]) =>
-    tableOf([column(title), column(l10n.t('Why'))], rules, (one) => [
+    buildDocTable([column(title), column(l10n.t('Why'))], rules, (one) => [
       l10n.t(one.rule.title),
       one.reason,
     ]);
@@ -48,7 +48,7 @@ export function notTestedSection({ verdict, checkpoint }: DocumentFacts): Sectio
   return {
     id: 'not-tested',
     title: l10n.t('Not tested'),
-    aside: counted(
+    aside: pluralise(
       verdict.notTested.length,
       '1 rule neither passed nor failed',
       '{0} rules neither passed nor failed',
@@ -58,16 +58,16 @@ export function notTestedSection({ verdict, checkpoint }: DocumentFacts): Sectio
       ...table(l10n.t('Other rules, which were not applied'), unapplied),
       ...verdict.notes.filter((one) => !onFirstPage.includes(one)).map(note),
       heading(l10n.t('What no audit log of CloudHSM records')),
-      ...tableOf(
+      ...buildDocTable(
         [column(l10n.t('Not recorded')), column(l10n.t('Where to ask instead'))],
-        limits(),
+        listLimitations(),
         ({ unknown, ask }) => [unknown, ask],
       ),
     ],
   };
 }
 
-export function controlsAppendix({ verdict }: DocumentFacts): Section {
+export function buildControlsAppendix({ verdict }: DocumentFacts): DocSection {
   const columns = [
     l10n.t('Requirement'),
     l10n.t('What it asks for'),
@@ -79,9 +79,9 @@ export function controlsAppendix({ verdict }: DocumentFacts): Section {
     title: l10n.t('Appendix B: Controls and rules'),
     aside: l10n.t('PCI DSS, SOC 2 and the Baseline Requirements'),
     blocks: [
-      ...tableOf(
+      ...buildDocTable(
         columns.map((title) => column(title)),
-        controls(),
+        listControls(),
         ({ standard, requirement, asks, shows, sections }) => [
           [muted(standard), ' ', { kind: 'unbroken', text: requirement }],
           asks,
@@ -95,14 +95,14 @@ export function controlsAppendix({ verdict }: DocumentFacts): Section {
         ),
       ),
       heading(l10n.t('Rules')),
-      ...ruleTable(verdict),
-      ...exceptionTable(verdict),
+      ...buildRuleTable(verdict),
+      ...buildExceptionTable(verdict),
     ],
   };
 }
 
-function linkTo(topic: Topic): Inline {
-  const targets: Readonly<Record<Topic, readonly [SectionId, string]>> = {
+function linkTo(topic: ReportTopic): Inline {
+  const targets: Readonly<Record<ReportTopic, readonly [SectionId, string]>> = {
     completeness: ['sources', l10n.t('Sources')],
     users: ['users', l10n.t('Users')],
     keys: ['keys', l10n.t('Keys')],
@@ -115,8 +115,8 @@ function linkTo(topic: Topic): Inline {
   return { kind: 'link', target, text };
 }
 
-function ruleTable(verdict: Verdict): readonly Block[] {
-  const found = groupedBy(verdict.findings, ({ rule }) => rule.id);
+function buildRuleTable(verdict: Verdict): readonly DocBlock[] {
+  const found = groupBy(verdict.findings, ({ rule }) => rule.id);
   const tested = new Set(testedRules(verdict));
   const columns = [
     column(l10n.t('Rule')),
@@ -125,7 +125,7 @@ function ruleTable(verdict: Verdict): readonly Block[] {
     column(l10n.t('Findings'), 'number'),
   ];
   const off = rulesTurnedOff(verdict);
-  return tableOf(
+  return buildDocTable(
     columns,
     [...verdict.rules.rules, ...verdict.rulesWithoutInput, ...off],
     (rule) => {
@@ -133,14 +133,14 @@ function ruleTable(verdict: Verdict): readonly Block[] {
       const untested = verdict.rules.rules.includes(rule) ? l10n.t('Not tested') : unapplied;
       const { length } = found.get(rule.id) ?? [];
       const count = length > 0 || tested.has(rule) ? formatInteger(length) : muted(untested);
-      return [l10n.t(rule.title), muted(rule.id), levelOf(rule.level), count];
+      return [l10n.t(rule.title), muted(rule.id), levelBadge(rule.level), count];
     },
   );
 }
 
-function exceptionTable({ rules: { exceptions }, findings }: Verdict): readonly Block[] {
+function buildExceptionTable({ rules: { exceptions }, findings }: Verdict): readonly DocBlock[] {
   if (exceptions.length === 0) return [];
-  const covered = groupedBy(findings, ({ exception }) => exception);
+  const covered = groupBy(findings, ({ exception }) => exception);
   const columns = [
     column(l10n.t('Rule'), 'short'),
     column(l10n.t('Reason')),
@@ -150,7 +150,7 @@ function exceptionTable({ rules: { exceptions }, findings }: Verdict): readonly 
   ];
   return [
     heading(l10n.t('Exceptions')),
-    ...tableOf(columns, exceptions, (one) => [
+    ...buildDocTable(columns, exceptions, (one) => [
       one.rule,
       one.reason,
       one.since === undefined ? '–' : formatUtcDay(one.since),

@@ -5,21 +5,21 @@ import { formatHex } from '../../../log/text/exactNumber';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
 import { uncomparedReason } from '../../checkpoints/checkpointTest';
-import { rangeRuns, verdictWord } from '../../checkpoints/ranges';
+import { joinComparedRanges, formatRangeVerdict } from '../../checkpoints/ranges';
 import { formatHexRange } from '../../findings/phrases';
 import { day } from '../../findings/series';
-import { hsmsOf } from '../periodFacts';
-import type { Block, Inline, Section } from './document';
+import { hsmsInPeriod } from '../periodFacts';
+import type { DocBlock, Inline, DocSection } from './document';
 import type { DocumentFacts } from './documentFacts';
-import { hsmCallBlocks } from './hsmCalls';
-import { column, evidenceColumn, heading, muted, note, tableOf } from './wording';
+import { buildHsmCallBlocks } from './hsmCalls';
+import { column, evidenceColumn, heading, muted, note, buildDocTable } from './wording';
 
 /** High enough to list every file of most archives, because each has its own checksum. */
 const maxFiles = 2000;
 const maxGaps = 100;
 
-export function sourcesAppendix(known: DocumentFacts): Section {
-  const { facts, version, rulesFile, rulesHash, begin } = known;
+export function buildSourcesAppendix(input: DocumentFacts): DocSection {
+  const { facts, version, rulesFile, rulesHash, begin } = input;
   const { record } = facts;
   const texts = [
     l10n.t(
@@ -48,12 +48,12 @@ export function sourcesAppendix(known: DocumentFacts): Section {
     blocks: [
       { kind: 'paragraph', text: [`${texts.join(' ')} ${inEffect} `, checksum(rulesHash), '.'] },
       { kind: 'paragraph', text: promise },
-      ...fileBlocks(known),
-      ...listingBlocks(known),
-      ...hsmBlocks(known),
-      ...hsmCallBlocks(known),
-      ...gapBlocks(known),
-      ...checkpointBlocks(known),
+      ...buildFileBlocks(input),
+      ...buildListingBlocks(input),
+      ...buildHsmBlocks(input),
+      ...buildHsmCallBlocks(input),
+      ...buildGapBlocks(input),
+      ...buildCheckpointBlocks(input),
       heading(l10n.t('Glossary')),
       ...glossary(),
     ],
@@ -64,14 +64,14 @@ function checksum(sha256: string | null): Inline {
   return sha256 === null ? '–' : { kind: 'code', text: sha256 };
 }
 
-function fileBlocks({ files, skipped = [] }: DocumentFacts): readonly Block[] {
+function buildFileBlocks({ files, skipped = [] }: DocumentFacts): readonly DocBlock[] {
   const columns = [
     column(l10n.t('Source')),
     column(l10n.t('Events'), 'number'),
     column(l10n.t('Bytes'), 'number'),
     column(l10n.t('SHA-256')),
   ];
-  const table = tableOf(
+  const table = buildDocTable(
     columns,
     files,
     ({ name, events, bytes, sha256, unread }) => {
@@ -98,7 +98,7 @@ function fileBlocks({ files, skipped = [] }: DocumentFacts): readonly Block[] {
   ];
 }
 
-function listingBlocks({ facts: { record }, calendar }: DocumentFacts): readonly Block[] {
+function buildListingBlocks({ facts: { record }, calendar }: DocumentFacts): readonly DocBlock[] {
   const { listings, notes } = record.names;
   if (listings.length === 0) return [];
   const columns = [
@@ -109,20 +109,26 @@ function listingBlocks({ facts: { record }, calendar }: DocumentFacts): readonly
   ];
   return [
     heading(l10n.t('Key lists and user lists')),
-    ...tableOf(columns, listings, ({ file, time, users, problems, sha256 = null }) => {
-      const said = [
+    ...buildDocTable(columns, listings, ({ file, time, users, problems, sha256 = null }) => {
+      const remarks = [
         ...notes.filter((one) => one.file === file).map(({ sentence }) => sentence),
         ...problems,
       ];
-      if (users.length > 0) said.unshift(l10n.t('Users listed: {0}.', formatInteger(users.length)));
-      return [file, calendar.day(time.at), said.map(capitalised).join(' '), checksum(sha256)];
+      if (users.length > 0)
+        remarks.unshift(l10n.t('Users listed: {0}.', formatInteger(users.length)));
+      return [file, calendar.day(time.at), remarks.map(capitalised).join(' '), checksum(sha256)];
     }),
   ];
 }
 
-function hsmBlocks({ facts, state, calendar, eventCounts }: DocumentFacts): readonly Block[] {
-  const names = new Set(hsmsOf(facts).map(({ name }) => name));
-  const members = new Set(facts.membersAt(facts.end).map(({ name }) => name));
+function buildHsmBlocks({
+  facts,
+  state,
+  calendar,
+  eventCounts,
+}: DocumentFacts): readonly DocBlock[] {
+  const names = new Set(hsmsInPeriod(facts).map(({ name }) => name));
+  const members = new Set(facts.hsmsAt(facts.end).map(({ name }) => name));
   const columns = [
     column(l10n.t('HSM')),
     column(l10n.t('First event'), 'short'),
@@ -134,7 +140,7 @@ function hsmBlocks({ facts, state, calendar, eventCounts }: DocumentFacts): read
   const moment = (time: number | null): string => (time === null ? '–' : calendar.moment(time));
   return [
     heading(l10n.t('HSMs')),
-    ...tableOf(
+    ...buildDocTable(
       columns,
       state.hsms.filter(({ name }) => names.has(name)),
       ({ name, first, last, ended, restarts }) => [
@@ -149,7 +155,7 @@ function hsmBlocks({ facts, state, calendar, eventCounts }: DocumentFacts): read
   ];
 }
 
-function gapBlocks({ facts, calendar, evidence }: DocumentFacts): readonly Block[] {
+function buildGapBlocks({ facts, calendar, evidence }: DocumentFacts): readonly DocBlock[] {
   const columns = [
     column(l10n.t('HSM')),
     column(l10n.t('Boot'), 'short'),
@@ -160,7 +166,7 @@ function gapBlocks({ facts, calendar, evidence }: DocumentFacts): readonly Block
     evidenceColumn(),
   ];
   const gaps = facts.gapsBetween(facts.from, facts.end);
-  const table = tableOf(
+  const table = buildDocTable(
     columns,
     gaps,
     (gap) => [
@@ -184,7 +190,7 @@ function gapBlocks({ facts, calendar, evidence }: DocumentFacts): readonly Block
   ];
 }
 
-function checkpointBlocks({ checkpoint, calendar }: DocumentFacts): readonly Block[] {
+function buildCheckpointBlocks({ checkpoint, calendar }: DocumentFacts): readonly DocBlock[] {
   if (checkpoint === undefined) return [];
   const { name, made, sha256, ranges } = checkpoint;
   const reason = uncomparedReason(checkpoint);
@@ -196,9 +202,9 @@ function checkpointBlocks({ checkpoint, calendar }: DocumentFacts): readonly Blo
     column(l10n.t('Sequence'), 'short'),
     column(l10n.t('Events'), 'number'),
   ];
-  const table = tableOf(columns, rangeRuns(ranges), ({ first, last, events }) => {
+  const table = buildDocTable(columns, joinComparedRanges(ranges), ({ first, last, events }) => {
     const { verdict, boot } = first;
-    const text = capitalised(verdictWord(verdict));
+    const text = capitalised(formatRangeVerdict(verdict));
     return [
       verdict === 'changed' || verdict === 'missing' ? { kind: 'alarm', text } : text,
       boot.kind === 'certificates' ? l10n.t('Certificates') : (boot.hsm ?? l10n.t('Unnamed')),
@@ -219,7 +225,7 @@ function checkpointBlocks({ checkpoint, calendar }: DocumentFacts): readonly Blo
   ];
 }
 
-function glossary(): readonly Block[] {
+function glossary(): readonly DocBlock[] {
   const terms = [
     [
       l10n.t('HSM'),
@@ -241,7 +247,7 @@ function glossary(): readonly Block[] {
       l10n.t('A file of hashes of the log, which shows any later change to the events in it.'),
     ],
   ] as const;
-  return tableOf([column('', 'short'), column('')], terms, ([text, meaning]) => [
+  return buildDocTable([column('', 'short'), column('')], terms, ([text, meaning]) => [
     { kind: 'strong', text },
     meaning,
   ]);

@@ -5,7 +5,7 @@ import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
 import type { Level } from '../../findings/rules/rule';
 import { formatLevel } from '../../findings/rules/ruleWords';
-import type { Block, Column, Inline, Text } from './document';
+import type { DocBlock, DocColumn, Inline, DocText } from './document';
 
 /** Not from `Intl`, whose names differ between versions of Node.js. */
 const months = [
@@ -18,19 +18,19 @@ export class Calendar {
   private readonly year: number | undefined;
 
   constructor(from: number, to: number) {
-    this.year = partsOf(from).year === partsOf(to).year ? partsOf(to).year : undefined;
+    this.year = splitDate(from).year === splitDate(to).year ? splitDate(to).year : undefined;
   }
 
   /** `17 April` */
   day(time: number, hasYear = false): string {
-    const { day, month, year } = partsOf(time);
+    const { day, month, year } = splitDate(time);
     return hasYear || year !== this.year ? `${day} ${month} ${year}` : `${day} ${month}`;
   }
 
   /** `4–10 April`, `2 March – 17 April` */
   days(from: number, to: number, hasYear = false): string {
-    const first = partsOf(from);
-    const last = partsOf(to);
+    const first = splitDate(from);
+    const last = splitDate(to);
     const end = this.day(to, hasYear);
     if (first.year !== last.year) return `${this.day(from, true)} – ${this.day(to, true)}`;
     if (first.month !== last.month) return `${first.day} ${first.month} – ${end}`;
@@ -39,22 +39,22 @@ export class Calendar {
 
   /** `17 Apr 18:31:24` */
   moment(time: number): string {
-    return `${this.day(time).replace(/(?<=\p{L}{3})\p{L}+/u, '')} ${clockOf(time)}`;
+    return `${this.day(time).replace(/(?<=\p{L}{3})\p{L}+/u, '')} ${formatUtcClock(time)}`;
   }
 }
 
 /** `18:31:24` */
-export function clockOf(time: number): string {
+export function formatUtcClock(time: number): string {
   return formatUtc(time).slice(11);
 }
 
-function partsOf(time: number): { day: number; month: string; year: number } {
+function splitDate(time: number): { day: number; month: string; year: number } {
   const date = new Date(Math.floor(time / 1000));
   const month = l10n.t(months[date.getUTCMonth()] ?? '');
   return { day: date.getUTCDate(), month, year: date.getUTCFullYear() };
 }
 
-export function levelOf(level: Level): Inline {
+export function levelBadge(level: Level): Inline {
   return { kind: 'level', level, text: capitalised(formatLevel(level)) };
 }
 
@@ -62,34 +62,34 @@ export function muted(text: string): Inline {
   return { kind: 'muted', text };
 }
 
-export function note(text: Text): Block {
+export function note(text: DocText): DocBlock {
   return { kind: 'note', text };
 }
 
-export function heading(text: string): Block {
+export function heading(text: string): DocBlock {
   return { kind: 'heading', text };
 }
 
-export function column(title: string, form?: Column['form']): Column {
+export function column(title: string, form?: DocColumn['form']): DocColumn {
   return { title, ...(form && { form }) };
 }
 
-export function evidenceColumn(): Column {
+export function evidenceColumn(): DocColumn {
   return column(l10n.t('Evidence'), 'evidence');
 }
 
 /** The most rows that a table of an appendix has. */
-export const maxRows = 500;
+export const maxAppendixRows = 500;
 
 /** A table of the first items, and how many are left out. Only those are turned into rows. */
-export function tableOf<Item>(
-  columns: readonly Column[],
+export function buildDocTable<Item>(
+  columns: readonly DocColumn[],
   items: readonly Item[],
-  rowOf: (item: Item, index: number) => readonly Text[],
-  most = maxRows,
-): readonly Block[] {
+  rowOf: (item: Item, index: number) => readonly DocText[],
+  most = maxAppendixRows,
+): readonly DocBlock[] {
   if (items.length === 0) return [{ kind: 'paragraph', text: l10n.t('None.') }];
-  const table: Block = { kind: 'table', columns, rows: items.slice(0, most).map(rowOf) };
+  const table: DocBlock = { kind: 'table', columns, rows: items.slice(0, most).map(rowOf) };
   if (items.length <= most) return [table];
   const more = formatInteger(items.length - most);
   return [table, note(l10n.t('The JSON and CSV forms of this report list {0} more.', more))];

@@ -16,9 +16,9 @@ export function formatCitations(
     if (runs.at(-1)?.at(-1) === number - 1) runs.at(-1)?.push(number);
     else runs.push([number]);
   }
-  const shown = (links: readonly string[]): string =>
+  const formatRun = (links: readonly string[]): string =>
     links.length > 2 ? [links[0], links.at(-1)].join(dash) : links.join(', ');
-  return runs.map((run) => shown(run.map(link))).join(', ');
+  return runs.map((run) => formatRun(run.map(link))).join(', ');
 }
 
 /** An event's HSM, file and line. Untrusted. */

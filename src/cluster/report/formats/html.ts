@@ -1,31 +1,31 @@
 import { printableLines } from '../../../log/text/printable';
 import {
-  type Block,
-  type Column,
+  type DocBlock,
+  type DocColumn,
   type FrontPage,
   type ReportDocument,
-  type Section,
-  type Story,
-  stretchKinds,
-  type Table,
-  type Timeline,
+  type DocSection,
+  type StoryBlock,
+  segmentKinds,
+  type DocTable,
+  type TimelineBlock,
 } from '../document/document';
 import type { EvidenceEvent, ReportWriter } from '../report';
 import { formatEventSource } from './citedEvents';
-import { escapeHtml, html, sparkHtml } from './htmlText';
-import { pageMargins, stylesheet } from './stylesheet';
+import { escapeHtml, html, renderSparkHtml } from './htmlText';
+import { renderPageMargins, stylesheet } from './stylesheet';
 
 /** Writes a self-contained, printable page without scripts. */
-export function htmlWriter(report: ReportDocument): ReportWriter {
+export function createHtmlWriter(report: ReportDocument): ReportWriter {
   return {
     evidence: report.evidence,
-    head: () => head(report),
-    event: eventHtml,
+    head: () => renderHead(report),
+    event: renderEvent,
     tail: () => '</div>\n</section>\n</main>\n</body>\n</html>\n',
   };
 }
 
-function* head(report: ReportDocument): Generator<string, void, undefined> {
+function* renderHead(report: ReportDocument): Generator<string, void, undefined> {
   const { title, cluster, front, sections, appendices } = report;
   yield `<!doctype html>
 <html lang="en">
@@ -36,11 +36,11 @@ function* head(report: ReportDocument): Generator<string, void, undefined> {
 <meta name="generator" content="cloudhsm-logs">
 <title>${html(cluster === undefined ? title : `${title}: ${cluster}`)}</title>
 <style>
-${stylesheet}${pageMargins(report)}</style>
+${stylesheet}${renderPageMargins(report)}</style>
 </head>
 <body>
 <main>
-${frontHtml(title, front)}`;
+${renderFront(title, front)}`;
   for (const section of sections) yield `${openSection(section)}</section>\n`;
   for (const section of appendices) {
     yield openSection(section, ' class="appendix"');
@@ -48,7 +48,7 @@ ${frontHtml(title, front)}`;
   }
 }
 
-function frontHtml(
+function renderFront(
   title: string,
   { scope, verdict, sections, attestation, blanks }: FrontPage,
 ): string {
@@ -66,13 +66,13 @@ ${sections.map((section) => `${openSection(section)}</section>\n`).join('')}<p c
 `;
 }
 
-function openSection({ id, title, aside = '', blocks }: Section, attributes = ''): string {
+function openSection({ id, title, aside = '', blocks }: DocSection, attributes = ''): string {
   const top = `<header><h2>${html(title)}</h2><p>${html(aside)}</p></header>`;
   const anchor = id === undefined ? '' : ` id="${id}"`;
-  return `<section${anchor}${attributes}>\n${top}\n${blocks.map(blockHtml).join('')}`;
+  return `<section${anchor}${attributes}>\n${top}\n${blocks.map(renderBlock).join('')}`;
 }
 
-function blockHtml(block: Block): string {
+function renderBlock(block: DocBlock): string {
   switch (block.kind) {
     case 'paragraph':
       return `<p>${html(block.text)}</p>\n`;
@@ -81,21 +81,21 @@ function blockHtml(block: Block): string {
     case 'heading':
       return `<h3>${html(block.text)}</h3>\n`;
     case 'table':
-      return tableHtml(block);
+      return renderTable(block);
     case 'story':
-      return storyHtml(block);
+      return renderStory(block);
     case 'timeline':
-      return timelineHtml(block);
+      return renderTimeline(block);
   }
 }
 
-function classOf(column: Column | undefined): string {
+function classOf(column: DocColumn | undefined): string {
   return column?.form === undefined ? '' : ` class="${column.form}"`;
 }
 
-function tableHtml({ columns, rows }: Table): string {
+function renderTable({ columns, rows }: DocTable): string {
   const titles = columns.map(({ title }) => html(title));
-  return gridHtml(
+  return renderGrid(
     'table',
     columns,
     titles,
@@ -104,9 +104,9 @@ function tableHtml({ columns, rows }: Table): string {
 }
 
 /** @param titles and `rows` are HTML */
-function gridHtml(
+function renderGrid(
   kind: string,
-  columns: readonly Column[],
+  columns: readonly DocColumn[],
   titles: readonly string[],
   rows: readonly (readonly string[])[],
 ): string {
@@ -119,7 +119,7 @@ function gridHtml(
   return `<div class="${kind}"><table>\n${top}<tbody>\n${lines.join('')}</tbody>\n</table></div>\n`;
 }
 
-function storyHtml(story: Story): string {
+function renderStory(story: StoryBlock): string {
   const { number, headline, facts, steps, remarks, explanations, chart } = story;
   const notes = remarks.map((remark) => `<p class="note">${html(remark)}</p>\n`);
   const terms = explanations.map(
@@ -128,15 +128,15 @@ function storyHtml(story: Story): string {
   return `<article>
 <h3><span class="rank">${number}</span> ${html(headline)}</h3>
 <p class="facts">${facts.map((fact) => `<span>${html(fact)}</span>`).join(' ')}</p>
-${tableHtml(steps)}${notes.join('')}<div class="frame"><dl>${terms.join('')}</dl>${chart === undefined ? '' : chartHtml(chart)}</div>
+${renderTable(steps)}${notes.join('')}<div class="frame"><dl>${terms.join('')}</dl>${chart === undefined ? '' : renderChart(chart)}</div>
 </article>
 `;
 }
 
-function chartHtml(chart: NonNullable<Story['chart']>): string {
+function renderChart(chart: NonNullable<StoryBlock['chart']>): string {
   const { title, bars, marked, text, scale, ends } = chart;
   const axis = ends.toSpliced(1, 0, scale).map((label) => `<span>${html(label)}</span>`);
-  return `<figure><figcaption>${html(title)}</figcaption>${sparkHtml(bars, text, marked)}<div class="scale">${axis.join(' ')}</div></figure>`;
+  return `<figure><figcaption>${html(title)}</figcaption>${renderSparkHtml(bars, text, marked)}<div class="scale">${axis.join(' ')}</div></figure>`;
 }
 
 function percent(share: number): string {
@@ -146,11 +146,11 @@ function percent(share: number): string {
 /** A label this near to an end of the scale would cover the date there. */
 const markMargin = 0.3;
 
-function timelineHtml({ table, bars, ends, mark, legend }: Timeline): string {
+function renderTimeline({ table, bars, ends, mark, legend }: TimelineBlock): string {
   const line = mark === undefined ? '' : `<i class="mark" style="left:${percent(mark.at)}"></i>`;
   const rows = table.rows.map((row, at) => {
     // The set drops segments that round to the same position, because there may be thousands of gaps.
-    const stretches = new Set(
+    const segments = new Set(
       bars[at]?.map(
         ({ kind, from, to }) =>
           `<i class="${kind}" style="left:${percent(from)};width:${percent(to - from)}"></i>`,
@@ -159,7 +159,7 @@ function timelineHtml({ table, bars, ends, mark, legend }: Timeline): string {
     const cells = row.map(html);
     return cells.with(
       1,
-      `<div class="bar" role="img" title="${cells[1] ?? ''}">${[...stretches].join('')}${line}</div>`,
+      `<div class="bar" role="img" title="${cells[1] ?? ''}">${[...segments].join('')}${line}</div>`,
     );
   });
   const hasLabel = mark !== undefined && Math.abs(mark.at - 0.5) <= 0.5 - markMargin;
@@ -168,15 +168,15 @@ function timelineHtml({ table, bars, ends, mark, legend }: Timeline): string {
     : '';
   const scale = `<div class="scale"><span>${html(ends[0])}</span>${label}<span>${html(ends[1])}</span></div>`;
   const titles = table.columns.map(({ title }) => html(title)).with(1, scale);
-  const keys = stretchKinds
-    .filter((kind) => bars.some((bar) => bar.some((stretch) => stretch.kind === kind)))
+  const keys = segmentKinds
+    .filter((kind) => bars.some((bar) => bar.some((segment) => segment.kind === kind)))
     .map((kind) => `<span><i class="${kind}"></i>${html(legend[kind])}</span>`);
   if (mark !== undefined && !hasLabel)
     keys.push(`<span><i class="mark"></i>${html(mark.text)}</span>`);
-  return `${gridHtml('bars', table.columns, titles, rows)}<p class="legend">${keys.join(' ')}</p>\n`;
+  return `${renderGrid('bars', table.columns, titles, rows)}<p class="legend">${keys.join(' ')}</p>\n`;
 }
 
-function eventHtml(event: EvidenceEvent): string {
+function renderEvent(event: EvidenceEvent): string {
   const title = `<b>E${event.event}</b> ${html(formatEventSource(event))}`;
   const text = escapeHtml(printableLines(event.text).trimEnd());
   return `<div id="e${event.event}"><p>${title}</p>\n<pre>${text}</pre></div>\n`;

@@ -1,9 +1,9 @@
 import { printable } from '../../../log/text/printable';
 import type { IncidentChart } from '../../findings/words/incidentChart';
-import { type Inline, inlinesOf, type Text } from '../document/document';
+import { type Inline, inlinesOf, type DocText } from '../document/document';
 import { formatCitations } from './citedEvents';
 
-const marks: Readonly<Record<string, string>> = {
+const entities: Readonly<Record<string, string>> = {
   '&': '&amp;',
   '<': '&lt;',
   '>': '&gt;',
@@ -20,16 +20,16 @@ const unbrokenDash = '&#8211;&#8288;';
 export function escapeHtml(text: string): string {
   return text.replace(
     /[&<>"'\P{ASCII}]/gu,
-    (mark) => marks[mark] ?? `&#${mark.codePointAt(0) ?? 0};`,
+    (mark) => entities[mark] ?? `&#${mark.codePointAt(0) ?? 0};`,
   );
 }
 
 /** Escapes untrusted text and makes control characters visible. */
-export function html(text: Text): string {
-  return inlinesOf(text).map(inlineHtml).join('');
+export function html(text: DocText): string {
+  return inlinesOf(text).map(renderInline).join('');
 }
 
-function inlineHtml(inline: Inline): string {
+function renderInline(inline: Inline): string {
   if (typeof inline === 'string') return escapeHtml(printable(inline, 1024));
   if (inline.kind === 'evidence')
     return formatCitations(
@@ -37,7 +37,7 @@ function inlineHtml(inline: Inline): string {
       (number) => `<a href="#e${number}">E${number}</a>`,
       unbrokenDash,
     );
-  const text = inlineHtml(inline.text);
+  const text = renderInline(inline.text);
   switch (inline.kind) {
     case 'strong':
       return `<b>${text}</b>`;
@@ -46,7 +46,7 @@ function inlineHtml(inline: Inline): string {
     case 'link':
       return `<a href="#${inline.target}">${text}</a>`;
     case 'spark':
-      return sparkHtml(inline.counts, inline.text);
+      return renderSparkHtml(inline.counts, inline.text);
     default:
       return `<span class="${inline.kind}">${text}</span>`;
   }
@@ -55,7 +55,7 @@ function inlineHtml(inline: Inline): string {
 const sparkHeight = 20;
 
 /** Columns, each as high as its share of the highest. Any count above zero is visible, and so is any mark. */
-export function sparkHtml(
+export function renderSparkHtml(
   counts: readonly number[],
   label: string,
   marked: IncidentChart['marked'] = [],

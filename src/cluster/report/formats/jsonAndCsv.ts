@@ -1,18 +1,18 @@
 import { jsonString } from '../../../log/export/jsonText';
 import { isoMicroseconds } from '../../../log/time/moments';
-import { columns } from '../columns';
-import { rowJson, csvKeys, csvHead, csvRow } from '../recordTable';
+import { pickColumns } from '../columns';
+import { formatRowJson, csvKeys, csvHead, csvRow } from '../recordTable';
 import type { ReportWriter } from '../report';
 import type { ReportTables } from '../tables/reportTables';
 import { forms, type ReportTable } from '../tables/tableFacts';
 
 /** Members that are written even if the report has no such table. */
-const always = ['findings', 'exceptions', 'reviews'];
+const requiredTables = ['findings', 'exceptions', 'reviews'];
 
 /** One object: a member for each table. */
-export function jsonWriter(report: ReportTables): ReportWriter {
+export function createJsonWriter(report: ReportTables): ReportWriter {
   const { from, to, version, rulesHash, subject, tables } = report;
-  const names = [...new Set([...tables.map(({ name }) => name), ...always])];
+  const names = [...new Set([...tables.map(({ name }) => name), ...requiredTables])];
   const evidence = evidenceTable();
   const time = (usecs: number): string => jsonString(isoMicroseconds(usecs) ?? '');
   let separator = '\n';
@@ -28,7 +28,7 @@ export function jsonWriter(report: ReportTables): ReportWriter {
         for (const table of tables.filter((one) => one.name === name)) {
           const members = { ...table.columns, ...table.appended, ...table.inJson };
           for (const row of table.rows) {
-            yield before + rowJson(members, row);
+            yield before + formatRowJson(members, row);
             before = ',\n';
           }
         }
@@ -37,7 +37,7 @@ export function jsonWriter(report: ReportTables): ReportWriter {
       yield ',\n"evidence":[';
     },
     event(event) {
-      const text = separator + rowJson(evidence.columns, { ...event });
+      const text = separator + formatRowJson(evidence.columns, { ...event });
       separator = ',\n';
       return text;
     },
@@ -46,11 +46,11 @@ export function jsonWriter(report: ReportTables): ReportWriter {
 }
 
 /** Writes all tables as one CSV. The `table` column identifies each row's table. */
-export function csvWriter(report: ReportTables): ReportWriter {
+export function createCsvWriter(report: ReportTables): ReportWriter {
   const { tables } = report;
   const evidence = evidenceTable();
   const whole = tables.map((one) => ({ ...one, columns: { ...one.columns, ...one.appended } }));
-  const keys = csvKeys([...tables.map(releasedPart), evidence, ...tables, ...whole]);
+  const keys = csvKeys([...tables.map(originalColumns), evidence, ...tables, ...whole]);
   return {
     evidence: report.evidence,
     *head() {
@@ -62,7 +62,7 @@ export function csvWriter(report: ReportTables): ReportWriter {
   };
 }
 
-function releasedPart({ columns: all, added = [] }: ReportTable): Pick<ReportTable, 'columns'> {
+function originalColumns({ columns: all, added = [] }: ReportTable): Pick<ReportTable, 'columns'> {
   const isReleased = ([key]: readonly [string, unknown]): boolean =>
     added !== 'all' && !added.includes(key);
   return { columns: Object.fromEntries(Object.entries(all).filter(isReleased)) };
@@ -73,7 +73,7 @@ function evidenceTable(): Pick<ReportTable, 'name' | 'columns'> {
     name: 'evidence',
     columns: {
       ...forms('event'),
-      ...columns('time', 'hsm', 'rebootCounter', 'sequence', 'file', 'line'),
+      ...pickColumns('time', 'hsm', 'rebootCounter', 'sequence', 'file', 'line'),
       ...forms('record', 'text'),
     },
   };

@@ -1,23 +1,23 @@
-import { escapeMarkdown } from '../../../log/export/markdown';
+import { escapeCopiedMarkdown } from '../../../log/export/markdown';
 import { printableLines } from '../../../log/text/printable';
 import {
-  type Block,
+  type DocBlock,
   type Inline,
   inlinesOf,
   type ReportDocument,
-  type Section,
-  type Table,
-  type Text,
+  type DocSection,
+  type DocTable,
+  type DocText,
 } from '../document/document';
 import type { EvidenceEvent, ReportWriter } from '../report';
 import { formatCitations, formatEventSource } from './citedEvents';
 
-export function markdownWriter(report: ReportDocument): ReportWriter {
+export function createMarkdownWriter(report: ReportDocument): ReportWriter {
   const markdown = new Markdown(report);
   return {
     evidence: report.evidence,
     head: () => markdown.head(),
-    event: eventText,
+    event: renderEvent,
     tail: () => '',
   };
 }
@@ -39,16 +39,16 @@ class Markdown {
     for (const section of [...sections, ...appendices]) yield this.section(section);
   }
 
-  private section({ title, aside = '', blocks }: Section): string {
+  private section({ title, aside = '', blocks }: DocSection): string {
     const about = aside === '' ? '' : `${this.text(aside)}\n\n`;
     return `## ${prose(title)}\n\n${about}${this.blocks(blocks)}`;
   }
 
-  private blocks(blocks: readonly Block[]): string {
+  private blocks(blocks: readonly DocBlock[]): string {
     return blocks.map((block) => `${this.block(block)}\n\n`).join('');
   }
 
-  private block(block: Block): string {
+  private block(block: DocBlock): string {
     switch (block.kind) {
       case 'paragraph':
       case 'note':
@@ -70,7 +70,7 @@ class Markdown {
     }
   }
 
-  private table({ columns, rows }: Table): string {
+  private table({ columns, rows }: DocTable): string {
     const lines = [
       columns.map(({ title }) => prose(title)),
       columns.map(({ form }) => (form === 'number' ? '--:' : '---')),
@@ -79,7 +79,7 @@ class Markdown {
     return lines.map((cells) => `| ${cells.join(' | ')} |`).join('\n');
   }
 
-  private text(text: Text): string {
+  private text(text: DocText): string {
     return inlinesOf(text)
       .map((inline) => this.inline(inline))
       .join('');
@@ -103,7 +103,7 @@ class Markdown {
 
 /** Escapes prose, except for dots and colons before a space, which start no link or list. */
 function prose(text: string): string {
-  return escapeMarkdown(text).replace(/(?<!^\d+)\\([.:])(?=\s|$)/g, '$1');
+  return escapeCopiedMarkdown(text).replace(/(?<!^\d+)\\([.:])(?=\s|$)/g, '$1');
 }
 
 /** The anchor that Markdown renderers generate for a heading. */
@@ -114,7 +114,7 @@ function anchor(title: string): string {
     .replaceAll(' ', '-');
 }
 
-function eventText(event: EvidenceEvent): string {
+function renderEvent(event: EvidenceEvent): string {
   const text = printableLines(event.text).trimEnd();
   const longest = Math.max(2, ...[...text.matchAll(/`+/g)].map(([run]) => run.length));
   const fence = '`'.repeat(longest + 1);

@@ -116,7 +116,7 @@ pre { margin: .15rem 0 0; padding: .3rem .5rem; background: #f0f3f6; font-size: 
 `;
 
 /** The running head and foot of the printed pages. */
-export function pageMargins({ title, cluster, period, footer }: ReportDocument): string {
+export function renderPageMargins({ title, cluster, period, footer }: ReportDocument): string {
   const head = cluster === undefined ? title : `${printable(cluster, 40)} · ${title}`;
   const page = l10n
     .t('Page {0} of {1}', '{page}', '{pages}')

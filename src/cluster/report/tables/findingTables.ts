@@ -1,26 +1,26 @@
 import * as l10n from '@vscode/l10n';
-import { groupedBy } from '../../../log/maps';
+import { groupBy } from '../../../log/maps';
 import { formatHexRange } from '../../findings/phrases';
 import type { DescribedFinding } from '../../findings/words/describedFinding';
-import type { Gap } from '../../record/tables/hsms';
-import type { Members, RecordRow } from '../recordTable';
+import type { HsmGap } from '../../record/tables/hsms';
+import type { CellObject, RecordRow } from '../recordTable';
 import { forms, type ReportTable, type TableFacts } from './tableFacts';
 
 /** The incidents, every finding, the routine, and what was not tested. */
-export function findingTables(known: TableFacts): readonly ReportTable[] {
-  const { findings, rules } = known.verdict;
+export function buildFindingTables(input: TableFacts): readonly ReportTable[] {
+  const { findings, rules } = input.verdict;
   const excepted = findings.filter(({ exception }) => exception !== undefined);
   const others = findings.filter(({ exception }) => exception === undefined);
   return [
-    incidentTable(known),
-    ...(rules.reviews?.length ? [reviewTable(known)] : []),
-    ...(others.length === 0 ? [] : [findingTable(known, others)]),
-    routineTable(known),
-    notTestedTable(known),
-    assumptionTable(known),
+    incidentTable(input),
+    ...(rules.reviews?.length ? [reviewTable(input)] : []),
+    ...(others.length === 0 ? [] : [findingTable(input, others)]),
+    routineTable(input),
+    notTestedTable(input),
+    assumptionTable(input),
     ...(rules.exceptions.length === 0
       ? []
-      : [exceptionTable(known, excepted), findingTable(known, excepted)]),
+      : [exceptionTable(input, excepted), findingTable(input, excepted)]),
   ];
 }
 
@@ -104,7 +104,10 @@ function findingTable({ citations }: TableFacts, found: readonly DescribedFindin
   };
 }
 
-function basisOf({ plain: { question, measure, lowered }, isOngoing }: DescribedFinding): Members {
+function basisOf({
+  plain: { question, measure, lowered },
+  isOngoing,
+}: DescribedFinding): CellObject {
   const isLength = measure?.unit === 'µs';
   const amount = (value: number | undefined): number | null =>
     value === undefined ? null : isLength ? value / 1e6 : value;
@@ -120,7 +123,7 @@ function basisOf({ plain: { question, measure, lowered }, isOngoing }: Described
   };
 }
 
-function formatGap({ hsm, first, last }: Gap): string {
+function formatGap({ hsm, first, last }: HsmGap): string {
   return `${hsm} ${formatHexRange(first, last)}`;
 }
 
@@ -167,7 +170,7 @@ function exceptionTable(
   { verdict }: TableFacts,
   excepted: readonly DescribedFinding[],
 ): ReportTable {
-  const covered = groupedBy(excepted, ({ exception }) => exception);
+  const covered = groupBy(excepted, ({ exception }) => exception);
   return {
     name: 'exceptions',
     columns: forms('rule', 'reason', 'since', 'until', 'found'),

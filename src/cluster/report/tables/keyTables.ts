@@ -4,10 +4,16 @@ import type { Verb } from '../../../log/reference/opcode';
 import { ActionRow } from '../../findings/activity/tables/actionTable';
 import { eachInSteps } from '../../findings/series';
 import { verbOf } from '../../record/commands';
-import { isLasting } from '../../names/inventory';
+import { mayBePersistent } from '../../names/inventory';
 import { noEvent } from '../../record/recordLog';
 import type { RecordRow } from '../recordTable';
-import { changeTable, endTables, forms, type ReportTable, type TableFacts } from './tableFacts';
+import {
+  buildChangeTable,
+  buildEndTables,
+  forms,
+  type ReportTable,
+  type TableFacts,
+} from './tableFacts';
 
 const moves: Partial<Record<Verb, () => string>> = {
   export: () => l10n.t('exported'),
@@ -16,47 +22,47 @@ const moves: Partial<Record<Verb, () => string>> = {
 };
 
 /** The keys and all that was done to them. */
-export function* keyTables(known: TableFacts): Steps<readonly ReportTable[]> {
-  const { keys } = known.changes;
-  const sessionKeys = keys.filter((key) => !isLasting(key));
+export function* buildKeyTables(input: TableFacts): Steps<readonly ReportTable[]> {
+  const { keys } = input.changes;
+  const sessionKeys = keys.filter((key) => !mayBePersistent(key));
   return [
-    ...endTables(known, 'keys', (state) => state.keys.filter(isLasting)),
-    changeTable(known, 'keys', 'keyChanges', keys.filter(isLasting)),
-    changeTable(known, 'keys', 'sessionKeys', sessionKeys),
+    ...buildEndTables(input, 'keys', (state) => state.keys.filter(mayBePersistent)),
+    buildChangeTable(input, 'keys', 'keyChanges', keys.filter(mayBePersistent)),
+    buildChangeTable(input, 'keys', 'sessionKeys', sessionKeys),
     {
       name: 'keyMoves',
       columns: forms('time', 'change', 'keys', 'by', 'sure', 'evidence', 'wrappingKey'),
       added: ['wrappingKey'],
-      rows: yield* commandRows(known, (verb) => Object.hasOwn(moves, verb)),
+      rows: yield* buildCommandRows(input, (verb) => Object.hasOwn(moves, verb)),
     },
     {
       name: 'attributeChanges',
       columns: forms('time', 'keys', 'by', 'sure', 'evidence'),
       added: 'all',
-      rows: yield* commandRows(known, (verb) => verb === 'modify'),
+      rows: yield* buildCommandRows(input, (verb) => verb === 'modify'),
     },
   ];
 }
 
-function* commandRows(
+function* buildCommandRows(
   { facts, citations }: TableFacts,
   isWanted: (verb: Verb) => boolean,
 ): Steps<readonly RecordRow[]> {
-  const { places, times } = yield* facts.events.commands((one) =>
+  const { refs, times } = yield* facts.events.readCommands((one) =>
     isWanted(verbOf(one) ?? 'create'),
   );
   const rows: RecordRow[] = [];
   const add = (at: number): void => {
-    const [event = noEvent, time = NaN] = [places[at], times[at]];
-    if (!facts.isInTime(time)) return;
+    const [event = noEvent, time = NaN] = [refs[at], times[at]];
+    if (!facts.isInPeriod(time)) return;
     const action = new ActionRow(facts, event, time);
-    const { name: by = null, sure } = facts.record.actor(event);
+    const { name: by = null, sure } = facts.record.senderOf(event);
     const change = moves[verbOf(action.opcode) ?? 'create']?.();
     const wrappingKey = action.wrappingKey?.toString() ?? null;
     const wrapping = action.key?.kind === 'session' ? undefined : action.wrappingEvent;
     const row = { time, change, keys: action.possibleHandles, by, sure, wrappingKey };
     rows.push(citations.cite(row, [...facts.evidenceOf(event), wrapping]));
   };
-  yield* eachInSteps(places.length, add, 512);
+  yield* eachInSteps(refs.length, add, 512);
   return rows;
 }

@@ -1,16 +1,21 @@
 import { formatHex } from '../../../log/text/exactNumber';
-import { formatDay } from '../../checkpoints/checkpoint';
+import { formatDayNumber } from '../../checkpoints/checkpoint';
 import { uncomparedReason } from '../../checkpoints/checkpointTest';
-import { rangeRuns } from '../../checkpoints/ranges';
-import { gapState } from '../../record/clusterState';
-import { backupsOf, hsmsOf } from '../periodFacts';
+import { joinComparedRanges } from '../../checkpoints/ranges';
+import { toGapState } from '../../record/clusterState';
+import { listBackupEvents, hsmsInPeriod } from '../periodFacts';
 import { gapColumns, hsmColumns } from '../stateTables';
 import { forms, type ReportTable, type TableFacts } from './tableFacts';
 
 /** What was read, which HSMs wrote it, and what is missing. */
-export function logTables({ facts, files, after, citations }: TableFacts): readonly ReportTable[] {
+export function buildLogTables({
+  facts,
+  files,
+  after,
+  citations,
+}: TableFacts): readonly ReportTable[] {
   const { record, from, end } = facts;
-  const names = new Set(hsmsOf(facts).map(({ name }) => name));
+  const names = new Set(hsmsInPeriod(facts).map(({ name }) => name));
   const expired = new Set(record.gaps.flatMap(({ hsm, isBeginning }) => (isBeginning ? hsm : [])));
   return [
     {
@@ -30,21 +35,21 @@ export function logTables({ facts, files, after, citations }: TableFacts): reado
       columns: { ...gapColumns(), ...forms('evidence') },
       rows: facts
         .gapsBetween(from, end)
-        .map((gap) => citations.cite(gapState(gap), [gap.after, gap.before])),
+        .map((gap) => citations.cite(toGapState(gap), [gap.after, gap.before])),
     },
   ];
 }
 
-export function backupTable({ verdict, citations }: TableFacts): ReportTable {
+export function buildBackupTable({ verdict, citations }: TableFacts): ReportTable {
   return {
     name: 'backups',
     columns: forms('time', 'change', 'hsm', 'evidence'),
     added: 'all',
-    rows: backupsOf(verdict).map((row) => citations.cite(row, [row.event])),
+    rows: listBackupEvents(verdict).map((row) => citations.cite(row, [row.event])),
   };
 }
 
-export function listingTable({ facts, after }: TableFacts): ReportTable {
+export function buildListingTable({ facts, after }: TableFacts): ReportTable {
   const { listings } = facts.record.names;
   return {
     name: 'listings',
@@ -60,18 +65,18 @@ export function listingTable({ facts, after }: TableFacts): ReportTable {
 }
 
 /** The result of the comparison, which has no row if there was none, and its ranges. */
-export function checkpointTables({ checkpoint }: TableFacts): readonly ReportTable[] {
+export function buildCheckpointTables({ checkpoint }: TableFacts): readonly ReportTable[] {
   const rows = [checkpoint ?? []].flat().map((test) => {
     const { name, sha256, made, result, events } = test;
     const reason = uncomparedReason(test) ?? null;
     return { name, sha256, made: made * 1000, result, events: events.same, reason };
   });
-  const ranges = rangeRuns(checkpoint?.ranges ?? []).map(({ first, last, events }) => ({
+  const ranges = joinComparedRanges(checkpoint?.ranges ?? []).map(({ first, last, events }) => ({
     verdict: first.verdict,
     hsm: first.boot.hsm,
     rebootCounter: first.boot.rebootCounter,
-    firstDay: formatDay(first.day),
-    lastDay: formatDay(last.day),
+    firstDay: formatDayNumber(first.day),
+    lastDay: formatDayNumber(last.day),
     first: formatHex(first.sequences?.[0]),
     last: formatHex(last.sequences?.[1]),
     events,

@@ -1,20 +1,25 @@
 import type { Steps } from '../../../log/slices';
-import { inventoryAtEnd, inventoryOf } from '../../names/inventory';
-import { namedStateAt } from '../../names/namedState';
+import { inventoryAtEnd, buildInventory } from '../../names/inventory';
+import { buildNamedState } from '../../names/namedState';
 import type { EventRefs } from '../../record/recordLog';
-import { changesBetween } from '../../record/stateChanges';
-import { controls } from '../controls';
-import { limits } from '../limits';
+import { listStateChanges } from '../../record/stateChanges';
+import { listControls } from '../controls';
+import { listLimitations } from '../limits';
 import type { RecordRow } from '../recordTable';
-import { accessOf, beginOf, userRole } from '../periodFacts';
+import { countLogins, coveredStart, userRole } from '../periodFacts';
 import type { ReportRequest } from '../report';
-import { findingTables } from './findingTables';
-import { keyTables } from './keyTables';
-import { backupTable, checkpointTables, listingTable, logTables } from './logTables';
+import { buildFindingTables } from './findingTables';
+import { buildKeyTables } from './keyTables';
 import {
-  changeTable,
+  buildBackupTable,
+  buildCheckpointTables,
+  buildListingTable,
+  buildLogTables,
+} from './logTables';
+import {
+  buildChangeTable,
   Citations,
-  endTables,
+  buildEndTables,
   forms,
   type ReportTable,
   type TableFacts,
@@ -31,45 +36,49 @@ export interface ReportTables extends Pick<ReportRequest, 'subject' | 'version' 
   readonly evidence: EventRefs;
 }
 
-export function* reportTables(request: ReportRequest): Steps<ReportTables> {
+export function* buildReportTables(request: ReportRequest): Steps<ReportTables> {
   const { subject, version, rulesHash, verdict } = request;
   const { facts } = verdict;
   const { record, end } = facts;
-  const start = namedStateAt(record, Math.max(facts.from - 1, record.first));
-  const before = yield* inventoryOf(facts, start);
+  const start = buildNamedState(record, Math.max(facts.from - 1, record.first));
+  const before = yield* buildInventory(facts, start);
   const after = yield* inventoryAtEnd(facts);
-  const changes = changesBetween(record, before.at, end);
+  const changes = listStateChanges(record, before.at, end);
   yield;
-  const known = { ...request, facts, before, after, changes, citations: new Citations() };
+  const input = { ...request, facts, before, after, changes, citations: new Citations() };
   const tables: ReportTable[] = [
     {
       name: 'controls',
       columns: forms('standard', 'requirement', 'asks', 'sections', 'shows'),
       added: ['shows'],
-      rows: controls().map((control) => ({ ...control })),
+      rows: listControls().map((control) => ({ ...control })),
     },
-    ...logTables(known),
-    ...(yield* userTables(known)),
-    ...(yield* keyTables(known)),
-    ...findingTables(known),
-    { name: 'limits', columns: forms('unknown', 'ask'), rows: limits().map((one) => ({ ...one })) },
-    backupTable(known),
-    listingTable(known),
-    ...checkpointTables(known),
+    ...buildLogTables(input),
+    ...(yield* buildUserTables(input)),
+    ...(yield* buildKeyTables(input)),
+    ...buildFindingTables(input),
+    {
+      name: 'limits',
+      columns: forms('unknown', 'ask'),
+      rows: listLimitations().map((one) => ({ ...one })),
+    },
+    buildBackupTable(input),
+    buildListingTable(input),
+    ...buildCheckpointTables(input),
   ];
-  const evidence = known.citations.number();
-  return { subject, version, rulesHash, from: beginOf(facts), to: end, tables, evidence };
+  const evidence = input.citations.assignNumbers();
+  return { subject, version, rulesHash, from: coveredStart(facts), to: end, tables, evidence };
 }
 
-function* userTables(known: TableFacts): Steps<readonly ReportTable[]> {
-  const { facts, changes, verdict } = known;
-  const access = yield* accessOf(verdict);
+function* buildUserTables(input: TableFacts): Steps<readonly ReportTable[]> {
+  const { facts, changes, verdict } = input;
+  const access = yield* countLogins(verdict);
   return [
-    ...endTables(known, 'users', ({ users, at }) =>
+    ...buildEndTables(input, 'users', ({ users, at }) =>
       users.map((user) => ({ ...user, role: userRole(facts, user.name, at) ?? user.role })),
     ),
-    changeTable(known, 'users', 'userChanges', changes.users),
-    changeTable(known, 'quorum', 'quorum', changes.quorum),
+    buildChangeTable(input, 'users', 'userChanges', changes.users),
+    buildChangeTable(input, 'quorum', 'quorum', changes.quorum),
     {
       name: 'logins',
       columns: forms('user', 'role', 'logins', 'refused', 'last'),

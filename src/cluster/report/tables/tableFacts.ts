@@ -1,41 +1,41 @@
 import { lastAtOrBefore } from '../../../log/ordering/binarySearch';
 import type { RecordFacts } from '../../findings/activity/recordFacts';
-import type { Inventory } from '../../names/inventory';
+import type { ClusterInventory } from '../../names/inventory';
 import { keyColumns, userColumns } from '../../names/inventoryColumns';
-import type { EventRefs, Place } from '../../record/recordLog';
+import type { EventRefs, EventRef } from '../../record/recordLog';
 import type { StateChanges } from '../../record/stateChanges';
-import type { Forms, RecordRow } from '../recordTable';
+import type { ColumnForms, RecordRow } from '../recordTable';
 import type { ReportRequest } from '../report';
-import { changeColumns, inVersion } from '../stateTables';
+import { changeColumns, columnsInVersion } from '../stateTables';
 
 /** A table for JSON and CSV. Its `evidence` column has the numbers of the events that each row cites. */
 export interface ReportTable {
   readonly name: string;
-  readonly columns: Forms;
+  readonly columns: ColumnForms;
   readonly rows: readonly RecordRow[];
   /** Columns that came after the first release. CSV puts them last, so that the others keep their places. */
   readonly added?: readonly string[] | 'all';
   /** Columns that came later still, which CSV puts after all others. */
-  readonly appended?: Forms;
+  readonly appended?: ColumnForms;
   /** Further columns, which CSV leaves out. */
-  readonly inJson?: Forms;
+  readonly inJson?: ColumnForms;
 }
 
 /** The input shared by all tables. */
 export interface TableFacts extends ReportRequest {
   readonly facts: RecordFacts;
   /** The states at the two ends of the period, and what changed between them. */
-  readonly before: Inventory;
-  readonly after: Inventory;
+  readonly before: ClusterInventory;
+  readonly after: ClusterInventory;
   readonly changes: StateChanges;
   readonly citations: Citations;
 }
 
-const times = new Set(['time', 'last', 'since', 'until', 'through', 'made']);
+const timeColumns = new Set(['time', 'last', 'since', 'until', 'through', 'made']);
 
 /** Builds columns from their keys, in order. Those named in `timeColumns` are formatted as times. */
-export function forms(...keys: readonly string[]): Forms {
-  return Object.fromEntries(keys.map((key) => [key, times.has(key) ? { form: 'time' } : {}]));
+export function forms(...keys: readonly string[]): ColumnForms {
+  return Object.fromEntries(keys.map((key) => [key, timeColumns.has(key) ? { form: 'time' } : {}]));
 }
 
 /** Collects the events that a report cites and numbers them in file order. */
@@ -43,37 +43,37 @@ export class Citations {
   private readonly rows: { evidence: readonly number[] }[] = [];
 
   /** Attaches evidence to a row. `assignNumbers` later replaces the event refs with citation numbers. */
-  cite(row: object, events: readonly (Place | undefined)[]): RecordRow {
+  cite(row: object, events: readonly (EventRef | undefined)[]): RecordRow {
     const cited = { ...row, evidence: events.filter((event) => event !== undefined) };
     this.rows.push(cited);
     return cited;
   }
 
   /** Numbers the citations and returns their distinct event refs. Call once, after the last `cite`. */
-  number(): EventRefs {
-    const places = Float64Array.from(new Set(this.rows.flatMap(({ evidence }) => evidence))).sort();
+  assignNumbers(): EventRefs {
+    const refs = Float64Array.from(new Set(this.rows.flatMap(({ evidence }) => evidence))).sort();
     for (const row of this.rows) {
-      const numbers = row.evidence.map((event) => lastAtOrBefore(places, event) + 1);
+      const numbers = row.evidence.map((event) => lastAtOrBefore(refs, event) + 1);
       row.evidence = [...new Set(numbers)].sort((one, other) => one - other);
     }
-    return places as EventRefs;
+    return refs as EventRefs;
   }
 }
 
 /** Tables of the users or keys at both ends of the period, each with the evidence for its creation. */
-export function endTables(
+export function buildEndTables(
   { facts, before, after, citations }: TableFacts,
   name: 'users' | 'keys',
-  rowsOf: (state: Inventory) => readonly { readonly event: Place | undefined }[],
+  rowsOf: (state: ClusterInventory) => readonly { readonly event: EventRef | undefined }[],
 ): readonly ReportTable[] {
   const all = name === 'users' ? userColumns() : keyColumns();
-  const [first, second] = [inVersion(all, 1), inVersion(all, 2)];
+  const [first, second] = [columnsInVersion(all, 1), columnsInVersion(all, 2)];
   const listed = Object.keys(second).filter((key) => !(key in first) && key !== 'labelInferred');
-  const table = (state: Inventory, end: string): ReportTable => ({
+  const table = (state: ClusterInventory, end: string): ReportTable => ({
     name: name + end,
     columns: { ...first, ...forms('evidence', ...listed) },
     added: listed,
-    appended: inVersion(all, Infinity),
+    appended: columnsInVersion(all, Infinity),
     rows: rowsOf(state).map((row) =>
       citations.cite(row, row.event === undefined ? [] : facts.evidenceOf(row.event)),
     ),
@@ -81,11 +81,11 @@ export function endTables(
   return [table(before, 'Before'), table(after, 'After')];
 }
 
-export function changeTable(
+export function buildChangeTable(
   { facts, citations }: TableFacts,
   of: 'users' | 'keys' | 'quorum',
   name: string,
-  changes: readonly { readonly event: Place }[],
+  changes: readonly { readonly event: EventRef }[],
 ): ReportTable {
   return {
     name,

@@ -1,8 +1,8 @@
 import { lastNotAbove } from '../../ordering/binarySearch';
 import { looksLikeAuditLog } from '../../text/looksLikeAuditLog';
-import { widened } from '../../typedArrays';
+import { growArray } from '../../typedArrays';
 import { ClientFailures } from '../clientFailures';
-import { sourceOf } from '../lines/lineSource';
+import { sourceKeyOfThread } from '../lines/lineSource';
 import { looksLikeClientLog } from '../lines/looksLikeClientLog';
 import { ClientKinds } from './clientKinds';
 import type { ClientLog } from '../clientLog';
@@ -10,7 +10,7 @@ import { ClientMentions } from '../links/clientMentions';
 import type { ClientPiece } from './clientPiece';
 import { ClientReader } from './clientReader';
 import type { PieceBytes } from './pieceBytes';
-import { RowTexts, dated } from './rowTexts';
+import { ClientRowTexts, withRowTime } from './rowTexts';
 
 /** Characters per step: a few milliseconds if no line matches a pattern. */
 const stepLength = 1 << 16;
@@ -19,7 +19,7 @@ const stepLength = 1 << 16;
  * Indexes the text of an editor or a log stream, in steps for `inSlices`.
  * @param eventTime as for `ClientReader`
  */
-export function* clientLogOf(
+export function* indexClientLog(
   text: string,
   eventTime?: (line: number) => number | undefined,
 ): Generator<undefined, ClientLog, undefined> {
@@ -37,12 +37,12 @@ export function* clientLogOf(
 }
 
 /** What is kept of a piece. */
-interface Part extends Pick<ClientPiece, 'kinds' | 'patterns' | 'firstLine' | 'form'> {
+interface IndexedPiece extends Pick<ClientPiece, 'kinds' | 'patterns' | 'firstLine' | 'form'> {
   readonly firstRow: number;
   readonly lines: Uint32Array;
   /** Only if some line names its source. */
   readonly threads: Float64Array | undefined;
-  readonly texts: () => RowTexts;
+  readonly texts: () => ClientRowTexts;
 }
 
 /** Combines the pieces of a log into a `ClientLog`. */
@@ -53,7 +53,7 @@ export class ClientIndex {
   });
   private readonly mentions = new ClientMentions();
   private readonly kinds = new ClientKinds();
-  private readonly parts: Part[] = [];
+  private readonly parts: IndexedPiece[] = [];
   private readonly columns: Pick<ClientLog, 'times' | 'kinds'>[] = [];
   private length = 0;
 
@@ -66,10 +66,10 @@ export class ClientIndex {
     const kinds = piece.kinds.slice();
     const lines = columns.lines.slice();
     if (this.toLead.length < this.length + piece.length)
-      this.toLead = widened(this.toLead, 2 * (this.length + piece.length));
+      this.toLead = growArray(this.toLead, 2 * (this.length + piece.length));
     this.failures.addPiece(piece);
     this.mentions.addPiece(piece);
-    this.columns.push({ times, kinds: this.kinds.of(piece, this.length) });
+    this.columns.push({ times, kinds: this.kinds.assignKinds(piece, this.length) });
     this.parts.push({
       firstRow: this.length,
       firstLine,
@@ -77,7 +77,7 @@ export class ClientIndex {
       lines,
       kinds,
       patterns,
-      threads: columns.threads.some(sourceOf) ? columns.threads.slice() : undefined,
+      threads: columns.threads.some(sourceKeyOfThread) ? columns.threads.slice() : undefined,
       texts: textsOf(piece, bytes),
     });
     this.length += piece.length;
@@ -95,7 +95,7 @@ export class ClientIndex {
       first += columns.kinds.length;
       yield;
     }
-    const cursor = new PartCursor(parts);
+    const cursor = new PieceCursor(parts);
     return {
       length,
       times,
@@ -109,7 +109,7 @@ export class ClientIndex {
       pattern: (row) => cursor.read(row, (at, _, part) => part.patterns[part.kinds[at] ?? 0]),
       line: (row) =>
         cursor.read(row, (at, texts, { form }) =>
-          dated(texts.line(at), (times[row] ?? NaN) / 1000, form),
+          withRowTime(texts.line(at), (times[row] ?? NaN) / 1000, form),
         ),
       text: (row) =>
         cursor.read(row, (at, texts, part) => texts.text(at, part.patterns[part.kinds[at] ?? 0])),
@@ -125,19 +125,25 @@ function setMicroseconds(target: Float64Array, ms: Float64Array): void {
 }
 
 /** The result does not refer to the piece, so that it can be freed. */
-function textsOf({ form, columns, contexts }: ClientPiece, bytes: PieceBytes): Part['texts'] {
+function textsOf(
+  { form, columns, contexts }: ClientPiece,
+  bytes: PieceBytes,
+): IndexedPiece['texts'] {
   const starts = columns.starts.slice();
   const lengths = columns.lengths.slice();
-  return () => new RowTexts({ starts, lengths }, form, bytes, contexts);
+  return () => new ClientRowTexts({ starts, lengths }, form, bytes, contexts);
 }
 
 /** Finds the part of a row. Most rows are in the same part as the one before. */
-class PartCursor {
-  private open: { readonly part: Part; readonly texts: RowTexts } | undefined;
+class PieceCursor {
+  private open: { readonly part: IndexedPiece; readonly texts: ClientRowTexts } | undefined;
 
-  constructor(private readonly parts: readonly Part[]) {}
+  constructor(private readonly parts: readonly IndexedPiece[]) {}
 
-  read<Value>(row: number, value: (at: number, texts: RowTexts, part: Part) => Value): Value {
+  read<Value>(
+    row: number,
+    value: (at: number, texts: ClientRowTexts, part: IndexedPiece) => Value,
+  ): Value {
     if (this.open === undefined || !hasRow(this.open.part, row)) {
       const { parts } = this;
       const part = parts[lastNotAbove(parts.length, (at) => parts[at]?.firstRow ?? 0, row)];
@@ -149,12 +155,12 @@ class PartCursor {
   }
 }
 
-function hasRow({ firstRow, lines }: Part, row: number): boolean {
+function hasRow({ firstRow, lines }: IndexedPiece, row: number): boolean {
   return row >= firstRow && row < firstRow + lines.length;
 }
 
 /** Whether a text has audit events in any format. A user name in one could imitate a client line. */
-export function hasEvents(text: string): boolean {
+export function hasAuditEvents(text: string): boolean {
   // A client's own message may name an opcode too.
   return (
     namesOpcode(text) && namesOpcode(text.replace(/^\d\S+ [A-Z]+ +\[\d+\] ThreadId\(.*/gm, ''))
@@ -170,6 +176,6 @@ function namesOpcode(text: string): boolean {
 
 /** Whether a text begins as a client log, and not as an audit log. */
 export function beginsClientLog(head: string): boolean {
-  if (hasEvents(head) || !looksLikeClientLog(head)) return false;
+  if (hasAuditEvents(head) || !looksLikeClientLog(head)) return false;
   return !/op.?code/i.test(head) || !looksLikeAuditLog(head);
 }

@@ -1,7 +1,7 @@
 import { getOrAdd } from '../../maps';
 import { clientOutcome, errorKey, isBareAnswer } from '../lineRoles';
 import type { MixedValues } from '../clientLog';
-import { perSample, type ClientLine } from '../lines/clientLine';
+import { memoizeByLine, type ClientLine } from '../lines/clientLine';
 import type { ClientPiece } from './clientPiece';
 import { explanationOf } from '../lines/describeClientLine';
 
@@ -25,15 +25,15 @@ export class ClientKinds {
   private readonly groups = new Map<string, Group>();
 
   /** The kind of each row of a piece. */
-  of(piece: ClientPiece, firstRow: number): Uint32Array {
+  assignKinds(piece: ClientPiece, firstRow: number): Uint32Array {
     const kinds = new Uint32Array(piece.length);
     const known = new Int32Array(piece.samples.length).fill(-1);
     for (let row = 0; row < piece.length; row++) {
       const own = piece.kinds[row] ?? 0;
       let kind = known[own] ?? -1;
       if (kind < 0) {
-        const [key, sample] = [piece.key(row), piece.worded(row)];
-        kind = this.ofRow(piece, row, sample, key);
+        const [key, sample] = [piece.key(row), piece.sampleWithErrorText(row)];
+        kind = this.assignKind(piece, row, sample, key);
         if (this.mixed.has(kind) && (key ?? sample.hsm) !== undefined) {
           this.keep('key', firstRow + row, key);
           this.keep('hsm', firstRow + row, sample.hsm);
@@ -50,7 +50,7 @@ export class ClientKinds {
     this.mixedValues[field].values.push(value);
   }
 
-  private ofRow(piece: ClientPiece, row: number, line: ClientLine, handle?: string): number {
+  private assignKind(piece: ClientPiece, row: number, line: ClientLine, handle?: string): number {
     const keys = keysOf(line);
     const group = getOrAdd(this.groups, keys.group, () => ({ kinds: new Map() }));
     const key = `${handle}${keys.kind}`;
@@ -71,12 +71,12 @@ export class ClientKinds {
   }
 }
 
-const keysOf = perSample((line) => {
+const keysOf = memoizeByLine((line) => {
   const name = explanationOf(line)?.fact.name;
   const error = errorKey(line);
-  const words = name === undefined ? error : line.message.replace(/\b\d+\b/g, '#');
+  const text = name === undefined ? error : line.message.replace(/\b\d+\b/g, '#');
   return {
     group: `${line.kind} ${line.level} ${clientOutcome(line)} ${isBareAnswer(line)} ${name} ${error !== undefined}`,
-    kind: JSON.stringify([line.hsm, line.codes, words]),
+    kind: JSON.stringify([line.hsm, line.codes, text]),
   };
 });

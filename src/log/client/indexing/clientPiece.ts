@@ -1,23 +1,29 @@
 import type { ClientLine } from '../lines/clientLine';
-import { isError } from '../lines/errorForms';
-import { sourceKey, sourceName, sourceOf } from '../lines/lineSource';
+import { beginsError } from '../lines/errorForms';
+import { hashSourceName, findSourceName, sourceKeyOfThread } from '../lines/lineSource';
 import type { ClientRows } from '../clientRows';
 import type { LinePattern } from './linePattern';
 import type { PieceBytes } from './pieceBytes';
 import type { PieceColumns } from './pieceColumns';
-import { RowTexts, dated, textOf, type FileForm, type RowContexts } from './rowTexts';
+import {
+  ClientRowTexts,
+  withRowTime,
+  decodeLineBytes,
+  type ClientFileForm,
+  type RowContexts,
+} from './rowTexts';
 
 /** An indexed chunk of complete lines. Kinds are local to the piece: one per pattern and one per unmatched line. */
 export class ClientPiece implements ClientRows {
   readonly length: number;
   readonly kinds: Uint32Array;
-  private readonly texts: RowTexts;
+  private readonly texts: ClientRowTexts;
 
   /** @param firstLine in the file, from 1 */
   constructor(
     readonly bytes: PieceBytes,
     readonly firstLine: number,
-    readonly form: FileForm,
+    readonly form: ClientFileForm,
     readonly columns: PieceColumns,
     readonly samples: readonly ClientLine[],
     readonly patterns: readonly (LinePattern | undefined)[],
@@ -25,7 +31,7 @@ export class ClientPiece implements ClientRows {
   ) {
     this.length = columns.kinds.length;
     this.kinds = columns.kinds;
-    this.texts = new RowTexts(columns, form, bytes, contexts);
+    this.texts = new ClientRowTexts(columns, form, bytes, contexts);
   }
 
   isMixed(kind: number): boolean {
@@ -41,7 +47,7 @@ export class ClientPiece implements ClientRows {
     const span = this.pattern(row)?.key;
     if (span === undefined) return this.sample(row).key;
     const start = (this.columns.starts[row] ?? 0) + span.at;
-    return textOf(this.bytes.read(start, start + span.length));
+    return decodeLineBytes(this.bytes.read(start, start + span.length));
   }
 
   /** The same as `line(row).time`. */
@@ -57,14 +63,14 @@ export class ClientPiece implements ClientRows {
   }
 
   /** Like `sample`, but decodes a plain line, whose sample has no real text. */
-  withWords(row: number): ClientLine {
+  sampleWithText(row: number): ClientLine {
     return this.pattern(row)?.text === undefined ? this.line(row) : this.sample(row);
   }
 
   /** Like `sampleWithText`, but decodes only errors. */
-  worded(row: number): ClientLine {
+  sampleWithErrorText(row: number): ClientLine {
     const sample = this.sample(row);
-    return isError(sample) ? this.withWords(row) : sample;
+    return beginsError(sample) ? this.sampleWithText(row) : sample;
   }
 
   /** Whether its line begins with a tab, the cheapest test for a stack frame. */
@@ -75,12 +81,15 @@ export class ClientPiece implements ClientRows {
 
   /** The source key of a row, even of a plain line. */
   namedSource(row: number): number {
-    return sourceOf(this.source(row)) || sourceKey(sourceName(this.texts.wholeLine(row)));
+    return (
+      sourceKeyOfThread(this.source(row)) ||
+      hashSourceName(findSourceName(this.texts.wholeLine(row)))
+    );
   }
 
   line(row: number): ClientLine {
     const line = this.pattern(row) === undefined ? this.sample(row) : this.texts.line(row);
-    return dated(line, this.columns.times[row] ?? NaN, this.form);
+    return withRowTime(line, this.columns.times[row] ?? NaN, this.form);
   }
 
   text(row: number): string {

@@ -1,11 +1,11 @@
-import { joined } from '../../containers/records/byteText';
+import { appendBytes } from '../../containers/records/byteText';
 import { ClientPiece } from './clientPiece';
 import { LineDecoder } from './lineDecoder';
 import { RowTimes } from './rowTimes';
 import { LineMatchers, type MatchedLines } from './lineMatcher';
 import { bytesInMemory, type PieceBytes } from './pieceBytes';
-import { recordRows } from './recordRows';
-import { formOf, type FileForm } from './rowTexts';
+import { buildRecordRows } from './recordRows';
+import { detectClientFileForm, type ClientFileForm } from './rowTexts';
 
 /** A longer line, such as a whole JSON document, is read in parts. A CloudWatch event has at most 1 MB. */
 const maxLineLength = 1 << 21;
@@ -17,7 +17,7 @@ const noBytes = new Uint8Array(0);
  * it matches a pattern that was learned from earlier ones.
  */
 export class ClientReader {
-  readonly form: FileForm;
+  readonly form: ClientFileForm;
   private readonly lineEnd: number;
   private pending: Uint8Array = noBytes;
   private readonly decoder: LineDecoder;
@@ -35,7 +35,7 @@ export class ClientReader {
     private readonly matchers = new LineMatchers(),
     private readonly eventTime?: (line: number) => number | undefined,
   ) {
-    this.form = formOf(head);
+    this.form = detectClientFileForm(head);
     this.lineEnd = this.form.lineEnd.charCodeAt(0);
     this.decoder = new LineDecoder(this.form);
     this.times = new RowTimes(this.form);
@@ -56,7 +56,7 @@ export class ClientReader {
   read(chunk: Uint8Array): ClientPiece {
     // Subarrays of a Buffer are slower to create.
     const plain = new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length);
-    const bytes = (this.pending = joined(this.pending, plain));
+    const bytes = (this.pending = appendBytes(this.pending, plain));
     const end = bytes.lastIndexOf(this.lineEnd) + 1;
     if (bytes.length - end > maxLineLength) return this.take(lastRecordStart(bytes), false);
     return this.take(this.form.timeLine === 'after' ? lastMessageStart(bytes, end) : end, true);
@@ -92,7 +92,7 @@ export class ClientReader {
   private decode(bytes: PieceBytes, matched: MatchedLines, mayWait: boolean): ClientPiece {
     const { decoded, count } = this.decoder.decode(bytes, matched, this.lineNumber, mayWait);
     this.times.addEventTimes(matched);
-    const { columns, samples, patterns, contexts } = recordRows(matched, decoded);
+    const { columns, samples, patterns, contexts } = buildRecordRows(matched, decoded);
     if (this.eventTime !== undefined) {
       for (const [row, line] of columns.lines.entries()) {
         if (samples[columns.kinds[row] ?? 0]?.time === undefined)

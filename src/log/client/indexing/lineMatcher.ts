@@ -1,10 +1,10 @@
 import { getOrAdd } from '../../maps';
 import { dependsOnNeighbour } from '../lines/wrappedRecords';
 import { ClientMemory } from './clientMemory';
-import { linePattern, type LinePattern } from './linePattern';
-import { pieceColumns, type PieceColumns } from './pieceColumns';
-import { clueSets, plainPattern } from './plainLines';
-import { lineContent, stampOf, textOf, type FileForm } from './rowTexts';
+import { learnLinePattern, type LinePattern } from './linePattern';
+import { createPieceColumns, type PieceColumns } from './pieceColumns';
+import { buildClueSets, buildPlainPattern } from './plainLines';
+import { lineContent, readTimestamp, decodeLineBytes, type ClientFileForm } from './rowTexts';
 
 /** The result of matching, with a row for each line. It depends on no other lines, so any thread can compute it. */
 export interface MatchedLines {
@@ -25,11 +25,11 @@ interface EncodedPattern {
 let shared: ClientMemory | undefined;
 let loaded: readonly EncodedPattern[] | undefined;
 
-export function readingMemory(): ClientMemory {
+export function getReadingMemory(): ClientMemory {
   if (shared !== undefined) return shared;
   shared = new ClientMemory();
   const encoder = new TextEncoder();
-  for (const [set, clues] of clueSets().entries())
+  for (const [set, clues] of buildClueSets().entries())
     for (const clue of clues)
       shared.exports.addClue(encoder.encodeInto(clue, shared.source).written, set);
   return shared;
@@ -37,7 +37,7 @@ export function readingMemory(): ClientMemory {
 
 /** Matches lines against patterns without creating strings, and learns those of frequent lines. */
 export class LineMatcher {
-  readonly memory = readingMemory();
+  readonly memory = getReadingMemory();
   /** Bytes that are read into the start of this are matched without a copy. */
   readonly source = this.memory.source;
   private readonly ids = this.memory.column<Uint32Array>('ids', Uint32Array);
@@ -55,13 +55,13 @@ export class LineMatcher {
   private learned: EncodedPattern[] = [];
   private isFull = false;
 
-  constructor(readonly form: FileForm) {}
+  constructor(readonly form: ClientFileForm) {}
 
   /**
    * @param form that of the file, whose year may differ from that of the matcher's first file
    * @returns undefined if the last line is incomplete, or if there are too many bytes or lines
    */
-  match(bytes: Uint8Array, form: FileForm): MatchedLines | undefined {
+  match(bytes: Uint8Array, form: ClientFileForm): MatchedLines | undefined {
     const { source, known, columns } = this;
     const { exports } = this.memory;
     const lineEnd = this.form.lineEnd.charCodeAt(0);
@@ -88,20 +88,20 @@ export class LineMatcher {
     const unmatched = [...this.unmatched.subarray(0, exports.unmatchedCount.value)];
     const errorIds = exports.plainIds.value / 3;
     return {
-      columns: pieceColumns(exports.rowCount.value, columns),
+      columns: createPieceColumns(exports.rowCount.value, columns),
       patterns: [...this.ids.subarray(0, exports.kindCount.value)].map(
-        (id) => (known[id] ??= plainPattern(id % errorIds, Math.floor(id / errorIds))),
+        (id) => (known[id] ??= buildPlainPattern(id % errorIds, Math.floor(id / errorIds))),
       ),
       unmatched,
-      texts: unmatched.map((row) => textOf(this.line(row))),
+      texts: unmatched.map((row) => decodeLineBytes(this.line(row))),
     };
   }
 
   /** Reads the times that are printed in a form that WebAssembly does not know. */
-  private readTimes(form: FileForm): void {
+  private readTimes(form: ClientFileForm): void {
     const times = this.columns.times.subarray(0, this.memory.exports.rowCount.value);
     for (let row = times.indexOf(Infinity); row >= 0; row = times.indexOf(Infinity, row + 1))
-      times[row] = stampOf(form, textOf(this.line(row)))?.time ?? NaN;
+      times[row] = readTimestamp(form, decodeLineBytes(this.line(row)))?.time ?? NaN;
   }
 
   private line(row: number): Uint8Array {
@@ -111,11 +111,11 @@ export class LineMatcher {
 
   private learn(line: Uint8Array): void {
     const { isExport } = this.form;
-    const text = textOf(line);
+    const text = decodeLineBytes(line);
     if (this.isFull || (isExport && dependsOnNeighbour(text))) return;
-    const pattern = linePattern(line, this.form, lineContent(this.form, text).trim() !== '');
+    const pattern = learnLinePattern(line, this.form, lineContent(this.form, text).trim() !== '');
     if (pattern === undefined) return;
-    const parts = encoded(pattern, this.known.length);
+    const parts = encodePattern(pattern, this.known.length);
     const entry = { parts, bucket: this.memory.exports.frequent.value };
     this.isFull = !this.store(entry);
     if (this.isFull) return;
@@ -139,12 +139,12 @@ export class LineMatchers {
   private readonly matchers = new Map<string, LineMatcher>();
   private bytes = 0;
 
-  of(form: FileForm): LineMatcher {
+  of(form: ClientFileForm): LineMatcher {
     const key = [form.lineEnd, form.isExport, form.timeLine, form.isCsv, form.clock.zoneMs].join();
     return getOrAdd(this.matchers, key, () => new LineMatcher(form));
   }
 
-  match(bytes: Uint8Array, form: FileForm): MatchedLines {
+  match(bytes: Uint8Array, form: ClientFileForm): MatchedLines {
     this.bytes += bytes.length;
     return (
       (this.bytes > fewBytes ? this.of(form).match(bytes, form) : undefined) ??
@@ -154,37 +154,37 @@ export class LineMatchers {
 }
 
 /** Leaves all lines unmatched. */
-function splitLines(bytes: Uint8Array, { lineEnd }: FileForm): MatchedLines {
+function splitLines(bytes: Uint8Array, { lineEnd }: ClientFileForm): MatchedLines {
   const ends: number[] = [];
   for (let start = 0, end; start < bytes.length; start = end + 1) {
     end = bytes.indexOf(lineEnd.charCodeAt(0), start);
     if (end < 0) end = bytes.length;
     ends.push(end);
   }
-  const columns = pieceColumns(ends.length);
+  const columns = createPieceColumns(ends.length);
   const texts = ends.map((end, row) => {
     const start = (ends[row - 1] ?? -1) + 1;
     columns.starts[row] = start;
     columns.lengths[row] = end - start;
     columns.lines[row] = row;
     columns.times[row] = NaN;
-    return textOf(bytes, start, end);
+    return decodeLineBytes(bytes, start, end);
   });
   return { columns, patterns: [], unmatched: [...ends.keys()], texts };
 }
 
 /** Encodes a pattern in the layout of `Pattern` in assembly/client.ts. */
-function encoded(
+function encodePattern(
   { bytes, varying, time, process, thread, source, zoneMs }: LinePattern,
   id: number,
 ): readonly [Int32Array, Uint8Array] {
   const length = 32 * Math.ceil(bytes.length / 32);
   const blocks = new Uint8Array(3 * length);
   const allow = (at: number, lowest: number, highest: number, isHex = false): void => {
-    const place = 48 * (at >> 4) + (at & 15);
-    blocks[place] = lowest;
-    blocks[place + 16] = highest - lowest;
-    blocks[place + 32] = isHex ? 0xff : 0;
+    const offset = 48 * (at >> 4) + (at & 15);
+    blocks[offset] = lowest;
+    blocks[offset + 16] = highest - lowest;
+    blocks[offset + 32] = isHex ? 0xff : 0;
   };
   for (let at = 0; at < length; at++) allow(at, bytes[at] ?? 0, bytes[at] ?? 0xff);
   for (const { at, is } of varying) allow(at, is === 'first' ? 0x31 : 0x30, 0x39, is === 'hex');

@@ -1,22 +1,22 @@
-import { withoutSecrets } from '../../text/secrets';
+import { maskSecrets } from '../../text/secrets';
 import type { ClientLine } from '../lines/clientLine';
 import { decodeClientLine, decodeRecord, mayContinue } from '../lines/decodeClientLine';
 import { explanationOf, reportsFailure } from '../lines/describeClientLine';
-import { formOfLine, isError, namesHsm } from '../lines/errorForms';
+import { errorFormOf, beginsError, namesHsm } from '../lines/errorForms';
 import { isContextual } from '../lines/lineContext';
-import { sourceName } from '../lines/lineSource';
-import type { Stamp } from '../lines/lineTimes';
-import { stampOf, textOf, type FileForm } from './rowTexts';
-import { isPiece, recordsIn, type PrintedRecord } from '../lines/wrappedRecords';
+import { findSourceName } from '../lines/lineSource';
+import type { LineTimestamp } from '../lines/lineTimes';
+import { readTimestamp, decodeLineBytes, type ClientFileForm } from './rowTexts';
+import { isLineFragment, unwrapRecords, type PrintedRecord } from '../lines/wrappedRecords';
 
 /** A byte range in a line. */
-export interface Span {
+export interface ByteSpan {
   readonly at: number;
   readonly length: number;
 }
 
 /** A byte that differs between the lines of a pattern. */
-export interface Varying {
+export interface VaryingByte {
   readonly at: number;
   /** `first`: 1 to 9. */
   readonly is: 'digit' | 'first' | 'hex';
@@ -28,7 +28,7 @@ export interface LinePattern {
   readonly bytes: Uint8Array;
   /** That line decoded; undefined for skipped lines, such as the brackets of a JSON document. */
   readonly sample: ClientLine | undefined;
-  readonly varying: readonly Varying[];
+  readonly varying: readonly VaryingByte[];
   /** The text of its rows, with `anyDigit` for what varies; undefined for plain lines. */
   readonly text: string | undefined;
   /** Whether `text` is the whole line, with no wrapper or colours. */
@@ -37,16 +37,16 @@ export interface LinePattern {
    * Unix ms in 13 digits, or a time like ISO 8601 without its zone, which is `zoneMs` ahead of UTC.
    * `unread` for any other form, which `readTimestamp` reads from each line.
    */
-  readonly time: Span | 'unread' | undefined;
+  readonly time: ByteSpan | 'unread' | undefined;
   readonly zoneMs: number;
-  readonly process?: Span | undefined;
-  readonly thread?: Span | undefined;
-  readonly key?: Span | undefined;
-  readonly source?: Span | undefined;
+  readonly process?: ByteSpan | undefined;
+  readonly thread?: ByteSpan | undefined;
+  readonly key?: ByteSpan | undefined;
+  readonly source?: ByteSpan | undefined;
 }
 
 export const anyDigit = '\0';
-export const maxPatternLength = 2048;
+export const maxPatternBytes = 2048;
 
 /**
  * Captures hexadecimal ids and decimal numbers. The earlier alternatives skip digits where one
@@ -65,32 +65,32 @@ const latin1 = new TextDecoder('latin1');
  * @param isRow false for a line that the reader skips
  * @returns undefined for a line that has to be decoded each time, such as one with a password
  */
-export function linePattern(
+export function learnLinePattern(
   line: Uint8Array,
-  form: FileForm,
+  form: ClientFileForm,
   isRow: boolean,
 ): LinePattern | undefined {
-  if (line.length > maxPatternLength) return undefined;
-  const whole = textOf(line);
+  if (line.length > maxPatternBytes) return undefined;
+  const whole = decodeLineBytes(line);
   const record = findLearnableRecord(whole);
   if (record === undefined) return undefined;
   const sample = decodeRecord(record, '');
   // Codes are deduplicated, so a trial that turns one into another of the line would go unnoticed.
   if (new Set(sample.codes.map(({ set }) => set)).size < sample.codes.length) return undefined;
   const bytes = Uint8Array.from(line);
-  const timeOf = (some: Uint8Array): Stamp | undefined => {
-    if (sample.printedTime === undefined) return stampOf(form, textOf(some));
-    const { printedTime = '', time = NaN } = decodeClientLine(textOf(some));
+  const timeOf = (some: Uint8Array): LineTimestamp | undefined => {
+    if (sample.printedTime === undefined) return readTimestamp(form, decodeLineBytes(some));
+    const { printedTime = '', time = NaN } = decodeClientLine(decodeLineBytes(some));
     return { printed: printedTime, time };
   };
   const stamp = timeOf(bytes);
-  const time = stamp && timeSpan(bytes, stamp, timeOf);
+  const time = stamp && findTimeSpan(bytes, stamp, timeOf);
   if (time === undefined && sample.printedTime !== undefined) return undefined;
-  const found = varyingNumbers(bytes, sample, time, stamp?.printed.length ?? 0);
+  const found = findVaryingNumbers(bytes, sample, time, stamp?.printed.length ?? 0);
   if (found === undefined) return undefined;
   const text = maskVaryingDigits(record.text, withOtherDigits(bytes, found.varying));
   if (text === undefined) return undefined;
-  const name = sourceName(whole);
+  const name = findSourceName(whole);
   const source =
     name === undefined ? name : { at: latin1.decode(bytes).indexOf(name), length: name.length };
   if (source && source.at < 0) return undefined;
@@ -108,17 +108,17 @@ export function linePattern(
 
 /** Returns a line's only record, unless it has a secret or depends on other lines. */
 function findLearnableRecord(line: string): PrintedRecord | undefined {
-  const [record, other] = recordsIn(line);
+  const [record, other] = unwrapRecords(line);
   if (record === undefined || other !== undefined) return undefined;
-  if (withoutSecrets(record.text) !== record.text || mayContinue(line)) return undefined;
-  return isContextual(record.text) || isPiece(line) ? undefined : record;
+  if (maskSecrets(record.text) !== record.text || mayContinue(line)) return undefined;
+  return isContextual(record.text) || isLineFragment(line) ? undefined : record;
 }
 
 /** Puts `anyDigit` where a trial line differs; undefined if the trial changes the length or looks like a secret. */
 function maskVaryingDigits(text: string, trial: Uint8Array): string | undefined {
-  const changed = recordsIn(textOf(trial))[0]?.text;
+  const changed = unwrapRecords(decodeLineBytes(trial))[0]?.text;
   if (changed?.length !== text.length || changed.includes(anyDigit)) return undefined;
-  if (withoutSecrets(changed) !== changed) return undefined;
+  if (maskSecrets(changed) !== changed) return undefined;
   return text.replace(/[\da-f]/g, (digit, at: number) =>
     changed[at] === digit ? digit : anyDigit,
   );
@@ -127,11 +127,11 @@ function maskVaryingDigits(text: string, trial: Uint8Array): string | undefined 
 const readableTime = /^(?:\d{13}$|20\d\d\D\d\d\D\d\d\D\d\d:\d\d:\d\d(?:[.,]\d{3,})?(?![.,\d]))/;
 
 /** A wrapper may print the same time as the record. */
-function timeSpan(
+function findTimeSpan(
   bytes: Uint8Array,
-  { time, printed }: Stamp,
-  timeOf: (bytes: Uint8Array) => Stamp | undefined,
-): Span | undefined {
+  { time, printed }: LineTimestamp,
+  timeOf: (bytes: Uint8Array) => LineTimestamp | undefined,
+): ByteSpan | undefined {
   const length = readableTime.exec(printed)?.[0].length;
   if (Number.isNaN(time) || length === undefined) return undefined;
   const text = latin1.decode(bytes);
@@ -141,30 +141,30 @@ function timeSpan(
   return undefined;
 }
 
-function zoneOf({ time, printed }: Stamp, { length }: Span): number {
+function zoneOf({ time, printed }: LineTimestamp, { length }: ByteSpan): number {
   if (length === 13) return 0;
   const day = printed.slice(0, 10).replaceAll('/', '-');
   return Date.parse(`${day}T${printed.slice(11, length).replace(',', '.')}Z`) - time;
 }
 
 const members = ['process', 'thread', 'key'] as const;
-type MemberSpans = Partial<Record<(typeof members)[number], Span>>;
+type MemberSpans = Partial<Record<(typeof members)[number], ByteSpan>>;
 
 /** @param stampLength of the time with its zone */
-function varyingNumbers(
+function findVaryingNumbers(
   bytes: Uint8Array,
   sample: ClientLine,
-  time: Span | undefined,
+  time: ByteSpan | undefined,
   stampLength: number,
 ): (MemberSpans & Pick<LinePattern, 'varying'>) | undefined {
-  const varying: Varying[] = [];
+  const varying: VaryingByte[] = [];
   const spans: MemberSpans = {};
-  const [meaning, explained] = [meaningOf(sample), explainedAs(sample)];
+  const [meaning, explained] = [meaningOf(sample), explanationKeyOf(sample)];
   const meansTheSame = (trial: ClientLine): boolean =>
     meaningOf(trial) === meaning &&
-    (trial.message === sample.message || explainedAs(trial) === explained);
+    (trial.message === sample.message || explanationKeyOf(trial) === explained);
   for (const { 1: hex, 2: decimal, index } of latin1.decode(bytes).matchAll(numbers)) {
-    const digits = Array.from((hex ?? decimal ?? '').matchAll(/[^-]/g), (digit): Varying => ({
+    const digits = Array.from((hex ?? decimal ?? '').matchAll(/[^-]/g), (digit): VaryingByte => ({
       at: index + digit.index,
       is: hex === undefined ? 'digit' : 'hex',
     }));
@@ -175,11 +175,11 @@ function varyingNumbers(
       // The century is fixed: far-off dates lose precision in microseconds.
       if (inTime === 0) digits.splice(0, time?.length === 13 ? 1 : 2);
     } else {
-      const trial = decodeClientLine(textOf(withOtherDigits(bytes, digits)));
+      const trial = decodeClientLine(decodeLineBytes(withOtherDigits(bytes, digits)));
       if (!meansTheSame(trial)) continue;
       // A count of errors is no error once it is 0.
       const zeroed = bytes.slice().fill(0x30, index, index + digits.length);
-      if (isError(sample) && !isError(decodeClientLine(textOf(zeroed)))) continue;
+      if (beginsError(sample) && !beginsError(decodeClientLine(decodeLineBytes(zeroed)))) continue;
       for (const member of members.filter((name) => trial[name] !== sample[name])) {
         if (String(sample[member]) !== decimal) return undefined;
         spans[member] = { at: index, length: digits.length };
@@ -211,8 +211,8 @@ function meaningOf(line: ClientLine): string {
   ]);
 }
 
-function explainedAs(line: ClientLine): string {
-  return `${reportsFailure(line)} ${formOfLine(line)} ${namesHsm(line)} ${explanationOf(line)?.fact.name}`;
+function explanationKeyOf(line: ClientLine): string {
+  return `${reportsFailure(line)} ${errorFormOf(line)} ${namesHsm(line)} ${explanationOf(line)?.fact.name}`;
 }
 
 function withOtherDigits(

@@ -1,8 +1,8 @@
-import { joined } from '../../containers/records/byteText';
+import { appendBytes } from '../../containers/records/byteText';
 import type { ClientLine } from '../lines/clientLine';
 import { decodeClientLine } from '../lines/decodeClientLine';
 import type { LinePattern } from './linePattern';
-import { textOf } from './rowTexts';
+import { decodeLineBytes } from './rowTexts';
 
 /** Special values of `Hole.from`, shared with assembly/client.ts. */
 const Put = { end: -1, line: -2, offset: -3 } as const;
@@ -15,7 +15,7 @@ const clock = '2011-01-01T01:01:01.111';
 const clockDigits = Array.from(clock.matchAll(/(?<=..)\d/g), ({ index }) => index);
 
 /** Sentinels that locate the line number and the offset in the output. */
-const marks = { line: 918_273_645_546_301, offset: 918_273_645_546_302 } as const;
+const sentinels = { line: 918_273_645_546_301, offset: 918_273_645_546_302 } as const;
 
 /** The maximum output of a template, in bytes. */
 export const maxPrintedLength = 1 << 15;
@@ -39,29 +39,29 @@ const encoder = new TextEncoder();
  * @param zoneMs how far the printed times are ahead of UTC; undefined for rows without a time
  * @returns the template for assembly/client.ts; undefined if the output is not made of copied bytes
  */
-export function lineTemplate(
+export function learnLineTemplate(
   pattern: LinePattern,
   zoneMs: number | undefined,
   print: (line: ClientLine, lineNumber: number, offset: number) => string,
 ): readonly (Uint8Array | Int32Array)[] | undefined {
   const { length } = pattern.bytes;
   if (length === 0) return undefined;
-  const printed = (bytes: Uint8Array): Uint8Array => {
-    const line = decodeClientLine(textOf(bytes, 0, length));
+  const render = (bytes: Uint8Array): Uint8Array => {
+    const line = decodeClientLine(decodeLineBytes(bytes, 0, length));
     const time =
-      zoneMs === undefined ? undefined : Date.parse(`${textOf(bytes, length)}Z`) - zoneMs;
+      zoneMs === undefined ? undefined : Date.parse(`${decodeLineBytes(bytes, length)}Z`) - zoneMs;
     return encoder.encode(
-      print({ ...line, time, printedTime: undefined }, marks.line, marks.offset),
+      print({ ...line, time, printedTime: undefined }, sentinels.line, sentinels.offset),
     );
   };
   const varying = [...pattern.varying.map(({ at }) => at), ...clockDigits.map((at) => length + at)];
-  const input = joined(pattern.bytes, encoder.encode(clock));
+  const input = appendBytes(pattern.bytes, encoder.encode(clock));
   for (const { at } of pattern.varying) input[at] = 0x31;
-  const output = printed(input);
+  const output = render(input);
   if (output.length > maxPrintedLength) return undefined;
   const numbers = new Uint16Array(output.length);
   for (let bit = 1; bit <= varying.length; bit *= 2) {
-    const other = printed(trial(input, varying, bit));
+    const other = render(buildTrial(input, varying, bit));
     if (other.length !== output.length) return undefined;
     for (let at = 0; at < output.length; at++) {
       if (other[at] !== output[at]) numbers[at] = (numbers[at] ?? 0) | bit;
@@ -82,29 +82,32 @@ export function lineTemplate(
   const copies = holes.map((hole) =>
     hole.from < length ? hole : { ...hole, from: hole.from - length + clockStart },
   );
-  return encoded(
+  return encodeTemplate(
     output,
-    [...copies, ...markHoles(output)].sort((one, other) => one.at - other.at),
+    [...copies, ...findSentinelHoles(output)].sort((one, other) => one.at - other.at),
   );
 }
 
-function trial(input: Uint8Array, varying: readonly number[], bit: number): Uint8Array {
+function buildTrial(input: Uint8Array, varying: readonly number[], bit: number): Uint8Array {
   const changed = input.slice();
   varying.forEach((at, index) => (changed[at] = (input[at] ?? 0) + Math.sign((index + 1) & bit)));
   return changed;
 }
 
 /** Takes the last match: the source is printed after the message, which could contain a sentinel. */
-function markHoles(output: Uint8Array): readonly Hole[] {
+function findSentinelHoles(output: Uint8Array): readonly Hole[] {
   const text = new TextDecoder('latin1').decode(output);
   return (['line', 'offset'] as const).flatMap((name) => {
-    const mark = String(marks[name]);
+    const mark = String(sentinels[name]);
     const at = text.lastIndexOf(mark);
     return at < 0 ? [] : { at, from: Put[name], length: mark.length };
   });
 }
 
-function encoded(output: Uint8Array, holes: readonly Hole[]): readonly (Uint8Array | Int32Array)[] {
+function encodeTemplate(
+  output: Uint8Array,
+  holes: readonly Hole[],
+): readonly (Uint8Array | Int32Array)[] {
   let done = 0;
   return [...holes, { at: output.length, from: Put.end, length: 0 }].flatMap(
     ({ at, from, length }) => {

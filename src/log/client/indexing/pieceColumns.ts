@@ -18,7 +18,7 @@ const names = ['kinds', 'starts', 'lengths', 'lines', 'times', 'threads'] as con
  * Creates columns that share one buffer.
  * @param from columns whose first rows are copied
  */
-export function pieceColumns(length: number, from?: PieceColumns): PieceColumns {
+export function createPieceColumns(length: number, from?: PieceColumns): PieceColumns {
   const buffer = new ArrayBuffer(32 * length);
   const columns = {
     kinds: new Uint32Array(buffer, 0, length),
@@ -46,7 +46,7 @@ export function addRowsOfKinds(
 
 /** Copies the given rows, in that order. */
 export function selectRows(from: PieceColumns, rows: readonly number[]): PieceColumns {
-  const columns = pieceColumns(rows.length);
+  const columns = createPieceColumns(rows.length);
   for (const name of names) {
     const [target, source] = [columns[name], from[name]];
     for (let at = 0; at < rows.length; at++) target[at] = source[rows[at] ?? 0] ?? 0;

@@ -5,7 +5,7 @@ import { formClues, nameClues } from '../lines/errorForms';
 import { contextClues } from '../lines/lineContext';
 import { messageClues } from '../reference/messages';
 import type { LinePattern } from './linePattern';
-import { textOf } from './rowTexts';
+import { decodeLineBytes } from './rowTexts';
 
 /**
  * A _plain_ line is application output that can be indexed without decoding. It has none of these clues in any case, no
@@ -27,25 +27,27 @@ const traceClues = ['at ', '.go:', ':in ', 'traceback ', 'raise ', 'throw ', '--
  * A plain line has none of `formClues` either, unless its level is INFO or lower and it has none of these:
  * another level, an exception, a frame, or a library beside which a password is masked.
  */
-const despiteLevel = [
+const anyLevelClues = [
   ...[...levels, ...traceClues, 'exception'],
   ...['kcs', 'hsm1', 'cavium', '.so', '.dll', '.dylib'],
 ];
 
 /** An error or exception without these clues is plain too. Most errors of an application are only counted. */
-const inError = [...traceClues, ...causeMarks, ...nameClues, 'ProviderException', '+0x'];
+const errorClues = [...traceClues, ...causeMarks, ...nameClues, 'ProviderException', '+0x'];
 /** An exception may have no level, and an error no exception. */
-const ofLevel = [...levels, 'trace', 'debu', 'info', ' inf]', 'notice'];
-const ofException = ['exception', 'error:'];
+const levelClues = [...levels, 'trace', 'debu', 'info', ' inf]', 'notice'];
+const exceptionClues = ['exception', 'error:'];
 
-export function clueSets(): readonly (readonly string[])[] {
-  const sets = [clues, formClues, despiteLevel, inError, ofLevel, ofException].map(distinct);
+export function buildClueSets(): readonly (readonly string[])[] {
+  const sets = [clues, formClues, anyLevelClues, errorClues, levelClues, exceptionClues].map(
+    minimiseClues,
+  );
   if (sets.flat().length > 1023) throw new RangeError('too many clues');
   return sets;
 }
 
 /** assembly/plainLines.ts compares the first 16 letters. */
-function distinct(all: readonly string[]): readonly string[] {
+function minimiseClues(all: readonly string[]): readonly string[] {
   const kept: string[] = [];
   for (const clue of all.toSorted((one, other) => one.length - other.length)) {
     const lower = clue.toLowerCase();
@@ -61,9 +63,9 @@ function distinct(all: readonly string[]): readonly string[] {
  * @param length 0 for all other plain lines
  * @param sort 0 for harmless lines, 1 for errors, 2 for exceptions
  */
-export function plainPattern(length: number, sort: number): LinePattern {
+export function buildPlainPattern(length: number, sort: number): LinePattern {
   const bytes = new Uint8Array(length).fill(0x31);
-  const text = sort === 2 ? 'Exception: '.padEnd(length, '1') : textOf(bytes);
+  const text = sort === 2 ? 'Exception: '.padEnd(length, '1') : decodeLineBytes(bytes);
   const record = { text, level: sort === 1 ? 'ERROR' : undefined };
   return {
     bytes,

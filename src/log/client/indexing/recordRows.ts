@@ -1,20 +1,20 @@
 import { threadKey, type ClientLine } from '../lines/clientLine';
-import type { LineContext } from '../lines/lineContext';
-import { sourceOf } from '../lines/lineSource';
+import type { PrecedingContext } from '../lines/lineContext';
+import { sourceKeyOfThread } from '../lines/lineSource';
 import type { ClientPiece } from './clientPiece';
 import type { MatchedLines } from './lineMatcher';
 import type { LinePattern } from './linePattern';
 import { addRowsOfKinds, selectRows } from './pieceColumns';
 
 /** The records of a line. It has none if it is blank or continues the line above. */
-export interface Decoded {
+export interface DecodedFileLine {
   readonly row: number;
   readonly records: readonly DecodedRecord[];
 }
 
 export interface DecodedRecord {
   readonly line: ClientLine;
-  readonly context: LineContext | undefined;
+  readonly context: PrecedingContext | undefined;
   /** Its source key; 0 to use that of its line. */
   readonly source: number;
   /** As in `LineTimestamp`; undefined to use the time of its line. */
@@ -29,9 +29,9 @@ const skipped: ClientLine = { kind: 'other', message: '', codes: [], lines: 1, i
  * completed in place.
  * @param decoded ascending; includes all unmatched lines
  */
-export function recordRows(
+export function buildRecordRows(
   matched: MatchedLines,
-  decoded: readonly Decoded[],
+  decoded: readonly DecodedFileLine[],
 ): Pick<ClientPiece, 'columns' | 'samples' | 'patterns' | 'contexts'> {
   const samples = matched.patterns.map(({ sample = skipped }) => sample);
   const patterns: (LinePattern | undefined)[] = [...matched.patterns];
@@ -39,7 +39,7 @@ export function recordRows(
   const columns = isSame
     ? matched.columns
     : selectRows(matched.columns, linesOfRecords(matched, decoded));
-  const contexts = new Map<number, LineContext>();
+  const contexts = new Map<number, PrecedingContext>();
   let next = 0;
   for (const { row, records } of decoded) {
     for (const { line, context, source, time } of records) {
@@ -49,7 +49,8 @@ export function recordRows(
       if (time !== undefined) columns.times[at] = time;
       if (context !== undefined) contexts.set(at, context);
       columns.threads[at] =
-        threadKey(line.process, line.thread) + (source || sourceOf(columns.threads[at] ?? 0));
+        threadKey(line.process, line.thread) +
+        (source || sourceKeyOfThread(columns.threads[at] ?? 0));
       next = at + 1;
     }
   }
@@ -59,7 +60,7 @@ export function recordRows(
 /** Lists each line once for each of its records. */
 function linesOfRecords(
   { columns: { kinds }, patterns }: MatchedLines,
-  decoded: readonly Decoded[],
+  decoded: readonly DecodedFileLine[],
 ): number[] {
   const rows: number[] = [];
   const isRow = new Uint8Array(patterns.map(({ sample }) => Number(sample !== undefined)));

@@ -1,15 +1,15 @@
-import { withoutSecrets } from '../../text/secrets';
+import { maskSecrets } from '../../text/secrets';
 import type { ClientLine } from '../lines/clientLine';
 import { decodeRecord } from '../lines/decodeClientLine';
-import type { LineContext } from '../lines/lineContext';
+import type { PrecedingContext } from '../lines/lineContext';
 import {
-  clockOf,
+  inferLogClock,
   isNewestFirst,
-  jsonStamp,
-  lineStamp,
-  printedOn,
+  readJsonStamp,
+  readLineStamp,
+  formatOnLogClock,
   type LogClock,
-  type Stamp,
+  type LineTimestamp,
 } from '../lines/lineTimes';
 import {
   exportOrder,
@@ -19,15 +19,15 @@ import {
   isCsvExport,
   isCsvStructure,
   isIndentedExport,
-  isPiece,
-  joinedPieces,
-  recordsIn,
+  isLineFragment,
+  joinLineFragments,
+  unwrapRecords,
   type PrintedRecord,
 } from '../lines/wrappedRecords';
 import type { PieceBytes } from './pieceBytes';
 
 /** How the lines of a file are written. */
-export interface FileForm {
+export interface ClientFileForm {
   readonly lineEnd: string;
   /** An indented JSON document of CloudWatch Logs. */
   readonly isExport: boolean;
@@ -43,10 +43,10 @@ export interface FileForm {
  * @param head the beginning of a log
  * @param now Unix ms
  */
-export function formOf(head: string, now = Date.now()): FileForm {
+export function detectClientFileForm(head: string, now = Date.now()): ClientFileForm {
   const lineEnd = !head.includes('\n') && /\r./.test(head) ? '\r' : '\n';
   const [isExport, isCsv] = [isIndentedExport(head), isCsvExport(head)];
-  const clock = clockOf(head, now);
+  const clock = inferLogClock(head, now);
   return {
     lineEnd,
     isExport,
@@ -59,53 +59,57 @@ export function formOf(head: string, now = Date.now()): FileForm {
 }
 
 /** The time on a line that is no record of the SDK. In an indented document, it has a line of its own. */
-export function stampOf(
-  { timeLine, clock }: FileForm,
+export function readTimestamp(
+  { timeLine, clock }: ClientFileForm,
   line: string,
   previous = '',
-): Stamp | undefined {
-  if (timeLine === undefined) return lineStamp(line, clock);
+): LineTimestamp | undefined {
+  if (timeLine === undefined) return readLineStamp(line, clock);
   const member = exportedTime(line, previous);
-  return member === undefined ? undefined : jsonStamp(member, clock);
+  return member === undefined ? undefined : readJsonStamp(member, clock);
 }
 
 /** Sets a line's time to that of its row (Unix ms), unless the SDK printed one. */
-export function dated(line: ClientLine, time: number, { clock }: FileForm): ClientLine {
+export function withRowTime(line: ClientLine, time: number, { clock }: ClientFileForm): ClientLine {
   if (line.time !== undefined || Number.isNaN(time)) return line;
-  return { ...line, time, printedTime: printedOn(clock, time) };
+  return { ...line, time, printedTime: formatOnLogClock(clock, time) };
 }
 
 /** A line, ready for `unwrapRecords`; empty if it belongs only to the JSON or CSV around the log. */
-export function lineContent({ isExport, isCsv }: FileForm, line: string, previous = ''): string {
+export function lineContent(
+  { isExport, isCsv }: ClientFileForm,
+  line: string,
+  previous = '',
+): string {
   if (isExport) return exportedLine(line, previous);
   return isCsv && isCsvStructure(line) ? '' : line;
 }
 
 /** The byte range of each row's line. Records on the same line share a range. */
-export interface RowPlaces {
+export interface RowRanges {
   readonly starts: Uint32Array;
   readonly lengths: Uint32Array;
 }
 
 /** The contexts by row. Few rows have one. */
-export type RowContexts = ReadonlyMap<number, LineContext>;
+export type RowContexts = ReadonlyMap<number, PrecedingContext>;
 
 const utf8 = new TextDecoder('utf-8', { ignoreBOM: true });
 
-export function textOf(bytes: Uint8Array, start = 0, end = bytes.length): string {
+export function decodeLineBytes(bytes: Uint8Array, start = 0, end = bytes.length): string {
   return utf8.decode(end - start === bytes.length ? bytes : bytes.subarray(start, end));
 }
 
 /** Rereads indexed rows from their bytes. */
-export class RowTexts {
+export class ClientRowTexts {
   /** Caches the last line read: its first row, its records and its continuation line. */
   private first = 0;
   private records: readonly PrintedRecord[] = [];
   private next = '';
 
   constructor(
-    private readonly places: RowPlaces,
-    private readonly form: FileForm,
+    private readonly ranges: RowRanges,
+    private readonly form: ClientFileForm,
     private readonly bytes: PieceBytes,
     private readonly contexts: RowContexts,
   ) {}
@@ -116,14 +120,14 @@ export class RowTexts {
 
   /** As printed, but without wrapper, colours and passwords. */
   text(row: number, pattern?: { readonly isBare: boolean }): string {
-    if (pattern?.isBare === true) return withoutSecrets(this.wholeLine(row));
-    const text = withoutSecrets(this.record(row).text, this.contexts.get(row)?.above);
+    if (pattern?.isBare === true) return maskSecrets(this.wholeLine(row));
+    const text = maskSecrets(this.record(row).text, this.contexts.get(row)?.above);
     return this.continuation(row) === '' ? text : `${text.trimEnd()} ${this.line(row).message}`;
   }
 
   wholeLine(row: number): string {
-    const start = this.places.starts[row] ?? 0;
-    return textOf(this.bytes.read(start, start + (this.places.lengths[row] ?? 0)));
+    const start = this.ranges.starts[row] ?? 0;
+    return decodeLineBytes(this.bytes.read(start, start + (this.ranges.lengths[row] ?? 0)));
   }
 
   private continuation(row: number): string {
@@ -132,15 +136,15 @@ export class RowTexts {
 
   private record(row: number): PrintedRecord {
     if (row < this.first || row >= this.first + this.records.length) {
-      const { starts } = this.places;
+      const { starts } = this.ranges;
       const start = starts[row] ?? 0;
       const lines = this.wholeLine(row).split(this.form.lineEnd);
-      const [line = '', next = ''] = isPiece(lines[0] ?? '')
-        ? [joinedPieces(lines) ?? lines[0]]
+      const [line = '', next = ''] = isLineFragment(lines[0] ?? '')
+        ? [joinLineFragments(lines) ?? lines[0]]
         : lines;
       this.first = row;
       while (this.first > 0 && starts[this.first - 1] === start) this.first--;
-      this.records = recordsIn(this.form.isExport ? exportedMessage(line) : line);
+      this.records = unwrapRecords(this.form.isExport ? exportedMessage(line) : line);
       this.next = next;
     }
     return this.records[row - this.first] ?? { text: '' };

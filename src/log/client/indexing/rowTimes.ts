@@ -1,22 +1,22 @@
 import type { ClientLine } from '../lines/clientLine';
-import { sourceOf } from '../lines/lineSource';
+import { sourceKeyOfThread } from '../lines/lineSource';
 import { dayMs } from '../lines/lineTimes';
 import type { MatchedLines } from './lineMatcher';
 import type { PieceColumns } from './pieceColumns';
-import type { FileForm } from './rowTexts';
+import type { ClientFileForm } from './rowTexts';
 
 /** Completes the times that depend on other lines, piece by piece. */
 export class RowTimes {
   /** In an indented document, the time of the current event. */
-  private event = NaN;
+  private eventTime = NaN;
   /** The source key of that event's log stream. */
   private stream = 0;
   /** The last time of any row. */
   private latest: number;
   /** The time of the last row, if the next one can belong to its record. */
-  private open = NaN;
+  private inheritedTime = NaN;
 
-  constructor(private readonly form: FileForm) {
+  constructor(private readonly form: ClientFileForm) {
     this.latest = form.clock.first;
   }
 
@@ -29,18 +29,18 @@ export class RowTimes {
     const isDecoded = new Uint8Array(times.length);
     for (const row of unmatched) isDecoded[row] = 1;
     const step = timeLine === 'before' ? 1 : -1;
-    let event = step > 0 ? this.event : NaN;
+    let event = step > 0 ? this.eventTime : NaN;
     for (let row = step > 0 ? 0 : times.length - 1; row >= 0 && row < times.length; row += step) {
       const time = times[row] ?? NaN;
       if (Number.isNaN(time)) times[row] = event;
       else if (isDecoded[row] === 1 || isRecord[kinds[row] ?? 0] === 0) event = time;
     }
-    this.event = event;
+    this.eventTime = event;
     let { stream } = this;
     for (let row = 0; row < threads.length; row++) {
       const key = threads[row] ?? 0;
-      if (sourceOf(key) === 0) threads[row] = key + stream;
-      else stream = sourceOf(key);
+      if (sourceKeyOfThread(key) === 0) threads[row] = key + stream;
+      else stream = sourceKeyOfThread(key);
     }
     this.stream = stream;
   }
@@ -54,12 +54,13 @@ export class RowTimes {
     const follow = (row: number): void => {
       const time = times[row] ?? NaN;
       if (!Number.isNaN(time)) this.latest = time;
-      this.open = isRecord(row) ? NaN : time;
+      this.inheritedTime = isRecord(row) ? NaN : time;
     };
     for (let row = nextUndated(times, 0); row < times.length; row = nextUndated(times, row + 1)) {
       const time = times[row] ?? NaN;
       if (row > 0) follow(row - 1);
-      if (!isRecord(row)) times[row] = Number.isNaN(time) ? this.open : this.nearestDay(time);
+      if (!isRecord(row))
+        times[row] = Number.isNaN(time) ? this.inheritedTime : this.nearestDay(time);
     }
     if (times.length > 0) follow(times.length - 1);
   }

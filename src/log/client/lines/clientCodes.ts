@@ -6,7 +6,7 @@ import {
 } from '../../reference/responses';
 import type { ClientCode } from './clientLine';
 import { pkcs11ByCode, pkcs11ByName } from '../reference/pkcs11Codes';
-import { spellingsOf } from '../reference/spellings';
+import { listSpellings } from '../reference/spellings';
 
 /** Every line with a code has one of these. */
 export const codeClues = [
@@ -35,7 +35,7 @@ const responseText = /\bHSM (?:Error|CLUSTER ERROR): (\D.{0,255})/;
 const responseName = /\b(?:RET|ERR)_[A-Z_]+\b/g;
 
 /** The PKCS #11 and HSM codes in a line. Some clients print HSM codes in decimal. */
-export function codesIn(line: string): readonly ClientCode[] {
+export function findClientCodes(line: string): readonly ClientCode[] {
   if (!clue.test(line)) return [];
   const codes = new Map<string, ClientCode>();
   const add = (code: ClientCode): void => {
@@ -45,36 +45,36 @@ export function codesIn(line: string): readonly ClientCode[] {
   for (const [, code = ''] of line.matchAll(pkcs11Number)) add(pkcs11Code(Number(code)));
   for (const [, rv, code = rv] of line.matchAll(bareNumber)) add(pkcs11Code(Number(code)));
   for (const [, code = ''] of line.matchAll(opensslNumber)) add(pkcs11Code(parseInt(code, 16)));
-  for (const [, words = ''] of line.matchAll(pythonName)) {
-    const known = pkcs11ByName(`CKR${words.replace(/[A-Z]+/g, '_$&').toUpperCase()}`);
+  for (const [, printed = ''] of line.matchAll(pythonName)) {
+    const known = pkcs11ByName(`CKR${printed.replace(/[A-Z]+/g, '_$&').toUpperCase()}`);
     if (known?.code !== undefined) add(pkcs11Code(Number(known.code)));
   }
   for (const [, name = '', code] of line.matchAll(pkcs11Name)) {
     add({ set: 'pkcs11', code: numberOf(code ?? pkcs11ByName(name)?.code), name });
   }
-  for (const [, code = '', words] of line.matchAll(response)) {
+  for (const [, code = '', printed] of line.matchAll(response)) {
     // An unknown code is named by its printed text.
-    const known = responseByCode(BigInt(Number(code))) ?? responseNamed(words);
-    add({ set: 'hsm', code: Number(code), name: known?.name ?? words });
+    const known = responseByCode(BigInt(Number(code))) ?? findResponse(printed);
+    add({ set: 'hsm', code: Number(code), name: known?.name ?? printed });
   }
   for (const [name] of line.matchAll(responseName)) {
     const known = responseByText(name);
     if (known !== undefined) add({ set: 'hsm', code: numberOf(known.code), name });
   }
   // A response may be pasted without its number.
-  const named = codes.size > 0 ? undefined : responseNamed(responseText.exec(line)?.[1]);
+  const named = codes.size > 0 ? undefined : findResponse(responseText.exec(line)?.[1]);
   if (named !== undefined) add({ set: 'hsm', code: numberOf(named.code), name: named.name });
   return [...codes.values()];
 }
 
 const responseWordings = responses.flatMap((response) =>
-  spellingsOf(response.name).map((text) => ({ response, text: text.toLowerCase() })),
+  listSpellings(response.name).map((text) => ({ response, text: text.toLowerCase() })),
 );
 
 /** Finds the response that a text begins with, in any spelling. */
-function responseNamed(words: string | undefined): HsmResponse | undefined {
-  if (words === undefined) return undefined;
-  const lower = words.toLowerCase();
+function findResponse(printed: string | undefined): HsmResponse | undefined {
+  if (printed === undefined) return undefined;
+  const lower = printed.toLowerCase();
   return responseWordings.find(({ text }) => lower.startsWith(text))?.response;
 }
 

@@ -12,19 +12,20 @@ const clientJsonVersion = 1;
  * Formats a client line as public JSON, without a newline. Keys have a fixed order, and missing
  * values are omitted. Joined by hand, because encoding an object slows a line by a quarter.
  */
-export function clientJson(line: ClientLine, source?: EventSource): string {
-  const time = line.time === undefined ? '' : `"time":"${utcTime(line.time, line.printedTime)}",`;
-  const place = source === undefined ? '' : `,"source":${sourceJson(source)}`;
-  return `{"v":${clientJsonVersion},"kind":"client",${time}${headerMembers(line)}${messageMembers(line, line.key)}${place}}`;
+export function formatClientJson(line: ClientLine, source?: EventSource): string {
+  const time =
+    line.time === undefined ? '' : `"time":"${formatClientTime(line.time, line.printedTime)}",`;
+  const location = source === undefined ? '' : `,"source":${sourceJson(source)}`;
+  return `{"v":${clientJsonVersion},"kind":"client",${time}${formatHeaderMembers(line)}${formatMessageMembers(line, line.key)}${location}}`;
 }
 
 /** ISO 8601 in UTC with milliseconds. Most lines print just that. */
-export function utcTime(ms: number, printed: string | undefined): string {
+export function formatClientTime(ms: number, printed: string | undefined): string {
   return printed?.length === 24 ? printed : new Date(ms).toISOString();
 }
 
 /** The members from `level` to `thread`, each followed by a comma. A level has only capital letters. */
-export function headerMembers({ level, process, thread }: ClientLine): string {
+export function formatHeaderMembers({ level, process, thread }: ClientLine): string {
   return (
     (level === undefined ? '' : `"level":"${level}",`) +
     (process === undefined ? '' : `"process":${process},`) +
@@ -33,7 +34,7 @@ export function headerMembers({ level, process, thread }: ClientLine): string {
 }
 
 /** The members from `module` to `remedy`, without braces. */
-export function messageMembers(line: ClientLine, key: string | undefined): string {
+export function formatMessageMembers(line: ClientLine, key: string | undefined): string {
   const fact = explanationOf(line)?.fact;
   const codes = line.codes.map(({ set, code, name }) => ({ set, code: formatHex(code), name }));
   const members =

@@ -64,7 +64,7 @@ export interface ClientLine {
   /** The level that its JSON record has beside the message. */
   readonly recordLevel?: string;
   /** Whether it is a failure of the client although its own text does not show it. */
-  readonly isOurs?: boolean;
+  readonly isAboutHsm?: boolean;
   /** Whether it represents all lines of a pattern or kind. */
   readonly isSample?: boolean;
   /** The number of lines it spans: the daemon may print its message on the next line. */
@@ -94,7 +94,7 @@ export function processOf(threadKey: number): number {
 }
 
 /** Memoises a function for sample lines and for the most recent line. */
-export function perSample<Value>(
+export function memoizeByLine<Value>(
   compute: (line: ClientLine) => Value,
 ): (line: ClientLine) => Value {
   const cache = new WeakMap<ClientLine, { readonly value: Value }>();

@@ -1,11 +1,11 @@
 import type { ClientLine } from './clientLine';
-import { messageIn } from '../reference/messages';
+import { findClientMessage } from '../reference/messages';
 import { callOfMethod } from '../reference/pkcs11Advice';
 import { answerText, isFailedAnswer } from './cliAnswers';
-import { codeClues, codesIn } from './clientCodes';
-import type { LineContext } from './lineContext';
-import { withoutSecrets } from '../../text/secrets';
-import { recordsIn, type PrintedRecord } from './wrappedRecords';
+import { codeClues, findClientCodes } from './clientCodes';
+import type { PrecedingContext } from './lineContext';
+import { maskSecrets } from '../../text/secrets';
+import { unwrapRecords, type PrintedRecord } from './wrappedRecords';
 
 /** Identifies a Client SDK 5 header. */
 const threadMark = '] ThreadId(';
@@ -34,7 +34,7 @@ const journalPrefix =
  * @param next the following line, on which the daemon may continue
  */
 export function decodeClientLines(line: string, next = ''): readonly ClientLine[] {
-  return recordsIn(line).map((record, at, all) =>
+  return unwrapRecords(line).map((record, at, all) =>
     decodeRecord(record, at === all.length - 1 ? next : ''),
   );
 }
@@ -53,13 +53,13 @@ export function mayContinue(line: string): boolean {
 export function decodeRecord(
   { text, level }: PrintedRecord,
   next: string,
-  context?: LineContext,
+  context?: PrecedingContext,
 ): ClientLine {
   // Mask passwords first, so that nothing built from a `ClientLine` can show one.
-  const plain = withoutSecrets(text, context?.above);
-  const own = maskedRecord(plain, next);
+  const plain = maskSecrets(text, context?.above);
+  const own = decodeMasked(plain, next);
   const line = level === undefined ? own : { ...own, recordLevel: level };
-  const hint = context?.listed ?? (plain === text ? undefined : messageIn(text)?.name);
+  const hint = context?.listed ?? (plain === text ? undefined : findClientMessage(text)?.name);
   const isAnswer =
     line.kind !== 'record' &&
     ((context?.isFailed === true && answerText(plain) !== undefined) || isFailedAnswer(plain));
@@ -68,25 +68,25 @@ export function decodeRecord(
   return hint === undefined ? line : { ...line, hint };
 }
 
-function maskedRecord(plain: string, next: string): ClientLine {
+function decodeMasked(plain: string, next: string): ClientLine {
   const mark = plain.indexOf(threadMark);
   if (mark >= 0) {
-    const record = sdk5Record(plain, mark);
+    const record = decodeSdk5Record(plain, mark);
     if (record !== undefined) return record;
   }
   const journal = journalPrefix.exec(plain);
-  if (journal === null) return sdk3Line(plain, next);
+  if (journal === null) return decodeSdk3Line(plain, next);
   const [, process, rest = ''] = journal;
-  return { ...sdk3Line(rest, next), process: Number(process) };
+  return { ...decodeSdk3Line(rest, next), process: Number(process) };
 }
 
-function startOf(line: string, mark: number): RegExpExecArray | null {
+function matchHeaderStart(line: string, mark: number): RegExpExecArray | null {
   const start = line.slice(Math.max(0, mark - maxStartLength), mark);
   return headerStart.exec(start) ?? laterStart.exec(start);
 }
 
-function sdk5Record(line: string, mark: number): ClientLine | undefined {
-  const start = startOf(line, mark);
+function decodeSdk5Record(line: string, mark: number): ClientLine | undefined {
+  const start = matchHeaderStart(line, mark);
   headerEnd.lastIndex = mark;
   const end = headerEnd.exec(line);
   if (start === null || end === null) return undefined;
@@ -97,7 +97,7 @@ function sdk5Record(line: string, mark: number): ClientLine | undefined {
   const message = code === null ? text : text.slice(code[0].length);
   return {
     kind: 'record',
-    time: timeOf(printedTime),
+    time: parseTime(printedTime),
     printedTime,
     level,
     process: Number(process),
@@ -107,16 +107,16 @@ function sdk5Record(line: string, mark: number): ClientLine | undefined {
     messageCode: code?.[1],
     message,
     function: /^(C_\w+) failed/.exec(message)?.[1],
-    hsm: message.includes('HSM') ? addressIn(message) : undefined,
+    hsm: message.includes('HSM') ? findAddress(message) : undefined,
     key: keyHandle.exec(message)?.[1],
-    codes: codesIn(message),
+    codes: findClientCodes(message),
     lines: 1,
   };
 }
 
 const none: readonly string[] = [];
 
-function timeOf(printedTime: string | undefined): number | undefined {
+function parseTime(printedTime: string | undefined): number | undefined {
   const time = printedTime === undefined ? NaN : Date.parse(printedTime);
   return Number.isNaN(time) ? undefined : time;
 }
@@ -126,28 +126,28 @@ const hsmAddress = /\bIP: "([^"]+)", Port: \d|\bHSM (\S+):\d+ is connecting/g;
 const keyHandle = /\bKey(?::? | created on the HSM with handle: )(\d{1,20})\b/;
 
 /** The HSM that a message names; undefined if it names several. */
-function addressIn(message: string): string | undefined {
+function findAddress(message: string): string | undefined {
   const [first, ...others] = Array.from(message.matchAll(hsmAddress), ([, ip, hsm]) => ip ?? hsm);
   return others.every((other) => other === first) ? first : undefined;
 }
 
 /** Decodes output of the Client SDK 3 daemon, tools and libraries. */
-function sdk3Line(line: string, next: string): ClientLine {
+function decodeSdk3Line(line: string, next: string): ClientLine {
   if (!sdk3Clue.test(line)) return { kind: 'other', message: line, codes: [], lines: 1 };
   const daemon = daemonHeader.exec(line);
-  if (daemon === null) return toolLine(line);
+  if (daemon === null) return decodeToolLine(line);
   const [, printedTime, level, name, text = ''] = daemon;
   const continued = text === '' ? continuation(next) : undefined;
   const message = continued ?? text;
   return {
     kind: 'record',
-    time: timeOf(printedTime),
+    time: parseTime(printedTime),
     printedTime,
     level,
     function: name,
     message,
     key: keyHandle.exec(message)?.[1],
-    codes: codesIn(message),
+    codes: findClientCodes(message),
     lines: continued === undefined ? 1 : 2,
   };
 }
@@ -202,7 +202,7 @@ export const recordClues = [threadMark, ']: ', 'n server ', ...sdk3Words];
 const callName = /\bC_[A-Z][A-Za-z]{1,32}\b/g;
 
 /** The last function before the failing code, else the first after it, else Go's method. */
-function failedCall(line: string): string | undefined {
+function findFailedCall(line: string): string | undefined {
   const code = Math.max(0, line.search(/\bCKR_(?!OK\b)/));
   return (
     line.slice(0, code).match(callName)?.at(-1) ??
@@ -211,14 +211,14 @@ function failedCall(line: string): string | undefined {
   );
 }
 
-function toolLine(line: string): ClientLine {
-  const common = { message: line, codes: codesIn(line), lines: 1 };
+function decodeToolLine(line: string): ClientLine {
+  const common = { message: line, codes: findClientCodes(line), lines: 1 };
   for (const [form, read] of toolForms) {
     const parts = form.exec(line);
     if (parts !== null) return { ...common, ...read(parts) };
   }
   const isCall = common.codes.some(({ set }) => set === 'pkcs11');
-  const call = isCall ? failedCall(line) : undefined;
+  const call = isCall ? findFailedCall(line) : undefined;
   return call === undefined
     ? { ...common, kind: 'other' }
     : { ...common, kind: 'other', function: call };

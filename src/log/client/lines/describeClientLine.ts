@@ -3,11 +3,11 @@ import { adviceFacts, factSentences, type Description } from '../../reference/de
 import { responseByCode, responseByText } from '../../reference/responses';
 import { printable } from '../../text/printable';
 import { reportsError } from './clientCodes';
-import { perSample, type ClientCode, type ClientLine } from './clientLine';
-import { isError, namesHsm } from './errorForms';
+import { memoizeByLine, type ClientCode, type ClientLine } from './clientLine';
+import { beginsError, namesHsm } from './errorForms';
 import type { ClientFact, ClientMessage } from '../reference/clientMessage';
-import { messageByWords, messageIn } from '../reference/messages';
-import { adviceByCall, adviceFor } from '../reference/pkcs11Advice';
+import { findParaphrasedMessage, findClientMessage } from '../reference/messages';
+import { adviceByCall, withCallAdvice } from '../reference/pkcs11Advice';
 import { pkcs11ByCode, pkcs11ByName } from '../reference/pkcs11Codes';
 import { formatHex } from '../../text/exactNumber';
 
@@ -17,26 +17,26 @@ export type Explanation =
   | { readonly kind: 'code'; readonly fact: ClientFact; readonly code: ClientCode };
 
 /** The most specific reference entry for a line, if any. */
-export const explanationOf = perSample((line): Explanation | undefined => {
+export const explanationOf = memoizeByLine((line): Explanation | undefined => {
   const { function: name, message: text, hint } = line;
   const own = name === undefined ? text : `${name}: ${text}`;
-  const message = messageIn(hint === undefined ? own : `${hint} ${own}`);
+  const message = findClientMessage(hint === undefined ? own : `${hint} ${own}`);
   const found = message && ({ kind: 'message', fact: message } as const);
   const isOutweighed = message?.evidence === 'vague' && line.codes.some(namesCause);
   if (message && !isOutweighed && (message.tells !== 'common' || message.evidence)) return found;
-  for (const code of line.codes.filter(isFailed).concat(line.codes)) {
+  for (const code of line.codes.filter(isErrorCode).concat(line.codes)) {
     const fact = factOf(code, callOf(line));
     if (fact !== undefined) return { kind: 'code', fact, code };
   }
   const byWords =
     reportsFailure(line) || isFailedRecord(line)
-      ? messageByWords(`${line.module ?? ''} ${own}`)
+      ? findParaphrasedMessage(`${line.module ?? ''} ${own}`)
       : undefined;
   return byWords === undefined ? found : { kind: 'message', fact: byWords };
 });
 
 function namesCause(code: ClientCode): boolean {
-  const fact = isFailed(code) ? factOf(code) : undefined;
+  const fact = isErrorCode(code) ? factOf(code) : undefined;
   return fact?.whatToDo !== undefined && fact.guessesAt === undefined;
 }
 
@@ -53,7 +53,7 @@ function callOf({ function: name, module, message }: ClientLine): string | undef
 }
 
 /** Explains a line whose cause is known. Advice that only guesses is replaced by a pointer to that cause. */
-export function explanationBelow(line: ClientLine, cause: ClientLine): Explanation | undefined {
+export function explainGivenCause(line: ClientLine, cause: ClientLine): Explanation | undefined {
   const own = explanationOf(line);
   const above = explanationOf(cause)?.fact.name;
   if (above === own?.fact.name) return own;
@@ -93,10 +93,10 @@ export function remedyOf(fact: ClientFact): string | undefined {
 }
 
 /** The remedy for a line whose advice only guesses, from the error that caused it. */
-export function remedyBelow(line: ClientLine, cause: ClientLine): string | undefined {
+export function remedyGivenCause(line: ClientLine, cause: ClientLine): string | undefined {
   const { meaning, whatToDo } = explanationOf(cause)?.fact ?? {};
   if (meaning === undefined || whatToDo === undefined) {
-    const fact = explanationBelow(line, cause)?.fact;
+    const fact = explainGivenCause(line, cause)?.fact;
     return fact && remedyOf(fact);
   }
   return l10n.t(
@@ -112,7 +112,7 @@ export function isConnecting(line: ClientLine): boolean {
   return explanation?.kind === 'message' && explanation.fact.tells === 'connecting';
 }
 
-export function isFailed({ code }: ClientCode): boolean {
+export function isErrorCode({ code }: ClientCode): boolean {
   return code !== 0;
 }
 
@@ -121,7 +121,7 @@ function factOf({ set, code, name }: ClientCode, call?: string): ClientFact | un
     set === 'pkcs11' ? [pkcs11ByCode, pkcs11ByName] : [responseByCode, responseByText];
   const known = code === undefined ? undefined : byCode(BigInt(code));
   const fact = known ?? (name === undefined ? undefined : byName(name));
-  return fact && set === 'pkcs11' ? adviceFor(fact, call) : fact;
+  return fact && set === 'pkcs11' ? withCallAdvice(fact, call) : fact;
 }
 
 /**
@@ -133,11 +133,11 @@ export function describeClientLine(line: ClientLine, cause?: ClientLine): Descri
   const { explained, explanation } = chooseExplanation(line, cause);
   const known = describeExplained(explained, explanation);
   if (cause === undefined) return known;
-  const { facts, ...description } = known ?? unexplained(cause);
-  const shown = [l10n.t('Cause'), printable(cause.message)] as const;
+  const { facts, ...description } = known ?? describeUnexplained(cause);
+  const causeFact = [l10n.t('Cause'), printable(cause.message)] as const;
   return {
     ...description,
-    facts: [shown, ...facts, ...(explained === line ? [] : codeFacts(line))],
+    facts: [causeFact, ...facts, ...(explained === line ? [] : codeFacts(line))],
   };
 }
 
@@ -147,7 +147,7 @@ export function chooseExplanation(
   cause: ClientLine | undefined,
 ): { readonly explained: ClientLine; readonly explanation: Explanation | undefined } {
   if (cause !== undefined && saysMore(line, cause))
-    return { explained: line, explanation: explanationBelow(line, cause) };
+    return { explained: line, explanation: explainGivenCause(line, cause) };
   return { explained: cause ?? line, explanation: explanationOf(cause ?? line) };
 }
 
@@ -159,7 +159,7 @@ export function describeExplained(
   if (explanation === undefined) {
     const [code] = line.codes;
     if (code !== undefined) return describeClientCode(code);
-    return isFailedRecord(line) || reportsFailure(line) ? unexplained(line) : undefined;
+    return isFailedRecord(line) || reportsFailure(line) ? describeUnexplained(line) : undefined;
   }
   if (explanation.kind === 'code') {
     const { code } = explanation;
@@ -167,11 +167,14 @@ export function describeExplained(
     const others = line.codes.filter((other) => other !== code);
     return {
       ...description,
-      facts: [...facts, ...markFacts(line), ...others.map(codeFact)],
+      facts: [...facts, ...messageCodeFacts(line), ...others.map(codeFact)],
     };
   }
   const description = describeClientMessage(explanation.fact);
-  return { ...description, facts: [...description.facts, ...markFacts(line), ...codeFacts(line)] };
+  return {
+    ...description,
+    facts: [...description.facts, ...messageCodeFacts(line), ...codeFacts(line)],
+  };
 }
 
 export function describeClientMessage(fact: ClientMessage): Description {
@@ -195,7 +198,7 @@ export function describeCodeAlone(code: ClientCode): Description {
 }
 
 function describeClientCode(code: ClientCode, fact = factOf(code)): Description {
-  const title = codeName(code);
+  const title = formatCodeName(code);
   if (fact !== undefined) return { title, ...factSentences(fact), facts: adviceFacts(fact) };
   const unknown =
     code.set === 'pkcs11'
@@ -205,7 +208,7 @@ function describeClientCode(code: ClientCode, fact = factOf(code)): Description 
 }
 
 /** `PKCS #11 code 0x6: CKR_FUNCTION_FAILED`, `HSM code 187 (0xbb): This operation is already in progress`. */
-export function codeName({ set, code, name }: ClientCode): string {
+export function formatCodeName({ set, code, name }: ClientCode): string {
   const hex = formatHex(code);
   const number = set === 'hsm' && code !== undefined ? `${code} (${hex})` : hex;
   const words = [number, name && printable(name)].filter((word) => word !== undefined).join(': ');
@@ -219,7 +222,7 @@ export function codeFacts({ codes }: ClientLine): Description['facts'] {
 }
 
 function codeFact(code: ClientCode): readonly [string, string] {
-  return [codeName(code), codeMeaning(code)];
+  return [formatCodeName(code), codeMeaning(code)];
 }
 
 export function codeMeaning(code: ClientCode): string {
@@ -227,7 +230,7 @@ export function codeMeaning(code: ClientCode): string {
 }
 
 /** The presumed meanings of message code prefixes. */
-const marks: Readonly<Record<string, string>> = {
+const prefixMeanings: Readonly<Record<string, string>> = {
   BP: 'perhaps a bad parameter',
   HL: 'perhaps a limit of the HSM',
   IE: 'perhaps an internal error',
@@ -236,7 +239,7 @@ const marks: Readonly<Record<string, string>> = {
 
 /** Describes a code such as `BP000` without its message; undefined if its letters are unknown. */
 export function describeMessageCode(messageCode: string): Description | undefined {
-  const facts = /^[A-Z]{2}\d{3}$/.test(messageCode) ? markFacts({ messageCode }) : [];
+  const facts = /^[A-Z]{2}\d{3}$/.test(messageCode) ? messageCodeFacts({ messageCode }) : [];
   if (facts.length === 0) return undefined;
   const sentence = l10n.t(
     'Client SDK 5 prints such a code before some messages. AWS does not document its meaning. The message after it says what happened: pass the whole log line.',
@@ -245,8 +248,10 @@ export function describeMessageCode(messageCode: string): Description | undefine
   return { title, sentences: [sentence], facts, link: undefined };
 }
 
-export function markFacts({ messageCode }: Pick<ClientLine, 'messageCode'>): Description['facts'] {
-  const meaning = marks[messageCode?.slice(0, 2) ?? ''];
+export function messageCodeFacts({
+  messageCode,
+}: Pick<ClientLine, 'messageCode'>): Description['facts'] {
+  const meaning = prefixMeanings[messageCode?.slice(0, 2) ?? ''];
   return messageCode === undefined || meaning === undefined ? [] : [[messageCode, l10n.t(meaning)]];
 }
 
@@ -256,14 +261,14 @@ export function isFailedRecord({ kind, level = '' }: ClientLine): boolean {
 }
 
 /** Whether a line without a log level of the SDK reports a failure of the client, even in unknown wording. */
-export const reportsFailure = perSample((line): boolean => {
+export const reportsFailure = memoizeByLine((line): boolean => {
   const { kind, level, message, codes } = line;
   if (level !== undefined || kind === 'command') return false;
   if (kind === 'server' && /\bfailed\b/.test(message)) return true;
-  if (kind === 'result' || kind === 'node') return codes.some(isFailed);
-  if (kind === 'answer' || line.isOurs === true || reportsError(message)) return true;
+  if (kind === 'result' || kind === 'node') return codes.some(isErrorCode);
+  if (kind === 'answer' || line.isAboutHsm === true || reportsError(message)) return true;
   // An audit event's response is not a client's line.
-  return isError(line) && namesHsm(line) && !/\d:HSM Error: /.test(message);
+  return beginsError(line) && namesHsm(line) && !/\d:HSM Error: /.test(message);
 });
 
 /** The components of Client SDK 5, by the words that name them, each with its log. */
@@ -298,7 +303,7 @@ const nextSteps = [
  * Describes a failure that no source explains.
  * @param related other lines of the error, which may name the component
  */
-export function unexplained(
+export function describeUnexplained(
   line: ClientLine,
   related: readonly { readonly line: ClientLine }[] = [],
 ): Description {
@@ -318,7 +323,7 @@ export function unexplained(
   return {
     title: l10n.t('Unknown message'),
     sentences: [`${l10n.t('The meaning of this message is not known.')} ${printer}`],
-    facts: [...adviceFacts({ whatToDo }), ...markFacts(line)],
+    facts: [...adviceFacts({ whatToDo }), ...messageCodeFacts(line)],
     link: undefined,
   };
 }

@@ -1,6 +1,6 @@
 /** Recognises an error by its form, whatever its wording, and whether it is about the HSM. Tables only explain it. */
-import { perSample, type ClientLine } from './clientLine';
-import { afterTime, hasOwnTime } from './headerTime';
+import { memoizeByLine, type ClientLine } from './clientLine';
+import { stripHeaderTime, hasOwnTime } from './headerTime';
 
 /**
  * An error is `logged` with a level, begins an `exception`, or is `printed` without a level, as tools do. A `frame` or
@@ -23,20 +23,20 @@ const errorWords = [
   ...["couldn't", 'invalid', 'corrupt', 'denied', 'refused', 'no such', 'not found'],
   ...['segfault', 'segmentation fault', 'unrecognized'],
 ];
-const ownWords = ['cryptoki', 'cryptotoken', 'crypto11', 'libp11', 'cavium', '_mgmt_util'];
+const hsmWords = ['cryptoki', 'cryptotoken', 'crypto11', 'libp11', 'cavium', '_mgmt_util'];
 
 /** A line without any of these, in any case, has no form. */
 export const formClues = [
   ...['erro', ' err]', ' ftl]', 'severe', 'crit', 'emerg', 'kcs', 'p11', 'hsm'],
   ...['traceback ', 'warning:', 'caution'],
   ...errorWords,
-  ...ownWords,
+  ...hsmWords,
 ];
 const clue = new RegExp(formClues.join('|').replaceAll(']', '\\]'), 'i');
 
 /** PKCS #11, the provider, the SDK or an HSM; not another PKCS, a log stream or group, or “healthsmith”. */
-const ownName = new RegExp(
-  String.raw`kcs[ _#-]{0,2}11|(?<![a-z\d])p11(?!\d)|${ownWords.join('|')}|(?<!\/aws\/cloud)hsm(?!ith|-[a-z\d]{11}\b)`,
+const hsmName = new RegExp(
+  String.raw`kcs[ _#-]{0,2}11|(?<![a-z\d])p11(?!\d)|${hsmWords.join('|')}|(?<!\/aws\/cloud)hsm(?!ith|-[a-z\d]{11}\b)`,
   'gi',
 );
 /** A desktop has PKCS #11 for its keyring, its trusted certificates and smart cards. */
@@ -46,7 +46,7 @@ const desktopName =
 const weakName = /\b(?:C_[A-Z][a-z]|CK[AKMO]_[A-Z]|[Tt]oken\b|SDK\b)|security\.ProviderException/;
 /** A line without any of these, in any case, has neither kind of name. */
 export const nameClues = [
-  ...['kcs', 'p11', 'hsm', ...ownWords, 'token', 'sdk', 'cka_', 'ckk_', 'ckm_', 'cko_'],
+  ...['kcs', 'p11', 'hsm', ...hsmWords, 'token', 'sdk', 'cka_', 'ckk_', 'ckm_', 'cko_'],
   ...Array.from('abcdefghijklmnopqrstuvwxyz', (letter) => `c_${letter}`),
 ];
 /** Web applications have tokens and SDKs of their own. */
@@ -76,7 +76,7 @@ const toolWord = new RegExp(
 );
 const lastError = new RegExp(String.raw`\n(?:[a-z][\w.-]{0,32}: )?${errorWord}(?:[: ].*)?$`, 'i');
 /** These words are so common that they mean an error only in a line that names the HSM. */
-const ownTrouble =
+const weakTrouble =
   /\bnot (?:supported|available|present)|\bun(?:supported|available)|\btimed out|\bErr\b|^warning:/i;
 
 /** A line that is typed at the prompt of a shell or of one of AWS's tools. */
@@ -88,16 +88,16 @@ const freeText =
   /^\s+(?:"?(?:label|username|subject)"?: |(?:-\w, )?--[a-z][\w-]*(?: <\S+>)? {2})|\bCode \w+ maps to /i;
 const caution = /^[\s*=#-]*(?:caution|warning)[\s*=#:!-]*$/i;
 
-export function isCommand(text: string): boolean {
-  return command.test(afterTime(text));
+export function isTypedCommand(text: string): boolean {
+  return command.test(stripHeaderTime(text));
 }
 
 export function isStackFrame(text: string): boolean {
   return frame.test(text);
 }
 
-function formOf(text: string, recordLevel?: string): ErrorForm | undefined {
-  if (isCommand(text) || question.test(text)) return undefined;
+function classifyText(text: string, recordLevel?: string): ErrorForm | undefined {
+  if (isTypedCommand(text) || question.test(text)) return undefined;
   if (freeText.test(text)) return 'indented';
   if (caution.test(text)) return 'caution';
   if (text.endsWith('Traceback (most recent call last):')) return 'traceback';
@@ -113,11 +113,11 @@ function formOf(text: string, recordLevel?: string): ErrorForm | undefined {
 }
 
 function hasTrouble(text: string): boolean {
-  return anyWord.test(text) || (ownTrouble.test(text) && text.search(ownName) >= 0);
+  return anyWord.test(text) || (weakTrouble.test(text) && text.search(hsmName) >= 0);
 }
 
 /** The message without a leading container or log stream name, which says nothing about the line. */
-export const ownText = perSample(({ message }) =>
+export const textWithoutSource = memoizeByLine(({ message }) =>
   message.replace(
     /^[\w.-]{1,128} +\| |^\[pod\/\S{1,256}\] |^\S{26}\+00:00 \S{0,128}\/\S{1,256} /,
     '',
@@ -125,9 +125,9 @@ export const ownText = perSample(({ message }) =>
 );
 
 /** The form of an application's or a tool's line, if it is part of an error. */
-export const formOfLine = perSample((line) =>
+export const errorFormOf = memoizeByLine((line) =>
   line.kind === 'other' && (clue.test(line.message) || clue.test(line.recordLevel ?? ''))
-    ? formOf(ownText(line), line.recordLevel)
+    ? classifyText(textWithoutSource(line), line.recordLevel)
     : undefined,
 );
 
@@ -135,14 +135,14 @@ export const formOfLine = perSample((line) =>
 export function isToolOutput(line: ClientLine): boolean {
   if (line.kind === 'record' || line.kind === 'answer' || line.recordLevel !== undefined)
     return false;
-  const text = ownText(line);
-  const rest = afterTime(text).replace(/^(?:\S+: )?(?:ERROR|FATAL|WARNING): /, '');
+  const text = textWithoutSource(line);
+  const rest = stripHeaderTime(text).replace(/^(?:\S+: )?(?:ERROR|FATAL|WARNING): /, '');
   return !hasOwnTime(text) && !level.test(rest) && !/^\s*[{"]/.test(rest);
 }
 
-export const lineShape = perSample((line): LineShape => {
-  const text = ownText(line);
-  const rest = afterTime(text);
+export const lineShape = memoizeByLine((line): LineShape => {
+  const text = textWithoutSource(line);
+  const rest = stripHeaderTime(text);
   if (line.kind === 'command' || command.test(rest) || question.test(rest)) return 'command';
   if (frame.test(text)) return 'frame';
   if (line.kind !== 'other') return 'text';
@@ -151,31 +151,31 @@ export const lineShape = perSample((line): LineShape => {
 });
 
 /** Whether a line begins an error, instead of continuing one. */
-export function isError(line: ClientLine): boolean {
-  const form = formOfLine(line);
+export function beginsError(line: ClientLine): boolean {
+  const form = errorFormOf(line);
   return form === 'logged' || form === 'exception' || form === 'printed';
 }
 
 /** Whether a line names PKCS #11, the provider, the SDK, a token or an HSM. */
 export function namesHsm(line: ClientLine): boolean {
-  const text = ownText(line);
+  const text = textWithoutSource(line);
   return (
-    text.search(ownName) >= 0 || (isError(line) && weakName.test(text) && !webWords.test(text))
+    text.search(hsmName) >= 0 || (beginsError(line) && weakName.test(text) && !webWords.test(text))
   );
 }
 
 /**
  * Whether a text names PKCS #11, the provider, the SDK or an HSM in an error, in a frame, or above a tool's last error.
  */
-export function hasOwnError(text: string): boolean {
+export function hasHsmError(text: string): boolean {
   let end = -1;
-  for (const { index } of text.matchAll(ownName)) {
+  for (const { index } of text.matchAll(hsmName)) {
     if (index < end) continue;
     const before = text.slice(Math.max(0, index - 300), index);
     const [after = ''] = text.slice(index, index + 300).split(/[\r\n]/, 1);
     const line = before.slice(before.lastIndexOf('\n') + 1) + after;
     if (desktopName.test(line) && !/hsm/i.test(line)) continue;
-    const form = formOf(line) ?? 'indented';
+    const form = classifyText(line) ?? 'indented';
     if (form === 'printed' ? toolWord.test(line) : form !== 'indented') return true;
     end = index + after.length;
   }

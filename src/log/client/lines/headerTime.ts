@@ -34,7 +34,7 @@ const forms = [
 ].map((form) => new RegExp(form, 'uy'));
 export const isoForm = new RegExp(`^${iso}$`);
 
-export function headerTime(text: string): RegExpExecArray | undefined {
+export function matchHeaderTime(text: string): RegExpExecArray | undefined {
   prefix.lastIndex = 0;
   prefix.test(text);
   for (const form of forms) {
@@ -49,14 +49,14 @@ export function headerTime(text: string): RegExpExecArray | undefined {
 const headerRest = /^["\]]?\s*(?:std\w{3} [FP] |(?:#\d+|\d+ \S{1,128}:\d+)\] )?/;
 
 /** Removes a line's header up to and including its time. */
-export function afterTime(text: string): string {
-  const header = headerTime(text);
+export function stripHeaderTime(text: string): string {
+  const header = matchHeaderTime(text);
   if (header === undefined) return text;
   return text.slice(header.index + header[0].length).replace(headerRest, '');
 }
 
 /** Whether a line begins with the application's own time. Runtimes and build servers print 7 or more decimals. */
 export function hasOwnTime(text: string): boolean {
-  const header = headerTime(text);
+  const header = matchHeaderTime(text);
   return header !== undefined && (header.groups?.fraction?.length ?? 0) < 7;
 }

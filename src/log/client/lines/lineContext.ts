@@ -1,10 +1,10 @@
-import { announcer, announcesSecret } from '../../text/secrets';
+import { nextMaskContext, announcesSecret } from '../../text/secrets';
 import { callOfMethod } from '../reference/pkcs11Advice';
 import { hasErrorCode, isFailedAnswer } from './cliAnswers';
-import { isCommand } from './errorForms';
+import { isTypedCommand } from './errorForms';
 
 /** What the lines above a record add to its meaning. */
-export interface LineContext {
+export interface PrecedingContext {
   /** The line above, if it announces a secret. Its own secrets are masked. */
   readonly above?: string | undefined;
   /** Whether the line above has the `error_code` of a failed answer. */
@@ -38,7 +38,7 @@ export function isContextual(text: string): boolean {
  * Tracks context through a log's records, in order. A record may be skipped unless it `isContextual` or the tracker
  * `isAwaiting`.
  */
-export class LineContexts {
+export class ContextTracker {
   private above: string | undefined;
   private isFailed = false;
   private listed: string | undefined;
@@ -52,18 +52,18 @@ export class LineContexts {
   }
 
   /** The context of the next record; undefined for most. */
-  next(text: string): LineContext | undefined {
+  next(text: string): PrecedingContext | undefined {
     const { above, isFailed, isAwaiting } = this;
     const hasClue = clue.test(text);
     if (hasClue && hasErrorCode(text)) this.listed = undefined;
     const own = hasClue ? text.match(listedMember)?.at(-1) : undefined;
-    const isKms = this.kmsLines > 0 && !isCommand(text);
+    const isKms = this.kmsLines > 0 && !isTypedCommand(text);
     this.kmsLines = hasClue && kmsLogin.test(text) ? maxAnswerLines : isKms ? this.kmsLines - 1 : 0;
     const isListed = hasClue && own === undefined && text.includes(inconsistent);
     const listed = isKms ? 'kmsuser' : isListed ? this.listed : undefined;
     this.listed = own ?? this.listed;
     this.isFailed = hasClue && isFailedAnswer(text) && !text.includes('"data"');
-    this.above = announcer(text, above);
+    this.above = nextMaskContext(text, above);
     const call = hasClue ? this.callOf(text) : undefined;
     if (call !== undefined) return { above, call };
     return isAwaiting || listed !== undefined ? { above, isFailed, listed } : undefined;

@@ -1,5 +1,5 @@
 /** Which container, host or log stream wrote a line, in a log that mixes several. */
-import { awsCliRow } from '../../containers/text/awsCliText';
+import { parseAwsCliRow } from '../../containers/text/awsCliText';
 import { withoutDecoration } from './looksLikeClientLog';
 import { csvCells, isJsonLine } from './wrappedRecords';
 
@@ -31,12 +31,12 @@ const inJson = [
 ].map((names) => new RegExp(String.raw`"(?:${names})": ?"([!#-[\]-~]{1,256})"`, 'gi'));
 
 /** @param before in a JSON document on one line, the column of the message */
-export function sourceName(printed: string, before = 0): string | undefined {
+export function findSourceName(printed: string, before = 0): string | undefined {
   const line = before === 0 ? withoutDecoration(printed) : printed;
   const cells = csvCells(line);
   if (cells.length > 1) return cells.find((cell) => streamCell.test(cell));
   if (!isJsonLine(line))
-    return awsCliRow(line)?.stream ?? inText.exec(line)?.slice(1).find(Boolean);
+    return parseAwsCliRow(line)?.stream ?? inText.exec(line)?.slice(1).find(Boolean);
   // Each of its records is a few members long.
   const record = before === 0 ? line : line.slice(Math.max(0, before - 512), before);
   const members = inJson.find((one) => record.search(one) >= 0);
@@ -44,7 +44,7 @@ export function sourceName(printed: string, before = 0): string | undefined {
 }
 
 /** A hash of a name, as a fraction that is added to a `threadKey`; 0 for none. Must match assembly/client.ts. */
-export function sourceKey(name: string | undefined): number {
+export function hashSourceName(name: string | undefined): number {
   if (name === undefined) return 0;
   let hash = 0;
   for (let at = 0; at < name.length; at++) hash = Math.imul(hash + name.charCodeAt(at), 0x9e3779b1);
@@ -52,9 +52,13 @@ export function sourceKey(name: string | undefined): number {
 }
 
 /** The source key in a thread's key. */
-export const sourceOf = (key: number): number => key - Math.floor(key);
+export const sourceKeyOfThread = (key: number): number => key - Math.floor(key);
 
 /** Whether two keys may be of one source: most lines do not name theirs. */
 export function isSameSource(one: number, other: number): boolean {
-  return sourceOf(one) === 0 || sourceOf(other) === 0 || sourceOf(one) === sourceOf(other);
+  return (
+    sourceKeyOfThread(one) === 0 ||
+    sourceKeyOfThread(other) === 0 ||
+    sourceKeyOfThread(one) === sourceKeyOfThread(other)
+  );
 }

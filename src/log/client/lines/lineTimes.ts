@@ -1,11 +1,11 @@
-import { awsCliRow } from '../../containers/text/awsCliText';
-import { memoized } from '../../maps';
+import { parseAwsCliRow } from '../../containers/text/awsCliText';
+import { memoize } from '../../maps';
 import { zoneHours } from '../../time/ambiguousTimes';
-import { monthOf } from '../../time/calendarNames';
-import { minutesOf } from '../../time/typedDate';
+import { parseMonthName } from '../../time/calendarNames';
+import { parseOffsetMinutes } from '../../time/typedDate';
 import { withoutDecoration } from './looksLikeClientLog';
-import { isJsonLine, recordsIn, type WrappedRecord } from './wrappedRecords';
-import { isoForm, headerTime } from './headerTime';
+import { isJsonLine, unwrapRecords, type WrappedRecord } from './wrappedRecords';
+import { isoForm, matchHeaderTime } from './headerTime';
 
 export const dayMs = 86_400_000;
 
@@ -20,7 +20,7 @@ export interface LogClock {
 }
 
 /** The time that an application, a runtime or CloudWatch put on a line. */
-export interface Stamp {
+export interface LineTimestamp {
   readonly printed: string;
   /** Unix ms, or the ms since midnight if no date is printed. NaN for an impossible date. */
   readonly time: number;
@@ -36,79 +36,82 @@ const timeMember =
 const dockerTime = /"time":"(\d{4}-[^"]{14,25}Z)"\}$/;
 
 /** Finds the time of each record in a line. That of a wrapper wins, because it has a zone. */
-export function stampsIn(
+export function createStampReader(
   line: string,
   logClock: LogClock,
-): (record: WrappedRecord) => Stamp | undefined {
+): (record: WrappedRecord) => LineTimestamp | undefined {
   const plain = withoutDecoration(line);
   if (!isJsonLine(plain)) {
-    const stamp = textStamp(plain, logClock);
-    return ({ text }) => stamp ?? textStamp(text, logClock);
+    const stamp = readTextStamp(plain, logClock);
+    return ({ text }) => stamp ?? readTextStamp(text, logClock);
   }
   const members = [...plain.matchAll(timeMember)];
-  if (members.length === 0) return ({ text }) => textStamp(text, logClock);
+  if (members.length === 0) return ({ text }) => readTextStamp(text, logClock);
   if (members.length === 1 || dockerTime.test(plain.slice(-48))) {
-    const stamp = jsonStamp(plain, logClock);
+    const stamp = readJsonStamp(plain, logClock);
     return () => stamp;
   }
   // A document on one line has a time before each message, or after each.
-  const [first] = recordsIn(plain);
+  const [first] = unwrapRecords(plain);
   const ahead = Number((members[0]?.index ?? 0) < (first?.start ?? 0));
   let at = 0;
   return ({ start }) => {
-    if (start === first?.start) return memberStamp(members[0], logClock);
+    if (start === first?.start) return parseMemberStamp(members[0], logClock);
     while (at + 1 < members.length && (members[at + ahead]?.index ?? 0) < start) at++;
-    return memberStamp(members[at], logClock);
+    return parseMemberStamp(members[at], logClock);
   };
 }
 
 /** The time of a line's first record. */
-export function lineStamp(line: string, logClock: LogClock): Stamp | undefined {
+export function readLineStamp(line: string, logClock: LogClock): LineTimestamp | undefined {
   const plain = withoutDecoration(line);
-  const stamp = isJsonLine(plain) ? jsonStamp(plain, logClock) : textStamp(plain, logClock);
+  const stamp = isJsonLine(plain) ? readJsonStamp(plain, logClock) : readTextStamp(plain, logClock);
   if (stamp !== undefined || !/\d:\d\d:\d\d/.test(plain)) return stamp;
-  return textStamp(recordsIn(plain)[0]?.text ?? '', logClock);
+  return readTextStamp(unwrapRecords(plain)[0]?.text ?? '', logClock);
 }
 
 /** The time among the members of JSON text. */
-export function jsonStamp(json: string, logClock: LogClock): Stamp | undefined {
+export function readJsonStamp(json: string, logClock: LogClock): LineTimestamp | undefined {
   const [, printed] = dockerTime.exec(json.slice(-48)) ?? [];
-  if (printed !== undefined) return isoStamp(printed, logClock);
+  if (printed !== undefined) return parseIsoStamp(printed, logClock);
   timeMember.lastIndex = 0;
   const member = timeMember.exec(json) ?? undefined;
   timeMember.lastIndex = 0;
-  return memberStamp(member, logClock);
+  return parseMemberStamp(member, logClock);
 }
 
-function memberStamp(member: RegExpExecArray | undefined, logClock: LogClock): Stamp | undefined {
+function parseMemberStamp(
+  member: RegExpExecArray | undefined,
+  logClock: LogClock,
+): LineTimestamp | undefined {
   if (member === undefined) return undefined;
   const [, name, printed = ''] = member;
-  if (printed[4] !== '-') return epochStamp(printed);
-  return isoStamp(printed, name === '@timestamp' ? { ...logClock, zoneMs: 0 } : logClock);
+  if (printed[4] !== '-') return parseEpochStamp(printed);
+  return parseIsoStamp(printed, name === '@timestamp' ? { ...logClock, zoneMs: 0 } : logClock);
 }
 
 /** Seconds, milliseconds, microseconds or nanoseconds, told apart by their length. */
-function epochStamp(printed: string): Stamp {
+function parseEpochStamp(printed: string): LineTimestamp {
   const isValid = /^\d{10}(?:\d{3}){0,3}(?:\.|$)/.test(printed);
   const ms = printed.replace('.', '').padEnd(13, '0').slice(0, 13);
   return { printed, time: isValid ? Number(ms) : NaN };
 }
 
-function isoStamp(printed: string, logClock: LogClock): Stamp {
+function parseIsoStamp(printed: string, logClock: LogClock): LineTimestamp {
   const parts = isoForm.exec(printed)?.groups;
   return { printed, time: parts === undefined ? NaN : timeOf(parts, logClock) };
 }
 
 /** The time in the header of a line. One further on is part of the message. */
-function textStamp(text: string, logClock: LogClock): Stamp | undefined {
-  const epoch = rowTime.exec(text)?.[0] ?? awsCliRow(text)?.time;
-  if (epoch !== undefined) return epochStamp(epoch);
-  const header = headerTime(text);
+function readTextStamp(text: string, logClock: LogClock): LineTimestamp | undefined {
+  const epoch = rowTime.exec(text)?.[0] ?? parseAwsCliRow(text)?.time;
+  if (epoch !== undefined) return parseEpochStamp(epoch);
+  const header = matchHeaderTime(text);
   return header && { printed: header[0], time: timeOf(header.groups ?? {}, logClock) };
 }
 
-/** Cached, because `monthOf` is slow. */
-const monthNumberOf = memoized((name: string) => monthOf(name) ?? NaN);
+/** Cached, because `parseMonthName` is slow. */
+const monthNumberOf = memoize((name: string) => parseMonthName(name) ?? NaN);
 
 function timeOf(parts: Readonly<Partial<Record<string, string>>>, logClock: LogClock): number {
   const { year, month, day, minute, second, fraction = '', zone, half } = parts;
@@ -138,7 +141,9 @@ function lastBefore(latest: number, inYear: (year: number) => number): number {
 
 /** NaN for an ambiguous abbreviation. */
 function offsetOf(zone: string): number {
-  return /^[+-]/.test(zone) ? minutesOf(zone) * 60_000 : (zoneHours[zone] ?? 0) * 3_600_000;
+  return /^[+-]/.test(zone)
+    ? parseOffsetMinutes(zone) * 60_000
+    : (zoneHours[zone] ?? 0) * 3_600_000;
 }
 
 const recordTime = /\d{4}-\d\d-\d\dT[\d:.]{8,18}(Z|[+-]\d\d:\d\d) +[A-Z]{4,5} +\[\d+\] ThreadId\(/;
@@ -151,7 +156,7 @@ const leapDay = /(?:\b(?:feb|févr)\.? 29|\b[IWEF]0229) \d\d:/i;
  * @param head the beginning of a log
  * @param now Unix ms, which tells the year if the log does not
  */
-export function clockOf(head: string, now: number): LogClock {
+export function inferLogClock(head: string, now: number): LogClock {
   const [, zone = 'Z'] = recordTime.exec(head) ?? zonedTime.exec(head) ?? [];
   const zoneMs = offsetOf(zone);
   const [, year, month, day, time] = anyDate.exec(head) ?? [];
@@ -172,7 +177,7 @@ export function isNewestFirst(head: string): boolean {
 }
 
 /** ISO 8601 on the clock of a log. */
-export function printedOn({ zoneMs }: LogClock, time: number): string {
+export function formatOnLogClock({ zoneMs }: LogClock, time: number): string {
   const local = new Date(time + zoneMs).toISOString();
   if (zoneMs === 0) return local;
   const offset = new Date(Math.abs(zoneMs)).toISOString().slice(11, 16);

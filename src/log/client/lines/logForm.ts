@@ -4,9 +4,9 @@
  */
 import { hostSlicing, inSlices, type Steps } from '../../slices';
 import { lineFormLength, markedLine, proseWord, sourceCodeLine } from '../../text/writtenLines';
-import { ownFailure } from '../reference/messages';
-import { isCommand, isStackFrame } from './errorForms';
-import { headerTime } from './headerTime';
+import { hsmFailurePattern } from '../reference/messages';
+import { isTypedCommand, isStackFrame } from './errorForms';
+import { matchHeaderTime } from './headerTime';
 import { looksLikeClientLog, withoutDecoration } from './looksLikeClientLog';
 
 /** Whether a program `printed` a line, or a person has `written` it. */
@@ -52,12 +52,12 @@ export function hasClientLogForm(text: string, isLogFile = false): Promise<boole
 function* logFormSteps(text: string, isLogFile: boolean): Steps<boolean> {
   if (!looksLikeClientLog(text)) return false;
   const lines = withoutDecoration(text).trim().split(/\r?\n/);
-  if (isCommand(lines[0] ?? '')) return true;
+  if (isTypedCommand(lines[0] ?? '')) return true;
   const origins = yield* classifyLines(lines);
   const count = (origin: Origin): number => origins.filter((one) => one === origin).length;
   const [printed, written] = [count('printed'), count('written')];
   // Commands between sentences are instructions.
-  if (printed === 0) return written === 0 && lines.some(isCommand);
+  if (printed === 0) return written === 0 && lines.some(isTypedCommand);
   if (isLogFile) return true;
   if (written > maxWrittenPerPrinted * printed) return false;
   return looksLikeClientLog(lines.filter((_, index) => origins[index] !== 'written').join('\n'));
@@ -78,14 +78,14 @@ function* classifyLines(lines: readonly string[]): Steps<readonly Origin[]> {
 
 function classifyLine(line: string): Origin {
   if (changelogHeading.test(line)) return 'written';
-  if (headerTime(line) !== undefined || leadingLevel.test(line)) return 'printed';
+  if (matchHeaderTime(line) !== undefined || leadingLevel.test(line)) return 'printed';
   // Node.js prints an error's properties after its last frame.
   if (/^\s+at .*:\d+\)? \{$/.test(line)) return 'printed';
   if (sourceCodeLine.test(line)) return 'written';
   if (isStackFrame(line)) return 'printed';
   const proseAt = line.search(proseWord);
   // The form must precede any prose: an error may continue as a sentence, but a sentence before it is quoting it.
-  const isPrinted = [...loggedForms, ...toolForms, ownFailure].some((form) => {
+  const isPrinted = [...loggedForms, ...toolForms, hsmFailurePattern].some((form) => {
     const at = line.search(form);
     return at >= 0 && (proseAt < 0 || at <= proseAt);
   });

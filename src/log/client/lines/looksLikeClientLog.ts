@@ -1,7 +1,7 @@
 import { withoutColours } from '../../text/printable';
-import { ownFailure, sharedFailure } from '../reference/messages';
+import { hsmFailurePattern, sharedFailurePattern } from '../reference/messages';
 import { failedAnswer } from './cliAnswers';
-import { hasOwnError } from './errorForms';
+import { hasHsmError } from './errorForms';
 
 /** Text that only CloudHSM's clients and the users of PKCS #11 print. */
 const marks = new RegExp(
@@ -42,7 +42,7 @@ const auditWords = /\bCN_[A-Z]|\d:HSM Error|Response : |"response": ?\{|response
 export function looksLikeClientLog(text: string): boolean {
   const plain = withoutDecoration(text);
   if (hasClientMark(plain)) return true;
-  const hasError = hasOwnError(plain) || /\bRET_(?:USER|MXN)_/.test(plain);
+  const hasError = hasHsmError(plain) || /\bRET_(?:USER|MXN)_/.test(plain);
   return hasError && !isTrail(plain) && !auditWords.test(plain);
 }
 
@@ -50,7 +50,8 @@ export function looksLikeClientLog(text: string): boolean {
 export function hasClientMark(plain: string): boolean {
   if (marks.test(plain)) return true;
   const hasFailure =
-    ownFailure.test(plain) || (sharedFailure.test(plain) && /cloudhsm|cavium/i.test(plain));
+    hsmFailurePattern.test(plain) ||
+    (sharedFailurePattern.test(plain) && /cloudhsm|cavium/i.test(plain));
   return hasFailure && !isTrail(plain);
 }
 

@@ -4,9 +4,9 @@
  * CLI's rows are used, and JSON is scanned for string members, which works on a part of a document.
  */
 import { isHeader } from '../../containers/csv/columns';
-import { csvRows } from '../../containers/csv/csvRecord';
-import { leafText, parsed } from '../../containers/json/parsedJson';
-import { awsCliRow } from '../../containers/text/awsCliText';
+import { parseCsvRows } from '../../containers/csv/csvRecord';
+import { leafText, tryParseJson } from '../../containers/json/parsedJson';
+import { parseAwsCliRow } from '../../containers/text/awsCliText';
 import { isAnswerJson } from './cliAnswers';
 import { hasClientMark, looksLikeClientLog, withoutDecoration } from './looksLikeClientLog';
 
@@ -49,10 +49,10 @@ const header =
  * The records in a line of a file, without colours, no-break spaces and the JSON, CSV or AWS CLI row around them.
  * There are several if a wrapper holds several, or if two processes wrote at once.
  */
-export function recordsIn(line: string): readonly WrappedRecord[] {
+export function unwrapRecords(line: string): readonly WrappedRecord[] {
   const plain = withoutDecoration(line.endsWith('\r') ? line.slice(0, -1) : line);
-  const messages = jsonStart.test(plain) ? jsonMessages(plain) : rowMessages(plain);
-  if (messages.length === 0) return mergedRecords(plain);
+  const messages = jsonStart.test(plain) ? findJsonMessages(plain) : findRowMessages(plain);
+  if (messages.length === 0) return splitMergedRecords(plain);
   const records: WrappedRecord[] = [];
   // A document on one line has the levels of many records.
   const levels = plain.match(levelMember);
@@ -62,7 +62,9 @@ export function recordsIn(line: string): readonly WrappedRecord[] {
     const isSibling = before !== undefined && !nextElement.test(plain.slice(before.end, start));
     // A message may have several lines, each of which may be nested JSON, as FireLens forwards it.
     for (const part of message.match(/[^\r\n]+/g) ?? []) {
-      const inner = jsonStart.test(part) ? recordsIn(part) : mergedRecords(withoutDecoration(part));
+      const inner = jsonStart.test(part)
+        ? unwrapRecords(part)
+        : splitMergedRecords(withoutDecoration(part));
       for (const one of inner)
         records.push({
           text: one.text,
@@ -77,13 +79,13 @@ export function recordsIn(line: string): readonly WrappedRecord[] {
 }
 
 /** Whether a container runtime has split a line, so that it continues in the next. */
-export function isPiece(line: string): boolean {
+export function isLineFragment(line: string): boolean {
   if (line.length > 1 << 14 && line.startsWith('{"log":"')) return !line.includes('\\n","stream":');
   return /^\S+\sstd\w{3}\sP\s/.test(line);
 }
 
 /** Joins the fragments of a split line; undefined unless all are from one stream. */
-export function joinedPieces(lines: readonly string[]): string | undefined {
+export function joinLineFragments(lines: readonly string[]): string | undefined {
   const streams = new Set(
     lines.map((line) => /^\S+\s(std\w{3})\s[PF]\s|"stream":"(\w+)"/.exec(line)?.slice(1).join()),
   );
@@ -100,7 +102,7 @@ export function isJsonLine(line: string): boolean {
   return jsonStart.test(line);
 }
 
-function jsonMessages(line: string): readonly WrappedRecord[] {
+function findJsonMessages(line: string): readonly WrappedRecord[] {
   if (isAnswerJson(line)) return [];
   const messages: WrappedRecord[] = [];
   for (let found = jsonMember.exec(line); found !== null; found = jsonMember.exec(line)) {
@@ -110,14 +112,14 @@ function jsonMessages(line: string): readonly WrappedRecord[] {
     if (!messageName.test(name) && !isRead(escaped)) continue;
     const end = jsonMember.lastIndex;
     // Text with an invalid escape is shown as it is.
-    const text = escaped.includes('\\') ? leafText(parsed(`"${escaped}"`)) : undefined;
+    const text = escaped.includes('\\') ? leafText(tryParseJson(`"${escaped}"`)) : undefined;
     messages.push({ text: text ?? escaped, start: end - escaped.length, end });
   }
   return messages;
 }
 
 function cellsOf(line: string): readonly string[] {
-  const [row] = csvRows(line, ',');
+  const [row] = parseCsvRows(line, ',');
   return row?.cells ?? [];
 }
 
@@ -126,18 +128,18 @@ export function csvCells(line: string): readonly string[] {
   return csvStart.test(line) ? cellsOf(line).slice(1) : [];
 }
 
-function rowMessages(line: string): readonly WrappedRecord[] {
+function findRowMessages(line: string): readonly WrappedRecord[] {
   const cells = csvCells(line);
   const quoted = cells.find((cell) => cell && line.includes(`,"${cell.replaceAll('"', '""')}`));
   const text =
     quoted ??
     cells.find(looksLikeClientLog) ??
-    awsCliRow(line)?.message ??
+    parseAwsCliRow(line)?.message ??
     tableRow.exec(line)?.[1];
   return text === undefined ? [] : [{ text, start: 0, end: line.length }];
 }
 
-function mergedRecords(line: string): readonly WrappedRecord[] {
+function splitMergedRecords(line: string): readonly WrappedRecord[] {
   const records: WrappedRecord[] = [];
   let start = 0;
   // The search for a header is slow, and most lines of an application have none.

@@ -1,4 +1,4 @@
-import { perSample, type ClientLine } from '../lines/clientLine';
+import { memoizeByLine, type ClientLine } from '../lines/clientLine';
 import type { ClientPiece } from '../indexing/clientPiece';
 import { clientOutcome } from '../lineRoles';
 import { isFailedRecord } from '../lines/describeClientLine';
@@ -12,7 +12,7 @@ export interface Mention {
 }
 
 /** The limit on addresses, and on keys. */
-const most = 200;
+const maxMentions = 200;
 /** The lines of one failure are written within this many ms. */
 const sameFailureMs = 20;
 
@@ -50,13 +50,13 @@ export class ClientMentions {
   /** @param decoded the line, or a sample that differs only in time and key */
   add(decoded: ClientLine, line: number, time = decoded.time, key = decoded.key): void {
     const { hsm } = decoded;
-    if (hsm !== undefined && !this.addresses.has(hsm) && this.addresses.size < most) {
+    if (hsm !== undefined && !this.addresses.has(hsm) && this.addresses.size < maxMentions) {
       this.addresses.set(hsm, { line, time });
     }
     if (
       key !== undefined &&
       isFailedRecord(decoded) &&
-      (this.keys.size < most || this.keys.has(key))
+      (this.keys.size < maxMentions || this.keys.has(key))
     )
       this.keys.set(key, { line, time });
     if (time === undefined || !isFailedLogin(decoded)) return;
@@ -84,7 +84,7 @@ export function isLinkable(line: ClientLine): boolean {
 const refusals: readonly (number | undefined)[] = [157, 163, 206];
 
 /** Whether an HSM refused a login. One that fails in the library, such as a repeated login, leaves no audit event. */
-const isFailedLogin = perSample((line) => clientOutcome(line) === 'failure' && isRefusal(line));
+const isFailedLogin = memoizeByLine((line) => clientOutcome(line) === 'failure' && isRefusal(line));
 
 function isRefusal({ message, codes }: ClientLine): boolean {
   return (

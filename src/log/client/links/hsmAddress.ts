@@ -6,7 +6,10 @@ export interface ListedHsm {
 }
 
 /** The HSM currently at an address. Deleted and replaced HSMs are not listed. */
-export function hsmAt(address: string, hsms: readonly ListedHsm[]): ListedHsm | undefined {
+export function findHsmByAddress(
+  address: string,
+  hsms: readonly ListedHsm[],
+): ListedHsm | undefined {
   const wanted = canonical(address);
   return hsms.find((hsm) =>
     [hsm.address, hsm.addressV6].some((own) => own !== undefined && canonical(own) === wanted),

@@ -43,10 +43,10 @@ export interface ClientMessage extends ClientFact {
   readonly isShared?: true;
 }
 
-export type Origin = Pick<Fact, 'link' | 'source' | 'confidence'>;
+export type FactSource = Pick<Fact, 'link' | 'source' | 'confidence'>;
 
 /** The source fields for a message on a page of the AWS CloudHSM User Guide. */
-export function documented(page: string): Origin {
+export function documented(page: string): FactSource {
   return { link: userGuide(page), source: 'aws-client-docs', confidence: 'documented' };
 }
 
@@ -54,7 +54,7 @@ export function documented(page: string): Origin {
  * The source fields for a message seen in a public report.
  * @param name its URL, or a GitHub issue such as `aws-samples/aws-cloudhsm-jce-examples#75`
  */
-export function reported(name: string): Origin {
+export function reported(name: string): FactSource {
   const link = name.startsWith('https:')
     ? name
     : `https://github.com/${name.replace('#', '/issues/')}`;

@@ -5,12 +5,12 @@ import {
   reported,
   updateTo5172,
   type ClientMessage,
-  type Origin,
+  type FactSource,
 } from './clientMessage';
 
 const idleLambda = reported('aws-samples/aws-cloudhsm-jce-examples#70');
 
-const assessment: Origin = {
+const assessment: FactSource = {
   link: 'https://github.com/RadiumGu/pix-proxy-samples/blob/HEAD/README-CloudHSM.zh-CN.md',
   source: 'third-party-assessment',
   confidence: 'observed',

@@ -1,8 +1,8 @@
-import { throttled } from '../../reference/responses';
+import { throttledResponse } from '../../reference/responses';
 import { documented, reported, updateTo5172, type ClientMessage } from './clientMessage';
 
 export const busyHsm: ClientMessage = {
-  ...throttled,
+  ...throttledResponse,
   name: 'The HSM could not queue the request for processing',
   also: ['HSM is already busy generating the keys(or random bytes)'],
   explains: 'call',

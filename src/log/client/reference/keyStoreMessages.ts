@@ -1,6 +1,6 @@
-import type { ClientMessage, Origin } from './clientMessage';
+import type { ClientMessage, FactSource } from './clientMessage';
 
-const keyStorePage: Origin = {
+const keyStorePage: FactSource = {
   link: 'https://docs.aws.amazon.com/kms/latest/developerguide/fix-keystore.html',
   source: 'aws-client-docs',
   confidence: 'documented',

@@ -1,13 +1,13 @@
-import { existingUser, wrongUser } from '../../reference/responses';
+import { existingUserAdvice, wrongUserAdvice } from '../../reference/responses';
 import {
   documented,
   reported,
   type ClientFact,
   type ClientMessage,
-  type Origin,
+  type FactSource,
 } from './clientMessage';
 
-const loginSample: Origin = {
+const loginSample: FactSource = {
   link: 'https://github.com/aws-samples/aws-cloudhsm-jce-examples',
   source: 'aws-client-sample',
   confidence: 'documented',
@@ -78,7 +78,7 @@ export const loginMessages: readonly ClientMessage[] = [
 ];
 
 /** AWS does not publish the CLI's messages, so these match the words that any such refusal has. */
-function refusal(wordings: readonly string[], fact: Omit<ClientFact, 'name' | keyof Origin>) {
+function refusal(wordings: readonly string[], fact: Omit<ClientFact, 'name' | keyof FactSource>) {
   const [name = '', ...also] = wordings.map((words) => `"data":…${words}`);
   const provenance = 'AWS documents the rule, but not the words of the refusal.';
   return { name, also, tells: 'common', provenance, ...fact } as const;
@@ -89,7 +89,7 @@ export const refusalMessages: readonly ClientMessage[] = [
   {
     ...refusal(['User already exists', 'ser…already exist', 'ser…already created'], {
       meaning: 'The cluster already has a user with this name.',
-      whatToDo: existingUser,
+      whatToDo: existingUserAdvice,
     }),
     ...documented('cloudhsm_cli-user-create'),
   },
@@ -122,7 +122,7 @@ export const refusalMessages: readonly ClientMessage[] = [
       ],
       {
         meaning: 'The user who is logged in may not do this.',
-        ...wrongUser,
+        ...wrongUserAdvice,
       },
     ),
     ...documented('cloudhsm_cli-key-share'),

@@ -1,6 +1,6 @@
-import { memoized } from '../../maps';
-import { table } from '../../reference/table';
-import { spellingsOf } from './spellings';
+import { memoize } from '../../maps';
+import { freezeRows } from '../../reference/table';
+import { listSpellings } from './spellings';
 import { callMessages } from './callMessages';
 import type { ClientMessage } from './clientMessage';
 import { connectionMessages } from './connectionMessages';
@@ -16,7 +16,7 @@ import { signingMessages } from './signingMessages';
 import { synchronisationMessages } from './synchronisationMessages';
 
 /** All client messages that a public source explains. Of two that match a line, the first wins. */
-export const clientMessages: readonly ClientMessage[] = table([
+export const clientMessages: readonly ClientMessage[] = freezeRows([
   ...connectionMessages,
   ...keyMessages,
   kmsUser,
@@ -36,7 +36,7 @@ export const clientMessages: readonly ClientMessage[] = table([
 const wordings = clientMessages
   .flatMap((message) =>
     [message.name, ...(message.also ?? [])]
-      .flatMap(spellingsOf)
+      .flatMap(listSpellings)
       // A first word may have a capital or not.
       .map((text) => ({ message, parts: text.replace(/^[A-Za-z](?=[a-z]+ [^…])/, '').split('…') })),
   )
@@ -68,22 +68,22 @@ const anyClue = new RegExp(
 );
 
 /** The indexes of the wordings that a matched clue may belong to. */
-const candidatesFor = memoized((found: string) =>
+const candidatesFor = memoize((found: string) =>
   wordings.flatMap(({ clue }, index) => (found.startsWith(clue) ? index : [])),
 );
 
 /** Finds a known message anywhere in a line. */
-export function messageIn(line: string): ClientMessage | undefined {
-  return findMessage(line)?.message;
+export function findClientMessage(line: string): ClientMessage | undefined {
+  return findWording(line)?.message;
 }
 
 /** Where in a line its known message begins; -1 if it has none. */
-export function messageStart(line: string): number {
-  const [first] = findMessage(line)?.parts ?? [];
+export function findMessageStart(line: string): number {
+  const [first] = findWording(line)?.parts ?? [];
   return first === undefined ? -1 : line.indexOf(first);
 }
 
-function findMessage(line: string): (typeof wordings)[number] | undefined {
+function findWording(line: string): (typeof wordings)[number] | undefined {
   // JSON may be printed without spaces.
   const text = line.replaceAll('":"inconsistent', '": "inconsistent');
   const tried = new Set<string>();
@@ -94,14 +94,14 @@ function findMessage(line: string): (typeof wordings)[number] | undefined {
     if (tried.has(found[0])) continue;
     tried.add(found[0]);
     const holds = (index: number): boolean =>
-      holdsInOrder(text, wordings[index]?.parts ?? []) &&
+      includesInOrder(text, wordings[index]?.parts ?? []) &&
       wordings[index]?.message.only?.test(text) !== false;
     first = Math.min(first, candidatesFor(found[0]).find(holds) ?? first);
   }
   return wordings[first];
 }
 
-function holdsInOrder(line: string, parts: readonly string[]): boolean {
+function includesInOrder(line: string, parts: readonly string[]): boolean {
   let from = 0;
   return parts.every((part) => {
     const at = line.indexOf(part, from);
@@ -114,7 +114,7 @@ function holdsInOrder(line: string, parts: readonly string[]): boolean {
 const vagueCode = /_(?:ERROR|FAILED|MEMORY|COUNT|ACTIVE)$|^CKR_(?:DATA|SIGNATURE|ATTRIBUTE_SENS)/;
 
 /** A code's name as words: `TemplateIncomplete`, `the PIN is incorrect`, `invalid session handle`. */
-function spoken(code: string): RegExp {
+function buildParaphrase(code: string): RegExp {
   const parts = code.split('_').slice(1);
   const orders = [parts, [...parts.slice(-1), ...parts.slice(0, -1)]];
   const gap = String.raw`(?:eters?)?(?: \d+)?(?: is| are|:)?[ _]?`;
@@ -122,27 +122,31 @@ function spoken(code: string): RegExp {
 }
 
 /** Longer names first: `invalid mechanism parameter` is not `invalid mechanism`. */
-const worded = [
+const paraphrased = [
   ...clientMessages.filter(({ words }) => words !== undefined),
   ...pkcs11Advice
     .filter(({ name, calls, isUsual }) => (calls === undefined || isUsual) && !vagueCode.test(name))
     .sort((one, other) => other.name.length - one.name.length)
-    .map((fact): ClientMessage => ({ words: spoken(fact.name), ...fact, tells: 'common' })),
+    .map((fact): ClientMessage => ({
+      words: buildParaphrase(fact.name),
+      ...fact,
+      tells: 'common',
+    })),
 ];
 
 /** Finds the entry that a failure paraphrases. */
-export function messageByWords(line: string): ClientMessage | undefined {
+export function findParaphrasedMessage(line: string): ClientMessage | undefined {
   const head = line.slice(0, 1024);
-  return worded.find(({ words }) => words?.test(head));
+  return paraphrased.find(({ words }) => words?.test(head));
 }
 
 /** The entry whose name ends with a text, such as `USER_NOT_FOUND`, or whose paraphrase matches all of it. */
-export function messageNamed(text: string): ClientMessage | undefined {
+export function findMessageByName(text: string): ClientMessage | undefined {
   const ending = clientMessages.find(({ name }) => name.endsWith(`…${text}`));
-  return ending ?? worded.find(({ words }) => words?.exec(text)?.[0] === text);
+  return ending ?? paraphrased.find(({ words }) => words?.exec(text)?.[0] === text);
 }
 
-function anyFailure(isShared: true | undefined): RegExp {
+function buildFailurePattern(isShared: true | undefined): RegExp {
   return new RegExp(
     wordings
       .filter(({ message }) => message.tells === undefined && message.isShared === isShared)
@@ -152,6 +156,6 @@ function anyFailure(isShared: true | undefined): RegExp {
 }
 
 /** The failures whose wording only the users of an HSM print. */
-export const ownFailure = anyFailure(undefined);
+export const hsmFailurePattern = buildFailurePattern(undefined);
 /** The known failures that software without an HSM prints too. */
-export const sharedFailure = anyFailure(true);
+export const sharedFailurePattern = buildFailurePattern(true);

@@ -1,5 +1,5 @@
-import { groupedBy } from '../../maps';
-import { table } from '../../reference/table';
+import { groupBy } from '../../maps';
+import { freezeRows } from '../../reference/table';
 import { gcmIv, readOnlySession, sessionCallback, weakHash } from './callMessages';
 import { documented, inferred, reported, type ClientFact } from './clientMessage';
 import { busyHsm, keyUsage, unavailableKey } from './keyMessages';
@@ -388,9 +388,9 @@ const rows = [
   }),
 ];
 
-export const pkcs11Advice: readonly Pkcs11Advice[] = table(rows.flat());
+export const pkcs11Advice: readonly Pkcs11Advice[] = freezeRows(rows.flat());
 
-const byName = groupedBy(pkcs11Advice, ({ name }) => name);
+const byName = groupBy(pkcs11Advice, ({ name }) => name);
 const advisedCalls = new Set(pkcs11Advice.flatMap(({ calls = [] }) => calls));
 
 /** The PKCS #11 function behind a method of Go or Python, such as `login`, if there is advice for it. */
@@ -400,7 +400,7 @@ export function callOfMethod(method: string | undefined): string | undefined {
 }
 
 /** A code with the advice for a call, or else with its general meaning alone. */
-export function adviceFor(code: Pkcs11Code, call: string | undefined): Pkcs11Code {
+export function withCallAdvice(code: Pkcs11Code, call: string | undefined): Pkcs11Code {
   const holds = ({ calls, isUsual }: Pkcs11Advice): boolean =>
     calls === undefined || (call === undefined ? isUsual === true : calls.includes(call));
   return byName.get(code.name)?.find(holds) ?? code;

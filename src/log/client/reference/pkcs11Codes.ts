@@ -1,4 +1,4 @@
-import { indexBy, table } from '../../reference/table';
+import { createLookup, freezeRows } from '../../reference/table';
 import { documented, type ClientFact } from './clientMessage';
 
 /** A return value of PKCS #11, by its name in the standard. */
@@ -22,7 +22,7 @@ function row(code: bigint, name: string, meaning: string): Pkcs11Code {
 }
 
 /** All return values of PKCS #11 3.2. HSM response codes reuse these numbers with other meanings. */
-export const pkcs11Codes: readonly Pkcs11Code[] = table<Pkcs11Code>([
+export const pkcs11Codes: readonly Pkcs11Code[] = freezeRows<Pkcs11Code>([
   row(0x0n, 'OK', 'The call succeeded.'),
   row(0x1n, 'CANCEL', 'A callback of the application asked to cancel the call.'),
   row(0x2n, 'HOST_MEMORY', 'The client machine has too little memory for the call.'),
@@ -177,6 +177,6 @@ export const pkcs11Codes: readonly Pkcs11Code[] = table<Pkcs11Code>([
   },
 ]);
 
-export const pkcs11ByCode = indexBy(pkcs11Codes, ({ code }) => code);
+export const pkcs11ByCode = createLookup(pkcs11Codes, ({ code }) => code);
 /** The name includes the `CKR_` prefix. */
-export const pkcs11ByName = indexBy(pkcs11Codes, ({ name }) => name);
+export const pkcs11ByName = createLookup(pkcs11Codes, ({ name }) => name);

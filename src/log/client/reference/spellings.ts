@@ -10,7 +10,7 @@ const equivalents = [
 ];
 
 /** A message in each of its spellings, which may mix. */
-export function spellingsOf(message: string): readonly string[] {
+export function listSpellings(message: string): readonly string[] {
   return equivalents.reduce<readonly string[]>(
     (texts, row) => {
       const own = row.find((words) => message.includes(words));

@@ -1,9 +1,9 @@
-import { documented, type ClientMessage, type Origin } from './clientMessage';
+import { documented, type ClientMessage, type FactSource } from './clientMessage';
 
 const inconsistent = documented('troubleshoot-sdk5-inconsistent-value');
 const userReplication = documented('troubleshoot-sdk5-user-replicate-failures');
 const keyReplication = documented('troubleshoot-sdk5-key-replicate-failures');
-const assessment: Origin = {
+const assessment: FactSource = {
   link: 'https://github.com/RadiumGu/pix-proxy-samples/blob/HEAD/CLOUDHSM_ADD_HSM_FAQ.md',
   source: 'third-party-assessment',
   confidence: 'observed',

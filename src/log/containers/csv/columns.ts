@@ -1,4 +1,4 @@
-import { eventOfFields, type RebuiltEvent } from '../fields/eventFields';
+import { rebuildEvent, type RebuiltEvent } from '../fields/eventFields';
 import { mayNameOrigin } from '../fields/recordOrigin';
 import { fieldForName, type RecordEntry } from '../fields/fieldNames';
 import { isOwnName } from '../fields/ownNames';
@@ -7,7 +7,7 @@ import { isOwnName } from '../fields/ownNames';
 const messageColumns: readonly string[] = ['@message', 'message', '_raw'];
 
 /** Index of the message column, or -1. */
-export function messageColumn(names: readonly string[]): number {
+export function findMessageColumn(names: readonly string[]): number {
   return names.findIndex((name) => messageColumns.includes(name.toLowerCase()));
 }
 
@@ -15,7 +15,7 @@ export function messageColumn(names: readonly string[]): number {
  * Detects a repeated header, or that of an appended table. Column names contain no long numbers.
  */
 export function isHeader(names: readonly string[]): boolean {
-  return messageColumn(names) >= 0 && !names.some((name) => /\d{4}|\n/.test(name));
+  return findMessageColumn(names) >= 0 && !names.some((name) => /\d{4}|\n/.test(name));
 }
 
 /** The header has more non-empty cells than a title above it or a row of units below it. */
@@ -25,7 +25,7 @@ export function hasMoreNames(names: readonly string[], above: readonly string[])
 }
 
 /** Rebuilds an event from a record with one column per field; undefined if it is not an event. */
-export function eventOfCells(
+export function rebuildFromCells(
   names: readonly string[],
   cells: readonly string[],
 ): RebuiltEvent | undefined {
@@ -34,17 +34,18 @@ export function eventOfCells(
     const cell = cells[at]?.trim() ?? '';
     // Keep a user-added column even when empty, or the few events that fill it would look tampered
     // with.
-    if (name !== '' && (cell !== '' || isAdded(name))) values.push([name, withoutGuard(cell)]);
+    if (name !== '' && (cell !== '' || isAddedColumn(name)))
+      values.push([name, stripFormulaGuard(cell)]);
   });
-  return eventOfFields(values);
+  return rebuildEvent(values);
 }
 
 /** Whether a column is neither an event field nor known metadata. */
-function isAdded(name: string): boolean {
+function isAddedColumn(name: string): boolean {
   return fieldForName(name) === undefined && !isOwnName(name) && !mayNameOrigin(name);
 }
 
 /** Removes the apostrophe that stops a spreadsheet from running a cell as a formula. */
-function withoutGuard(cell: string): string {
+function stripFormulaGuard(cell: string): string {
   return /^'[=+\-@\t\r\uff1d\uff0b\uff0d\uff20]/.test(cell) ? cell.slice(1) : cell;
 }

@@ -29,7 +29,7 @@ export interface CsvRecord {
  * this one.
  * @returns undefined if more input is needed
  */
-export function csvRecord(
+export function parseCsvRecord(
   text: string,
   start: number,
   ended: boolean,
@@ -48,7 +48,7 @@ export function csvRecord(
         // Search only this cell, to stay linear.
         const cell = text.slice(at, quote);
         const line = quote === undefined || isClosed ? 0 : cell.lastIndexOf('\n') + 1;
-        const next = at + (recordInside(cell) ?? line);
+        const next = at + (findRecordStart(cell) ?? line);
         if (next > at) {
           cells.push({ start: at + 1, end: next - 1, quoted: true });
           return { cells, next, lost: 'csv' };
@@ -79,11 +79,14 @@ export function csvRecord(
 }
 
 /** The records of a whole text, each with its own text and that of its cells. */
-export function* csvRows(
+export function* parseCsvRows(
   text: string,
   separator: Separator,
 ): Iterable<Pick<CsvRecord, 'lost'> & { readonly cells: string[]; readonly text: string }> {
-  for (let at = 0, record; at < text.length && (record = csvRecord(text, at, true, separator));) {
+  for (
+    let at = 0, record;
+    at < text.length && (record = parseCsvRecord(text, at, true, separator));
+  ) {
     const cells = record.cells.map(({ start, end, quoted }) =>
       quoted ? text.slice(start, end).replaceAll('""', '"') : text.slice(start, end).trim(),
     );
@@ -99,7 +102,7 @@ const recordStart =
   /\n(?:\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d(?:\.\d{1,9})?Z?|\d{13}|\d{12}:[^\s,;"]{1,512}|hsm-[a-z0-9]{1,64})[,;\t]/;
 
 /** Offset of the first later line in a cell that looks like the start of a record. */
-function recordInside(cell: string): number | undefined {
+function findRecordStart(cell: string): number | undefined {
   const index = cell.search(recordStart);
   return index < 0 ? undefined : index + 1;
 }

@@ -1,22 +1,24 @@
 import type { ContainerSink, ReaderOptions } from '../unwrapper';
-import { originOf, type Origin } from '../fields/recordOrigin';
+import { findRecordOrigin, type RecordOrigin } from '../fields/recordOrigin';
 import type { RecordTemplates } from '../records/recordTemplates';
 import type { ByteText } from '../records/byteText';
 import { RecordReader } from '../records/recordReader';
 import { SplitEvents } from '../records/splitEvents';
-import { eventOfCells, hasMoreNames, isHeader, messageColumn } from './columns';
-import { csvRecord, type CsvCell, type CsvRecord, type Separator } from './csvRecord';
-import { eventCell, isEvent, isLineOfEvent, isEventTail } from './eventCell';
+import { rebuildFromCells, hasMoreNames, isHeader, findMessageColumn } from './columns';
+import { parseCsvRecord, type CsvCell, type CsvRecord, type Separator } from './csvRecord';
+import { findEventCell, isEventCell, isLineOfEvent, isEventTail } from './eventCell';
 
 /** Streams events out of CSV, one record at a time. */
 export class CsvRecords extends RecordReader {
   private columns: readonly string[] | undefined;
   /** Index of the message column; -1 if each column holds one field. */
-  private messages = -1;
+  private messageIndex = -1;
   /** True if the text starts mid-event, in which case no line is taken for a header. */
   private isCut = false;
   /** The best header candidate so far: the record before the events with the most names. */
-  private above: { readonly names: readonly string[]; readonly report: () => void } | undefined;
+  private headerCandidate:
+    | { readonly names: readonly string[]; readonly report: () => void }
+    | undefined;
   private readonly events = new SplitEvents(this.output);
   private templates: RecordTemplates | undefined;
 
@@ -31,7 +33,7 @@ export class CsvRecords extends RecordReader {
   override end(): void {
     super.end();
     this.events.end();
-    this.above?.report();
+    this.headerCandidate?.report();
   }
 
   protected override read(ended: boolean): number {
@@ -39,7 +41,7 @@ export class CsvRecords extends RecordReader {
     let at = 0;
     for (let parsed = 0; ;) {
       if (this.templates && this.events.isIdle) at = this.emitMatching(this.templates, at, parsed);
-      const record = at < text.length ? csvRecord(text, at, ended, this.separator) : undefined;
+      const record = at < text.length ? parseCsvRecord(text, at, ended, this.separator) : undefined;
       if (record === undefined) return at;
       this.emit(record);
       if (record.lost !== undefined) this.reportDamage(record.lost, at, record.next);
@@ -58,14 +60,14 @@ export class CsvRecords extends RecordReader {
   private emit(record: CsvRecord): void {
     const values = record.cells.map((cell) => cellText(this.window, cell));
     if (values.every((cell) => cell.trim() === '')) return;
-    const isNoEvent = eventCell(this.window.text, record) < 0;
-    if (isNoEvent && this.isAbove(record, values)) return;
+    const isNoEvent = findEventCell(this.window.text, record) < 0;
+    if (isNoEvent && this.consumePreamble(record, values)) return;
     if (this.columns === undefined) {
-      const isHeader = this.above?.names.length === values.length;
-      if (!isHeader) this.above?.report();
-      this.begin((isHeader ? this.above?.names : undefined) ?? values.map(() => ''));
+      const isHeader = this.headerCandidate?.names.length === values.length;
+      if (!isHeader) this.headerCandidate?.report();
+      this.begin((isHeader ? this.headerCandidate?.names : undefined) ?? values.map(() => ''));
     }
-    if (this.messages < 0 && isNoEvent) this.emitFields(record, values);
+    if (this.messageIndex < 0 && isNoEvent) this.emitFields(record, values);
     else this.emitCells(record, values);
   }
 
@@ -73,27 +75,28 @@ export class CsvRecords extends RecordReader {
    * Consumes a title, a header or the tail of a truncated event. Returns false for any other
    * record.
    */
-  private isAbove(record: CsvRecord, values: readonly string[]): boolean {
+  private consumePreamble(record: CsvRecord, values: readonly string[]): boolean {
     const names = values.map((name) => name.trim());
     const isLine = isLineOfEvent(this.window.text, record.cells[0]?.start ?? 0);
-    const { names: header } = this.above ?? {};
+    const { names: header } = this.headerCandidate ?? {};
     // A user name containing a newline looks like the tail of an event.
-    if (!isLine && !this.isCut && header && eventOfCells(header, values)) return false;
+    if (!isLine && !this.isCut && header && rebuildFromCells(header, values)) return false;
     const isRest = isLine || values.some(isEventTail);
     if (!isRest && isHeader(names)) {
-      this.above?.report();
+      this.headerCandidate?.report();
       this.begin(names);
       return true;
     }
     if (this.columns !== undefined) return names.join() === this.columns.join();
     this.isCut ||= isRest;
-    const report = this.other(record.cells);
+    const report = this.deferReport(record.cells);
     if (!this.isCut && header && !hasMoreNames(names, header)) {
       report();
       return true;
     }
-    this.above?.report();
-    this.above = this.isCut || /^sep=$/i.test(names[0] ?? '') ? undefined : { names, report };
+    this.headerCandidate?.report();
+    this.headerCandidate =
+      this.isCut || /^sep=$/i.test(names[0] ?? '') ? undefined : { names, report };
     if (this.isCut) report();
     return true;
   }
@@ -101,59 +104,65 @@ export class CsvRecords extends RecordReader {
   /** Starts a table with these column names. */
   private begin(names: readonly string[]): void {
     this.columns = names;
-    this.messages = messageColumn(names);
-    this.above = undefined;
+    this.messageIndex = findMessageColumn(names);
+    this.headerCandidate = undefined;
     this.resetTemplates();
   }
 
   /** Resets the templates, which are valid for one column layout only. */
   private resetTemplates(): void {
-    const { columns, messages, separator } = this;
+    const { columns, messageIndex, separator } = this;
     this.templates = this.newTemplates((sink, options) => {
       const records = new CsvRecords(sink, options, separator);
       records.columns = columns;
-      records.messages = messages;
+      records.messageIndex = messageIndex;
       return records;
     });
   }
 
   /** Emits a record with one column per field. */
   private emitFields({ cells }: CsvRecord, values: readonly string[]): void {
-    const event = eventOfCells(this.columns ?? [], values);
-    const place = this.placeOf(cells[0]?.start ?? 0, cells.at(-1)?.end ?? 0);
-    if (event === undefined) this.other(cells)();
+    const event = rebuildFromCells(this.columns ?? [], values);
+    const place = this.locate(cells[0]?.start ?? 0, cells.at(-1)?.end ?? 0);
+    if (event === undefined) this.deferReport(cells)();
     else this.output.event(event.kind, event.text, place, event.origin);
   }
 
   private emitCells(record: CsvRecord, values: readonly string[]): void {
     const { text } = this.window;
     const { cells } = record;
-    if (this.messages < 0) {
-      this.messages = eventCell(text, record);
+    if (this.messageIndex < 0) {
+      this.messageIndex = findEventCell(text, record);
       this.resetTemplates();
     }
-    const { columns = [], messages: index } = this;
+    const { columns = [], messageIndex: index } = this;
     const hasMessage = cells.length === columns.length && values[index]?.trim() !== '';
-    if (cells[index] === undefined || !(hasMessage || eventCell(text, record) >= 0)) {
-      this.other(cells)();
+    if (cells[index] === undefined || !(hasMessage || findEventCell(text, record) >= 0)) {
+      this.deferReport(cells)();
       return;
     }
-    const origin = originOf(columns.map((name, at) => [name, at === index ? '' : values[at]]));
+    const origin = findRecordOrigin(
+      columns.map((name, at) => [name, at === index ? '' : values[at]]),
+    );
     cells.forEach((cell, at) => {
       // Kibana has the message in `event.original` too.
       if (at !== index && hasMessage && values[at] === values[index]) return;
       // After a missing newline or quote, a record includes cells of the next one.
-      if (at === index || isEvent(text, cell)) {
+      if (at === index || isEventCell(text, cell)) {
         this.emitMessage(cell, values[at] ?? '', at === index ? origin : {});
       } else if (cell.end > cell.start && (at >= columns.length || isEventTail(values[at] ?? ''))) {
-        this.other([cell])();
+        this.deferReport([cell])();
       }
     });
   }
 
-  private emitMessage({ start, end, quoted }: CsvCell, message: string, origin: Origin): void {
+  private emitMessage(
+    { start, end, quoted }: CsvCell,
+    message: string,
+    origin: RecordOrigin,
+  ): void {
     const isClosed = quoted && this.window.text[end] === '"';
-    const place = this.placeOf(quoted ? start - 1 : start, isClosed ? end + 1 : end);
+    const place = this.locate(quoted ? start - 1 : start, isClosed ? end + 1 : end);
     this.events.message(message, place, origin);
   }
 
@@ -161,11 +170,11 @@ export class CsvRecords extends RecordReader {
    * Returns a callback that reports cells as foreign text, ignoring a spreadsheet's empty trailing
    * cells.
    */
-  private other(cells: readonly CsvCell[]): () => void {
+  private deferReport(cells: readonly CsvCell[]): () => void {
     const start = cells[0]?.start ?? 0;
     const end = cells.findLast((cell) => cell.end > cell.start)?.end ?? start;
     const text = this.window.decode(start, end);
-    const place = this.placeOf(start, end);
+    const place = this.locate(start, end);
     return () => this.output.foreign(text, end - start, place);
   }
 }

@@ -1,9 +1,15 @@
 import { lineEnd } from '../../text/fieldLine';
 import type { Container } from '../container';
-import { eventOfCells, hasMoreNames, messageColumn } from './columns';
-import { csvRecord, csvRows, type CsvCell, type Separator, separators } from './csvRecord';
+import { rebuildFromCells, hasMoreNames, findMessageColumn } from './columns';
+import {
+  parseCsvRecord,
+  parseCsvRows,
+  type CsvCell,
+  type Separator,
+  separators,
+} from './csvRecord';
 import { CsvRecords } from './csvRecords';
-import { eventCell, isEvent, isLineOfEvent } from './eventCell';
+import { findEventCell, isEventCell, isLineOfEvent } from './eventCell';
 
 /**
  * CSV with either a quoted message column or one column per field; one container per separator.
@@ -21,15 +27,15 @@ export const csvTable: readonly Container[] = separators.map((separator) => ({
 }));
 
 function isTable(head: string, separator: Separator): boolean {
-  const header = csvRecord(head, 0, false, separator);
+  const header = parseCsvRecord(head, 0, false, separator);
   if (header === undefined || header.lost !== undefined) return false;
   if (!header.cells.every((cell) => endsWhole(head, cell, separator))) return false;
   if (!isLineOfEvent(head, 0)) {
-    if (eventCell(head, header) >= 0) return true; // it has no header
+    if (findEventCell(head, header) >= 0) return true; // it has no header
     const names = header.cells.map(({ start, end }) => head.slice(start, end).trim());
     // A single word is a header only if an event follows.
-    if (names.length === 1 && isBelow(head, header.next, separator)) return true;
-    if (messageColumn(names) >= 0) return names.length > 1 || names[0] === '@message';
+    if (names.length === 1 && isSingleEventRecord(head, header.next, separator)) return true;
+    if (findMessageColumn(names) >= 0) return names.length > 1 || names[0] === '@message';
   }
   return holdsEvent(head, header.next, separator) || holdsFields(head, separator);
 }
@@ -40,27 +46,27 @@ function endsWhole(head: string, { end, quoted }: CsvCell, separator: Separator)
 }
 
 /** Whether the record at `start` is a single quoted event. */
-function isBelow(head: string, start: number, separator: Separator): boolean {
-  const [cell, ...others] = csvRecord(head, start, true, separator)?.cells ?? [];
-  return cell !== undefined && others.length === 0 && isEvent(head, cell);
+function isSingleEventRecord(head: string, start: number, separator: Separator): boolean {
+  const [cell, ...others] = parseCsvRecord(head, start, true, separator)?.cells ?? [];
+  return cell !== undefined && others.length === 0 && isEventCell(head, cell);
 }
 
 /**
  * Records sampled. Allows for titles, and for a damaged first event whose lines each parse as a
  * record.
  */
-const maxLooked = 32;
+const maxSampledRecords = 32;
 
 function holdsEvent(head: string, start: number, separator: Separator): boolean {
   let at = start;
-  for (let left = maxLooked; left > 0 && at < head.length; left--) {
-    const record = csvRecord(head, at, true, separator);
+  for (let left = maxSampledRecords; left > 0 && at < head.length; left--) {
+    const record = parseCsvRecord(head, at, true, separator);
     if (record === undefined) return false;
-    const cell = record.cells[eventCell(head, record)];
+    const cell = record.cells[findEventCell(head, record)];
     if (cell !== undefined && record.cells.length > 1 && !isLineOfEvent(head, at)) {
       // A JSON line looks the same up to its first escape.
       return (
-        csvRecord(head, at, false, separator) !== undefined ||
+        parseCsvRecord(head, at, false, separator) !== undefined ||
         /[\r\n]/.test(head.slice(cell.start, cell.end))
       );
     }
@@ -72,12 +78,12 @@ function holdsEvent(head: string, start: number, separator: Separator): boolean 
 /** Whether some record forms an event when an earlier one is used as the header. */
 function holdsFields(head: string, separator: Separator): boolean {
   let names: readonly string[] = [];
-  let left = maxLooked;
-  for (const row of csvRows(head, separator)) {
+  let left = maxSampledRecords;
+  for (const row of parseCsvRows(head, separator)) {
     if (left-- === 0 || isLineOfEvent(row.text, 0)) return false;
     const cells = row.cells.map((cell) => cell.trim());
     if (cells.every((cell) => cell === '')) continue;
-    if (names.length > 1 && eventOfCells(names, cells) !== undefined) return true;
+    if (names.length > 1 && rebuildFromCells(names, cells) !== undefined) return true;
     if (hasMoreNames(cells, names)) names = cells;
   }
   return false;

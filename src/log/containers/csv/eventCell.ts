@@ -6,14 +6,14 @@ const eventStart =
   /\s*(?:Time[ \t]*:[ \t]*\d\d\/\d\d\/\d\d(?![ \d:.]{1,20},[ \t]*usecs:\d{1,19}\\)|\{\s*""(?:object_handle|op_code)"")/y;
 
 /** Whether a cell holds an event. Only quoted cells count. */
-export function isEvent(text: string, { start, quoted }: CsvCell): boolean {
+export function isEventCell(text: string, { start, quoted }: CsvCell): boolean {
   eventStart.lastIndex = start;
   return quoted && eventStart.test(text);
 }
 
 /** Index of the first cell that holds an event, or -1. */
-export function eventCell(text: string, { cells }: CsvRecord): number {
-  return cells.findIndex((cell) => isEvent(text, cell));
+export function findEventCell(text: string, { cells }: CsvRecord): number {
+  return cells.findIndex((cell) => isEventCell(text, cell));
 }
 
 const minLineLength = 12;

@@ -1,30 +1,30 @@
 import { parseHex } from '../../text/values';
-import { labels, type Label } from '../../text/labels';
-import { parsed } from '../json/parsedJson';
-import { withoutNulls } from './nullPlaceholders';
-import { eventText, type EventLine } from './eventLines';
-import { fieldForName, type FieldPart, type Value, type RecordEntry } from './fieldNames';
+import { fieldLabels, type FieldLabel } from '../../text/labels';
+import { tryParseJson } from '../json/parsedJson';
+import { dropNullPlaceholders } from './nullPlaceholders';
+import { renderEventLines, type LabelledValue } from './eventLines';
+import { fieldForName, type FieldPart, type ValueParts, type RecordEntry } from './fieldNames';
 import { isOwnExport, isOwnMetadata, isOwnTable } from './ownNames';
-import { originOf, repeatsOrigin, type Origin } from './recordOrigin';
-import { parseBoolean, wholeNumber } from './spreadsheetValues';
-import { valueText, restoreOmitted, parseIsoTime, utcTime } from './valueText';
+import { findRecordOrigin, repeatsOrigin, type RecordOrigin } from './recordOrigin';
+import { parseBoolean, parseCellInteger } from './spreadsheetValues';
+import { renderFieldValue, restoreOmitted, parseIsoTime, appendUtcZone } from './valueText';
 
 /** An event as the HSM would have written it. */
 export interface RebuiltEvent {
   readonly kind: 'audit' | 'certificate';
   readonly text: string;
-  readonly origin: Origin;
+  readonly origin: RecordOrigin;
 }
 
 /** A record with any two of these fields is an event. */
-const identifyingFields: ReadonlySet<Label['id']> = new Set([
+const identifyingFields: ReadonlySet<FieldLabel['id']> = new Set([
   'opcode',
   'sequence',
   'response',
   'sessionHandle',
 ]);
 /** A value that only an HSM writes: one is enough. */
-const ofHsm = /^(?:CN_[A-Z]|(?:\d+:)?HSM (?:Return|Error))/;
+const hsmValue = /^(?:CN_[A-Z]|(?:\d+:)?HSM (?:Return|Error))/;
 
 /**
  * Rebuilds an event from JSON members or table columns, as written by log forwarders and by our own
@@ -32,8 +32,8 @@ const ofHsm = /^(?:CN_[A-Z]|(?:\d+:)?HSM (?:Return|Error))/;
  * Source: alphagov/cyber-cloudwatch-fluentd-to-hec, fluentdhec/hsmdecoder.py.
  * @returns undefined if the values do not describe an event
  */
-export function eventOfFields(given: readonly RecordEntry[]): RebuiltEvent | undefined {
-  const values = withoutNulls(given);
+export function rebuildEvent(given: readonly RecordEntry[]): RebuiltEvent | undefined {
+  const values = dropNullPlaceholders(given);
   const isOwn = isOwnExport(values);
   const { fields, others, identified, isOfHsm } = groupByField(values, isOwn);
   // A row of units below a header has no number.
@@ -41,32 +41,34 @@ export function eventOfFields(given: readonly RecordEntry[]): RebuiltEvent | und
     return undefined;
   const isAudit = identified.has('sequence') || identified.has('sessionHandle') || isOfHsm;
   if (!isAudit && values.some(([name, text]) => isOfCertificate(name, text)))
-    return certificate(values);
-  return identified.size > 1 || isOfHsm ? auditEvent(values, fields, others, isOwn) : undefined;
+    return rebuildCertificate(values);
+  return identified.size > 1 || isOfHsm
+    ? rebuildAuditEvent(values, fields, others, isOwn)
+    : undefined;
 }
 
 /** Sorts a record's values into the fields of an event and the others. */
 function groupByField(values: readonly RecordEntry[], isOwn: boolean) {
   // Any other timestamp next to our own `time` is a collector's ingestion time.
   const hasTime = isOwn && values.some(([name, text]) => name === 'time' && text !== undefined);
-  const identified = new Set<Label['id']>();
-  const fields = new Map<Label, Value>();
+  const identified = new Set<FieldLabel['id']>();
+  const fields = new Map<FieldLabel, ValueParts>();
   const others: RecordEntry[] = [];
   let isOfHsm = false;
   for (const [name, printed] of values) {
-    const place = printed === undefined ? undefined : fieldForName(name);
+    const fieldPart = printed === undefined ? undefined : fieldForName(name);
     // Logs Insights leaves out the zone, which is UTC.
-    const zoned = name === '@timestamp' && printed !== undefined ? utcTime(printed) : printed;
-    const text = place && zoned !== undefined ? partText(place, zoned) : undefined;
+    const zoned = name === '@timestamp' && printed !== undefined ? appendUtcZone(printed) : printed;
+    const text = fieldPart && zoned !== undefined ? normalisePart(fieldPart, zoned) : undefined;
     const isOtherTime =
-      hasTime && place?.label.id === 'time' && place.part === 'value' && name !== 'time';
-    if (place === undefined || text === undefined || isOtherTime) {
+      hasTime && fieldPart?.label.id === 'time' && fieldPart.part === 'value' && name !== 'time';
+    if (fieldPart === undefined || text === undefined || isOtherTime) {
       others.push([name, printed]);
       continue;
     }
-    const { label, part } = place;
+    const { label, part } = fieldPart;
     if (identifyingFields.has(label.id) && part !== 'success') identified.add(label.id);
-    isOfHsm ||= ofHsm.test(text);
+    isOfHsm ||= hsmValue.test(text);
     const value = fields.get(label);
     if (value === undefined) fields.set(label, { [part]: text });
     else if (value[part] === undefined) value[part] = text;
@@ -77,13 +79,13 @@ function groupByField(values: readonly RecordEntry[], isOwn: boolean) {
 }
 
 /** Normalises part of a value; undefined if invalid, such as `#VALUE!` for a number. */
-function partText({ label, part }: FieldPart, printed: string): string | undefined {
+function normalisePart({ label, part }: FieldPart, printed: string): string | undefined {
   switch (part) {
     case 'code':
-      if (label.form !== 'response') return wholeNumber(printed) ?? printed;
-      return wholeNumber(printed) ?? parseHex(printed.toLowerCase())?.toString();
+      if (label.form !== 'response') return parseCellInteger(printed) ?? printed;
+      return parseCellInteger(printed) ?? parseHex(printed.toLowerCase())?.toString();
     case 'usecs': {
-      const usecs = wholeNumber(printed);
+      const usecs = parseCellInteger(printed);
       return usecs?.length === 16 ? usecs : undefined;
     }
     case 'success':
@@ -104,15 +106,15 @@ function isOfCertificate(name: string, text: string | undefined): boolean {
  */
 const ownParts = /^(other|unparsed|warnings)(?:[^a-z0-9](.+))?$/i;
 
-function auditEvent(
+function rebuildAuditEvent(
   values: readonly RecordEntry[],
-  fields: ReadonlyMap<Label, Value>,
+  fields: ReadonlyMap<FieldLabel, ValueParts>,
   others: readonly RecordEntry[],
   isOwn: boolean,
 ): RebuiltEvent {
   const isTable = isOwnTable(values);
-  const beside: EventLine[] = [];
-  const printed: EventLine[] = [];
+  const extraLines: LabelledValue[] = [];
+  const printed: LabelledValue[] = [];
   const unparsed: string[] = [];
   let hasUsecs = true;
   for (const [name, text] of others) {
@@ -122,37 +124,42 @@ function auditEvent(
       case 'other':
         if (label !== undefined) printed.push([label, text]);
         else
-          printed.push(...membersOf(text).map(([key, value]) => [key, stringify(value)] as const));
+          printed.push(
+            ...parseEntries(text).map(([key, value]) => [key, stringify(value)] as const),
+          );
         break;
       case 'unparsed':
-        unparsed.push(...membersOf(text).map(([, line]) => stringify(line)));
+        unparsed.push(...parseEntries(text).map(([, line]) => stringify(line)));
         break;
       case 'warnings':
         hasUsecs &&= !text.includes('time-from-text');
         break;
       default:
-        if (!isOwn) beside.push([name, text]);
+        if (!isOwn) extraLines.push([name, text]);
         else if (!isOwnMetadata(name))
-          beside.push([/^stream$/i.test(name) ? 'logStream' : name, text]);
+          extraLines.push([/^stream$/i.test(name) ? 'logStream' : name, text]);
     }
   }
-  const origin = originOf(beside);
+  const origin = findRecordOrigin(extraLines);
   const lines = new Map<string, string>();
-  for (const label of labels) {
+  for (const label of fieldLabels) {
     const value = fields.get(label);
     if (value === undefined) continue;
-    const text = valueText(label, isTable ? restoreOmitted(label, value) : value, isOwn);
+    const text = renderFieldValue(label, isTable ? restoreOmitted(label, value) : value, isOwn);
     lines.set(label.text, hasUsecs || label.id !== 'time' ? text : text.replace(/,.*/, ''));
   }
   // Verbatim lines win: the export kept them because it could not represent them otherwise.
   for (const [label, value] of printed) lines.set(label, value);
-  const text = eventText([...lines, ...beside.filter((one) => !repeatsOrigin(one, origin))]);
+  const text = renderEventLines([
+    ...lines,
+    ...extraLines.filter((one) => !repeatsOrigin(one, origin)),
+  ]);
   return { kind: 'audit', text: [text, ...unparsed].join('\n'), origin };
 }
 
 /** Entries of a JSON-encoded object or array. Any other text is a single entry. */
-function membersOf(text: string): readonly (readonly [name: string, value: unknown])[] {
-  const value = parsed(text);
+function parseEntries(text: string): readonly (readonly [name: string, value: unknown])[] {
+  const value = tryParseJson(text);
   if (typeof value !== 'object' || value === null) return [['0', text]];
   return Object.entries(value);
 }
@@ -168,7 +175,7 @@ function successJson(values: string | undefined): string | undefined {
 }
 
 /** Rebuilds a certificate event's stored JSON from the names used in our exports. */
-function certificate(values: readonly RecordEntry[]): RebuiltEvent {
+function rebuildCertificate(values: readonly RecordEntry[]): RebuiltEvent {
   const own = new Map(values);
   const json = (...names: readonly string[]): string | undefined => {
     const name = names.find((one) => own.has(one));
@@ -184,14 +191,14 @@ function certificate(values: readonly RecordEntry[]): RebuiltEvent {
     ['response', json('response', 'responseText') ?? successJson(own.get('success'))],
     ['attributes', own.has('attributes') ? (own.get('attributes') ?? 'null') : undefined],
     ['timestamp', timestamp],
-    ...membersOf(own.get('other') ?? '{}').map(
+    ...parseEntries(own.get('other') ?? '{}').map(
       ([key, value]) => [key, JSON.stringify(value)] as const,
     ),
   ] as const;
   const members = stored.flatMap(([key, value]) =>
     value === undefined ? [] : [`${JSON.stringify(key)}:${value}`],
   );
-  const origin = originOf([
+  const origin = findRecordOrigin([
     ['logStream', own.get('stream')],
     ['cluster', own.get('cluster')],
   ]);

@@ -1,15 +1,15 @@
 import { maxLabelLength } from '../../text/labels';
 
-export type EventLine = readonly [label: string, value: string];
+export type LabelledValue = readonly [label: string, value: string];
 
 /** Renders an event, one line per field. Escapes anything that would break a line or a label. */
-export function eventText(lines: readonly EventLine[]): string {
+export function renderEventLines(lines: readonly LabelledValue[]): string {
   const seen = new Set<string>();
   return lines
     .map(([label, value]) => {
       const own = labelText(label);
       // A repeated label would start a new event.
-      const line = `${seen.has(own) ? `Other ${own}` : own} : ${oneLine(value)}`;
+      const line = `${seen.has(own) ? `Other ${own}` : own} : ${escapeLineBreaks(value)}`;
       seen.add(own);
       // A time at the end of a line reads as a new event after a lost newline. A trailing space
       // prevents that.
@@ -21,7 +21,7 @@ export function eventText(lines: readonly EventLine[]): string {
 const endsInTime = /(?!^)Time[ \t]*:.*usecs:\d{1,19}$/;
 
 /** Escapes CR and LF, and replaces other line breaks with a space. */
-export function oneLine(text: string): string {
+export function escapeLineBreaks(text: string): string {
   return text.replace(/[\r\n\u0085\u2028\u2029]/g, (end) => lineEnds.get(end) ?? ' ');
 }
 
@@ -32,7 +32,7 @@ const lineEnds: ReadonlyMap<string, string> = new Map([
 
 function labelText(label: string): string {
   return (
-    oneLine(label)
+    escapeLineBreaks(label)
       .replaceAll(':', '.')
       .trim()
       .slice(0, maxLabelLength - 1) || '-'
@@ -44,7 +44,7 @@ function labelText(label: string): string {
  * after 2099, as the year has two digits.
  * @param digits number of known fractional digits
  */
-export function timeText(usecs: bigint, digits = 6): string | undefined {
+export function formatHsmTime(usecs: bigint, digits = 6): string | undefined {
   const ms = Number(usecs / 1000n);
   if (!(ms >= 0 && ms < 4_102_444_800_000)) return undefined;
   const iso = new Date(ms).toISOString();

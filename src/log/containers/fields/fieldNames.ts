@@ -1,21 +1,21 @@
-import { labels, type Label } from '../../text/labels';
+import { fieldLabels, type FieldLabel } from '../../text/labels';
 
 /** A JSON member or CSV cell. Nested members have dotted names; `null` becomes undefined. */
 export type RecordEntry = readonly [name: string, text: string | undefined];
 
 /** The part of a field's value that a column or member holds. */
-export type Part = 'value' | 'code' | 'text' | 'usecs' | 'success';
+export type ValuePart = 'value' | 'code' | 'text' | 'usecs' | 'success';
 
 /** A field's value, whole or in parts. */
-export type Value = Partial<Record<Part, string | undefined>>;
+export type ValueParts = Partial<Record<ValuePart, string | undefined>>;
 
 export interface FieldPart {
-  readonly label: Label;
-  readonly part: Part;
+  readonly label: FieldLabel;
+  readonly part: ValuePart;
 }
 
 /** Aliases for labels, in `plainName` form. */
-const otherNames: Readonly<Partial<Record<Label['id'], readonly string[]>>> = {
+const otherNames: Readonly<Partial<Record<FieldLabel['id'], readonly string[]>>> = {
   time: ['timestamp', 'eventtime', 'datetime'],
   versionNo: ['version'],
   sequence: ['sequencenumber', 'sequence'],
@@ -27,14 +27,16 @@ const otherNames: Readonly<Partial<Record<Label['id'], readonly string[]>>> = {
 };
 
 /** Name suffixes that select a part of the value. */
-const partNames: Readonly<Partial<Record<Label['form'], Readonly<Record<string, Part>>>>> = {
+const partNames: Readonly<
+  Partial<Record<FieldLabel['form'], Readonly<Record<string, ValuePart>>>>
+> = {
   time: { usecs: 'usecs' },
   named: { name: 'value', code: 'code' },
   response: { code: 'code', text: 'text', success: 'success' },
 };
 
-const places: ReadonlyMap<string, FieldPart> = new Map(
-  labels.flatMap((label) => [
+const partsByName: ReadonlyMap<string, FieldPart> = new Map(
+  fieldLabels.flatMap((label) => [
     ...[plainName(label.text), ...(otherNames[label.id] ?? [])].flatMap((name) => [
       [name, { label, part: 'value' }] as const,
       ...Object.entries(partNames[label.form] ?? {}).map(
@@ -53,5 +55,5 @@ export function plainName(name: string): string {
 /** Maps a column or member name to an event field, if it is one. */
 export function fieldForName(name: string): FieldPart | undefined {
   // `@version` is Logstash's own.
-  return name === '@version' ? undefined : places.get(plainName(name));
+  return name === '@version' ? undefined : partsByName.get(plainName(name));
 }

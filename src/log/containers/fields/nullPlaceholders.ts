@@ -1,4 +1,4 @@
-import type { Label } from '../../text/labels';
+import type { FieldLabel } from '../../text/labels';
 import { fieldForName, type RecordEntry } from './fieldNames';
 
 /** Null placeholders written by databases, data frames and reports. */
@@ -11,7 +11,7 @@ export function isNullPlaceholder(text: string): boolean {
 }
 
 /** An HSM always prints a user type with a user name. */
-const typeOf: Readonly<Partial<Record<Label['id'], Label['id']>>> = {
+const typeOf: Readonly<Partial<Record<FieldLabel['id'], FieldLabel['id']>>> = {
   userName: 'userType',
   targetUserName: 'targetUserType',
 };
@@ -21,7 +21,7 @@ const typeOf: Readonly<Partial<Record<Label['id'], Label['id']>>> = {
  * a placeholder in a field that is not free text. A user name is always kept if its type is
  * present.
  */
-export function withoutNulls(values: readonly RecordEntry[]): readonly RecordEntry[] {
+export function dropNullPlaceholders(values: readonly RecordEntry[]): readonly RecordEntry[] {
   const isWord = ([, text]: RecordEntry): boolean => text !== undefined && isNullPlaceholder(text);
   if (!values.some((one) => isWord(one) && isValue(one[0]))) return values;
   const known = new Set(
@@ -38,6 +38,6 @@ export function withoutNulls(values: readonly RecordEntry[]): readonly RecordEnt
 
 /** Whether a field holds a number, a time or an HSM-defined name rather than free text. */
 function isValue(name: string): boolean {
-  const place = fieldForName(name);
-  return place !== undefined && place.label.form !== 'text' && place.part !== 'text';
+  const fieldPart = fieldForName(name);
+  return fieldPart !== undefined && fieldPart.label.form !== 'text' && fieldPart.part !== 'text';
 }

@@ -1,10 +1,10 @@
 import { plainName, type RecordEntry } from './fieldNames';
 
 /** Column names unique to our CSV, in `plainName` form. */
-const ofTables: ReadonlySet<string> = new Set(['opcodecode', 'responsecode', 'responsetext']);
+const csvNames: ReadonlySet<string> = new Set(['opcodecode', 'responsecode', 'responsetext']);
 
 /** Names unique to our JSON lines, however another tool flattened them. */
-const ofLines: ReadonlySet<string> = new Set([
+const jsonLineNames: ReadonlySet<string> = new Set([
   'timeusecs',
   'opcodename',
   'opcodeknown',
@@ -23,25 +23,25 @@ const members: ReadonlySet<string> = new Set([
 ]);
 
 /** Metadata that our exports add to an event: its place and who acted. */
-const remark =
+const metadataName =
   /^(?:v|kind|file|line|offset|length|record|source(?:file|line|offset|length|record)|opcodeknown|by(?:name|sure|login\w*)?|sure|login(?:stream|rebootcounter|sequence)|copyof\w*)$/;
 
 /** Whether a record comes from one of our exports, even with fields removed. */
 export function isOwnExport(values: readonly RecordEntry[]): boolean {
   return values.some(([name]) => {
     const plain = plainName(name);
-    return ofTables.has(plain) || ofLines.has(plain) || members.has(name);
+    return csvNames.has(plain) || jsonLineNames.has(plain) || members.has(name);
   });
 }
 
 /** Whether a record comes from our CSV, which omits parts of some values. */
 export function isOwnTable(values: readonly RecordEntry[]): boolean {
-  return values.some(([name]) => !name.includes('.') && ofTables.has(plainName(name)));
+  return values.some(([name]) => !name.includes('.') && csvNames.has(plainName(name)));
 }
 
 /** Whether a name in our export is metadata rather than an event field. */
 export function isOwnMetadata(name: string): boolean {
-  return remark.test(plainName(name));
+  return metadataName.test(plainName(name));
 }
 
 /** Whether a name is one of our CSV columns that maps to no single field. */

@@ -1,11 +1,11 @@
 import { hasHsmId, hsmIdIn, isUsualHsmId } from '../../event/hsmId';
 import { terminalCodes } from '../../text/printable';
 import { isNullPlaceholder } from './nullPlaceholders';
-import { clusterIn } from '../streamNames';
+import { findClusterId } from '../streamNames';
 import { fieldForName, type RecordEntry } from './fieldNames';
 
 /** Where a container says its events come from. */
-export interface Origin {
+export interface RecordOrigin {
   readonly stream?: string | undefined;
   /** Whether the stream is only known by the form of an HSM id. See `HsmGuesses`. */
   readonly isGuess?: true | undefined;
@@ -30,7 +30,7 @@ const clusterName =
  * (Sumo Logic), `tag` (Fluent Bit), `ddtags` (Datadog), `labels` (Loki), `log.file.path`
  * (Filebeat), `$path` (Athena), an S3 key, an ARN.
  */
-const placeName =
+const sourceName =
   /(?:stream|source(?:name|host|category)?|host(?:name)?|tags?|labels?|path|file(?:name)?|(?:pod|container)\.?(?:name|id)?|(?:s3|object).*key|^key|arn|ur[il]|resource(?:\.?(?:name|id))?)$/;
 
 /** Members that must not name an HSM: a host may be called anything, and users choose parts of an event. */
@@ -61,7 +61,7 @@ function mayNameHsm(name: string, text: string): boolean {
 }
 
 /** The origin in a text that has exactly one HSM id. */
-export function guessOrigin(text: string): Origin {
+export function guessOrigin(text: string): RecordOrigin {
   const stream = hsmIdIn(text);
   return stream === undefined ? {} : { stream, isGuess: true };
 }
@@ -70,12 +70,12 @@ export function guessOrigin(text: string): Origin {
 const syslogHost = /\d\d:\d\d:\d\d\S{0,16} +\S+(?= +\S+:(?: |$))|^<\d+>1 \S+ \S+|host\w*=\S+/g;
 
 /** The origin in the text that a tool put before a line. */
-export function originInPrefix(prefix: string): Origin {
-  return { ...guessOrigin(prefix.replace(syslogHost, '')), cluster: clusterIn(prefix) };
+export function findOriginInPrefix(prefix: string): RecordOrigin {
+  return { ...guessOrigin(prefix.replace(syslogHost, '')), cluster: findClusterId(prefix) };
 }
 
 /** Finds a record's stream and cluster. An explicit stream name wins over an id in any other value. */
-export function originOf(values: Iterable<RecordEntry>): Origin {
+export function findRecordOrigin(values: Iterable<RecordEntry>): RecordOrigin {
   let stream: string | undefined;
   let group: string | undefined;
   const withIds: string[] = [];
@@ -89,11 +89,11 @@ export function originOf(values: Iterable<RecordEntry>): Origin {
     if (text === '') continue;
     const path = plainPath(name);
     if (streamName.test(path)) {
-      stream ??= isCloudWatchName(name, text) ? text : streamOf(text);
-      groupOfPlace ??= clusterIn(text);
-    } else if (clusterName.test(path)) group ??= clusterIn(text);
-    else if (placeName.test(path)) {
-      groupOfPlace ??= clusterIn(text);
+      stream ??= isCloudWatchName(name, text) ? text : extractStream(text);
+      groupOfPlace ??= findClusterId(text);
+    } else if (clusterName.test(path)) group ??= findClusterId(text);
+    else if (sourceName.test(path)) {
+      groupOfPlace ??= findClusterId(text);
       places.push(text);
     }
   }
@@ -104,22 +104,25 @@ export function originOf(values: Iterable<RecordEntry>): Origin {
   return {
     stream,
     ...(stream === undefined && guessOrigin(candidates.join())),
-    cluster: group ?? clusterIn(stream) ?? groupOfPlace,
+    cluster: group ?? findClusterId(stream) ?? groupOfPlace,
     places: places.join('\n'),
   };
 }
 
 /** The origin in a row of unnamed columns. Ids, timestamps and the log group are not streams. */
-export function originAmong(words: readonly string[]): Origin {
+export function findOriginInCells(words: readonly string[]): RecordOrigin {
   const names = words.filter((word) => !/^\d+(?:$|-\d\d-\d\dT)/.test(word) && !word.includes('/'));
   const row = words.join();
-  const cluster = clusterIn(row);
+  const cluster = findClusterId(row);
   const isStream = !hasHsmId(row) || (names.length === 1 && names[0]?.startsWith('hsm-'));
   return isStream ? { stream: names[0], cluster } : { ...guessOrigin(row), cluster };
 }
 
 /** Fills in the stream and cluster where an origin has none. A known stream replaces a guess. */
-export function withDefault(origin: Origin, outer: Omit<Origin, 'places'> = {}): Origin {
+export function mergeOrigins(
+  origin: RecordOrigin,
+  outer: Omit<RecordOrigin, 'places'> = {},
+): RecordOrigin {
   const isOuterKnown = outer.stream !== undefined && !outer.isGuess;
   const { stream, isGuess } =
     origin.stream === undefined || (origin.isGuess && isOuterKnown) ? outer : origin;
@@ -136,16 +139,19 @@ function isCloudWatchName(member: string, text: string): boolean {
 }
 
 /** Extracts the stream from a name, ARN or decorated id. Non-string JSON yields none. */
-function streamOf(text: string): string | undefined {
+function extractStream(text: string): string | undefined {
   if (/^(?:[[{]|true$|false$|-?\d[-+.\deE]*$)/.test(text) || isNullPlaceholder(text))
     return undefined;
   return /[^\w.-]/.test(text) ? (hsmIdIn(text.replace(terminalCodes, ' ')) ?? text) : text;
 }
 
 /** Whether a value only repeats the origin. */
-export function repeatsOrigin([name, text]: RecordEntry, { stream, cluster }: Origin): boolean {
+export function repeatsOrigin(
+  [name, text]: RecordEntry,
+  { stream, cluster }: RecordOrigin,
+): boolean {
   if (text === undefined) return true;
   const path = plainPath(name);
   if (streamName.test(path)) return text.trim() === stream;
-  return clusterName.test(path) && cluster !== undefined && clusterIn(text) === cluster;
+  return clusterName.test(path) && cluster !== undefined && findClusterId(text) === cluster;
 }

@@ -1,12 +1,12 @@
 import { zoneHours } from '../../time/ambiguousTimes';
-import { normaliseTimeText, typedDate } from '../../time/typedDate';
-import { timeText } from './eventLines';
+import { normaliseTimeText, parseTypedDate } from '../../time/typedDate';
+import { formatHsmTime } from './eventLines';
 
 /**
  * Parses an integer as spreadsheets write it: `7.0`, `262,152`, `1.31079E+05`, full-width digits.
  * Undefined if it is ambiguous (`1.000`), has lost digits (`2.4904E+06`) or is not an integer.
  */
-export function wholeNumber(text: string): string | undefined {
+export function parseCellInteger(text: string): string | undefined {
   if (/^\d{1,20}$/.test(text)) return text;
   const plain = text.normalize('NFKC').trim();
   if (/^\d{1,20}$/.test(plain)) return plain;
@@ -39,10 +39,10 @@ export function parseBoolean(text: string): boolean | undefined {
  * if the date is ambiguous or the zone unknown.
  * @param isUtc whether to assume UTC if no zone is given
  */
-export function typedTime(text: string, isUtc: boolean): string | undefined {
+export function convertTypedTime(text: string, isUtc: boolean): string | undefined {
   const plain = normaliseTimeText(text);
   const zone = plain.match(/[A-Z]{3,4}\b/g)?.find((word) => word in zoneHours) ?? '';
-  const typed = typedDate(plain.replace(zone, ''));
+  const typed = parseTypedDate(plain.replace(zone, ''));
   const { year, month, day, hour, minute = 0, second, micros = 0 } = typed ?? {};
   const offset = typed?.offset ?? (zoneHours[zone] ?? (isUtc ? 0 : NaN)) * 60;
   if (year === undefined || month === undefined || day === undefined || hour === undefined)
@@ -50,6 +50,6 @@ export function typedTime(text: string, isUtc: boolean): string | undefined {
   if (Number.isNaN(offset)) return undefined;
   const ms = Date.UTC(year, month - 1, day, hour, minute - offset, second ?? 0);
   const digits = micros === 0 ? 0 : micros % 1000 === 0 ? 3 : 6;
-  const line = timeText(BigInt(ms) * 1000n + BigInt(micros), digits);
+  const line = formatHsmTime(BigInt(ms) * 1000n + BigInt(micros), digits);
   return line?.replace(second === undefined ? /:\d\d,.*/ : /,.*/, '');
 }

@@ -5,35 +5,35 @@ import { opcodeByName } from '../../reference/opcodes';
 import { responseByText } from '../../reference/responses';
 import { userTypeByName } from '../../reference/userTypes';
 import { formatHex } from '../../text/exactNumber';
-import type { Label } from '../../text/labels';
+import type { FieldLabel } from '../../text/labels';
 import { parseTime } from '../../text/values';
-import { timeText } from './eventLines';
-import type { Value } from './fieldNames';
-import { parseBoolean, typedTime, wholeNumber } from './spreadsheetValues';
+import { formatHsmTime } from './eventLines';
+import type { ValueParts } from './fieldNames';
+import { parseBoolean, convertTypedTime, parseCellInteger } from './spreadsheetValues';
 
 /**
  * Renders a field's value as an HSM prints it.
  * @param isOwn whether it comes from our own export, whose times are in UTC
  */
-export function valueText({ form }: Label, given: Value, isOwn: boolean): string {
+export function renderFieldValue({ form }: FieldLabel, given: ValueParts, isOwn: boolean): string {
   const { value, code } = given;
   switch (form) {
     case 'time':
-      return restoredTime(given, isOwn);
+      return restoreTime(given, isOwn);
     case 'response':
       return value ?? response(given);
     case 'decimal':
-      return wholeNumber(value ?? '') ?? value ?? '';
+      return parseCellInteger(value ?? '') ?? value ?? '';
     default:
       return code === undefined ? (value ?? '') : `${value ?? ''} (${code})`;
   }
 }
 
 /** If the date and `usecs` disagree, keeps both, as the original line would. */
-function restoredTime({ value, usecs }: Value, isUtc: boolean): string {
-  const words = value === undefined ? undefined : momentText(value, isUtc);
+function restoreTime({ value, usecs }: ValueParts, isUtc: boolean): string {
+  const words = value === undefined ? undefined : convertTime(value, isUtc);
   if (usecs === undefined) return words ?? value ?? '';
-  const exact = timeText(BigInt(usecs)) ?? usecs;
+  const exact = formatHsmTime(BigInt(usecs)) ?? usecs;
   const { textUsecs, textEnd } = parseTime(words ?? '');
   if (words === undefined || textUsecs === undefined) return exact;
   const inWords = words.slice(0, textEnd);
@@ -42,29 +42,30 @@ function restoredTime({ value, usecs }: Value, isUtc: boolean): string {
 }
 
 /** Converts Unix s, ms or µs, ISO 8601 or a hand-typed time to the HSM's format. */
-function momentText(text: string, isUtc: boolean): string | undefined {
+function convertTime(text: string, isUtc: boolean): string | undefined {
   const [, seconds, fraction = ''] = /^(\d{10})\.?(\d{1,6})?$/.exec(text) ?? [];
   if (seconds !== undefined) {
-    return timeText(BigInt(seconds + fraction.padEnd(6, '0')), fraction.length);
+    return formatHsmTime(BigInt(seconds + fraction.padEnd(6, '0')), fraction.length);
   }
-  const iso = parseIsoTime(isUtc ? utcTime(text) : text);
+  const iso = parseIsoTime(isUtc ? appendUtcZone(text) : text);
   const digits = /\.(\d+)/.exec(text)?.[1]?.length ?? 0;
   return (
-    (iso === undefined ? undefined : timeText(iso, Math.min(digits, 6))) ?? typedTime(text, isUtc)
+    (iso === undefined ? undefined : formatHsmTime(iso, Math.min(digits, 6))) ??
+    convertTypedTime(text, isUtc)
   );
 }
 
 /** Parses a time that is in UTC unless it says otherwise, to Unix ms; NaN if it is ambiguous. */
-export function utcMs(text: string): number {
+export function parseUtcMs(text: string): number {
   if (/\dZ$/.test(text)) return Date.parse(text);
-  return Number(parseTime(momentText(text, true) ?? '').textUsecs) / 1000;
+  return Number(parseTime(convertTime(text, true) ?? '').textUsecs) / 1000;
 }
 
 /** The only response text that means success. */
 const success = 'SUCCESS';
 
 /** Given only the success flag, renders just the verdict. */
-function response({ code, text, success: given }: Value): string {
+function response({ code, text, success: given }: ValueParts): string {
   const isSuccess = given === undefined ? undefined : parseBoolean(given);
   if (code === undefined && text === undefined && isSuccess !== undefined)
     return isSuccess ? `HSM Return: ${success}` : 'HSM Error:';
@@ -72,7 +73,7 @@ function response({ code, text, success: given }: Value): string {
 }
 
 /** Restores what our CSV omits: the code for a name, and a response's verdict. */
-export function restoreOmitted({ id }: Label, value: Value): Value {
+export function restoreOmitted({ id }: FieldLabel, value: ValueParts): ValueParts {
   const { value: name = '', code } = value;
   switch (id) {
     case 'opcode':
@@ -91,7 +92,7 @@ export function restoreOmitted({ id }: Label, value: Value): Value {
   }
 }
 
-function withVerdict({ code, text, success: given }: Value): string | undefined {
+function withVerdict({ code, text, success: given }: ValueParts): string | undefined {
   if (text === undefined || text.startsWith('HSM ')) return text;
   const isNamedSo = text.toUpperCase() === success;
   const flag = given === undefined ? undefined : parseBoolean(given);
@@ -105,7 +106,7 @@ function withVerdict({ code, text, success: given }: Value): string | undefined 
 const iso = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d(?:\.\d{1,9})?)(Z|[+-]\d\d:?\d\d)$/;
 
 /** Appends `Z` to an ISO time without a zone, as Logs Insights writes it. */
-export function utcTime(text: string): string {
+export function appendUtcZone(text: string): string {
   return /^[-\d]{10}[T ][\d:.]+$/.test(text) ? `${text}Z` : text;
 }
 

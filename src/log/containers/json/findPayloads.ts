@@ -1,8 +1,8 @@
-import { guessOrigin, originOf, withDefault } from '../fields/recordOrigin';
+import { guessOrigin, findRecordOrigin, mergeOrigins } from '../fields/recordOrigin';
 import type { RecordEntry } from '../fields/fieldNames';
 import { readForm, type Payload } from './jsonForms';
 import type { JsonValue } from './jsonValue';
-import { membersOf, flattenMembers } from './flattenMembers';
+import { readNamedValues, flattenMembers } from './flattenMembers';
 
 /**
  * Finds the payloads of every value with a known form, at any depth.
@@ -45,7 +45,7 @@ function findInList(list: JsonValue, isWhole: boolean, found: Payload[]): readon
   }
   if (isFound) return [];
   found.length = first;
-  return flattenMembers(membersOf(list));
+  return flattenMembers(readNamedValues(list));
 }
 
 function findInObject(
@@ -62,12 +62,12 @@ function findInObject(
       const before = found.length;
       for (const [more, text] of find(value, isWhole, found)) inner.push([`${name}.${more}`, text]);
       for (const one of found.slice(before))
-        one.origin = withDefault(one.origin ?? {}, guessOrigin(name));
+        one.origin = mergeOrigins(one.origin ?? {}, guessOrigin(name));
     }
   }
   const values = inner.length === 0 ? outer : [...outer, ...inner];
   if (found.length === first) return values;
-  const origin = originOf(values);
-  for (const one of found.slice(first)) one.origin = withDefault(one.origin ?? {}, origin);
+  const origin = findRecordOrigin(values);
+  for (const one of found.slice(first)) one.origin = mergeOrigins(one.origin ?? {}, origin);
   return [];
 }

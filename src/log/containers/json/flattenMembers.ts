@@ -25,9 +25,9 @@ function add(
   for (const [name, value] of members) {
     const path = before + name;
     // Our exports keep unknown fields in `other`; leave it intact.
-    const own = value.isLeaf || name === 'other' ? undefined : membersOf(value);
+    const own = value.isLeaf || name === 'other' ? undefined : readNamedValues(value);
     if (own !== undefined && own.size > 0) (inner ??= []).push([`${path}.`, own]);
-    else if (isWanted(path, value)) found.push([path, value.words]);
+    else if (isWanted(path, value)) found.push([path, value.text]);
   }
   if (inner !== undefined) for (const [path, own] of inner) add(own, path, isWanted, found);
 }
@@ -36,7 +36,7 @@ function add(
 const pairNames = ['field', 'key', 'name'];
 
 /** The members of an object or of an array of name-value pairs; empty for other arrays. */
-export function membersOf(value: JsonValue): ReadonlyMap<string, JsonValue> {
+export function readNamedValues(value: JsonValue): ReadonlyMap<string, JsonValue> {
   if (value.type !== 'array') return value.members;
   const pairs = new Map<string, JsonValue>();
   for (const { members } of value.elements) {

@@ -67,16 +67,16 @@ export class JsonCutter {
   /** Whether the last token was a value. An array that lost its brackets still has commas. */
   private afterValue = false;
   /** While skipping invalid input, the pattern at which to resume. */
-  private lost: RegExp | undefined;
+  private resumePattern: RegExp | undefined;
 
   /**
    * @param emit called for each piece
-   * @param known fast path: consumes records that match a template and returns the offset after them
+   * @param consumeTemplated fast path: consumes records that match a template and returns the offset after them
    * @param onPage called at the end of each response
    */
   constructor(
     private readonly emit: (piece: JsonPiece) => void,
-    private readonly known: (at: number) => number,
+    private readonly consumeTemplated: (at: number) => number,
     private readonly onPage?: (envelope: string) => void,
   ) {}
 
@@ -100,20 +100,24 @@ export class JsonCutter {
   cut(text: string, ended: boolean): number {
     let at = 0;
     for (;;) {
-      if (this.lost !== undefined) {
-        this.lost.lastIndex = at;
-        const found = this.lost.exec(text);
-        const next = found?.index ?? (ended ? text.length : mayBeCut(text, at));
+      if (this.resumePattern !== undefined) {
+        this.resumePattern.lastIndex = at;
+        const found = this.resumePattern.exec(text);
+        const next = found?.index ?? (ended ? text.length : earliestCutStart(text, at));
         if (next > at) {
-          this.emit({ kind: this.lost === lineOfValue ? 'text' : 'lost', start: at, end: next });
+          this.emit({
+            kind: this.resumePattern === lineOfValue ? 'text' : 'lost',
+            start: at,
+            end: next,
+          });
         }
         if (found === null) return next;
-        this.lost = undefined;
+        this.resumePattern = undefined;
         at = next;
       }
       at = skipSpace(text, at);
       if (at >= text.length) return at;
-      const behind = this.startsRecord(text[at]) ? this.known(at) : at;
+      const behind = this.startsRecord(text[at]) ? this.consumeTemplated(at) : at;
       this.afterValue ||= behind > at;
       const next = behind > at ? behind : this.step(text, at, ended);
       if (next === undefined) return at;
@@ -151,7 +155,7 @@ export class JsonCutter {
     if (!this.damaged) {
       valueStart.lastIndex = at;
       if (!valueStart.test(text)) {
-        this.lost = lineOfValue;
+        this.resumePattern = lineOfValue;
         return at;
       }
       if (valueStart.lastIndex === text.length && !ended) return undefined;
@@ -191,10 +195,10 @@ export class JsonCutter {
       return at;
     }
     if (!isValue && text[at] === '"') {
-      const list = this.streamedAt(text, at, ended);
+      const list = this.enterEventArray(text, at, ended);
       if (list !== 'none') return list;
     }
-    const end = valueEnd(text, at, ended, () => undefined);
+    const end = findJsonValueEnd(text, at, ended, () => undefined);
     if (end === undefined && !ended) return undefined;
     this.afterColon = false;
     if (typeof end === 'number') {
@@ -213,9 +217,9 @@ export class JsonCutter {
   private value(text: string, at: number, ended: boolean): number | undefined {
     /** Offset of the response's event array, once its key is found. */
     const list: { at: number | undefined | 'none' } = { at: 'none' };
-    const end = valueEnd(text, at, ended, (key) => {
+    const end = findJsonValueEnd(text, at, ended, (key) => {
       if (text[at] !== '{') return undefined;
-      list.at = this.streamedAt(text, key, ended);
+      list.at = this.enterEventArray(text, key, ended);
       return list.at === 'none' ? undefined : key;
     });
     if (list.at !== 'none') {
@@ -237,7 +241,7 @@ export class JsonCutter {
   }
 
   /** Enters the event array whose key is at `at` and returns the offset after its bracket. */
-  private streamedAt(text: string, at: number, ended: boolean): number | undefined | 'none' {
+  private enterEventArray(text: string, at: number, ended: boolean): number | undefined | 'none' {
     streamed.lastIndex = streamedCut.lastIndex = at;
     if (streamed.test(text)) {
       if (this.enclosing.at(-1) !== 'answer') this.enclosing.push('answer');
@@ -250,13 +254,13 @@ export class JsonCutter {
   private fault(start: number, end: number, damage: Damage): number {
     this.emit({ kind: 'damage', start, end, damage });
     this.damaged = true;
-    this.lost = recordStart;
+    this.resumePattern = recordStart;
     return Math.max(end, start + 1);
   }
 }
 
 /** The earliest offset at which an incomplete record start could begin. */
-function mayBeCut(text: string, at: number): number {
+function earliestCutStart(text: string, at: number): number {
   return Math.max(at, text.length - maxStartLength);
 }
 
@@ -280,7 +284,7 @@ const validLiteral = /^(?:true|false|null|-?\d[-+.\deE]*)$/;
  * Finds the end of the value at `start`; undefined if more input is needed.
  * @param key called with the offset of each top-level string; returning an offset stops the search
  */
-export function valueEnd(
+export function findJsonValueEnd(
   text: string,
   start: number,
   ended: boolean,

@@ -1,14 +1,19 @@
 import { isEventStart, lineEnd } from '../../text/fieldLine';
-import { eventOfFields, type RebuiltEvent } from '../fields/eventFields';
-import { mayNameOrigin, originAmong, originOf, type Origin } from '../fields/recordOrigin';
+import { rebuildEvent, type RebuiltEvent } from '../fields/eventFields';
+import {
+  mayNameOrigin,
+  findOriginInCells,
+  findRecordOrigin,
+  type RecordOrigin,
+} from '../fields/recordOrigin';
 import { isFieldAlone } from '../records/splitEvents';
-import { clusterIn } from '../streamNames';
+import { findClusterId } from '../streamNames';
 import type { JsonValue } from './jsonValue';
-import { membersOf, flattenMembers } from './flattenMembers';
+import { readNamedValues, flattenMembers } from './flattenMembers';
 import { otherGroup } from '../notes/readResult';
 
 /** A JSON value that a form has picked from a record. */
-export type Payload = { readonly value: JsonValue; origin?: Origin } & (
+export type Payload = { readonly value: JsonValue; origin?: RecordOrigin } & (
   | {
       /**
        * `message`: events, or a nested container. `packed`: a base64-encoded file, compressed or
@@ -40,7 +45,7 @@ export function readForm(value: JsonValue): readonly Payload[] {
   return [];
 }
 
-function asMessages(values: readonly JsonValue[], origin: Origin = {}): readonly Payload[] {
+function asMessages(values: readonly JsonValue[], origin: RecordOrigin = {}): readonly Payload[] {
   return values.map((value) => ({ kind: 'message', value, origin }));
 }
 
@@ -57,7 +62,7 @@ function subscriptionRecord(value: JsonValue): readonly Payload[] {
   if (type !== undefined && type !== 'DATA_MESSAGE') return [{ kind: 'control', value, type }];
   const stream = members.get('logStream')?.string;
   const group = members.get('logGroup')?.string;
-  const cluster = clusterIn(group) ?? clusterIn(stream);
+  const cluster = findClusterId(group) ?? findClusterId(stream);
   const events = members.get('logEvents')?.elements ?? [];
   const messages = events.flatMap((event) => event.members.get('message') ?? []);
   // A centralised group has a prefix, and a forwarder may copy audit events to any group.
@@ -113,7 +118,7 @@ const besideMessage = [
  * GetQueryResults.
  */
 function logEvent(value: JsonValue): readonly Payload[] {
-  const row = membersOf(value);
+  const row = readNamedValues(value);
   const isEvent = besideMessage.some((name) => row.has(name));
   const message = row.get('@message') ?? (isEvent ? row.get('message') : undefined);
   return message === undefined ? [] : asMessages([message], originBeside([message], row));
@@ -123,7 +128,7 @@ function logEvent(value: JsonValue): readonly Payload[] {
 function originBeside(
   messages: readonly JsonValue[],
   members: ReadonlyMap<string, JsonValue>,
-): Origin {
+): RecordOrigin {
   const values = flattenMembers(
     members,
     (name, value) =>
@@ -131,7 +136,7 @@ function originBeside(
       (value.type === 'string' || value.type === 'array' || mayNameOrigin(name)),
   );
   const holders = [...members].flatMap(([name, value]) => (messages.includes(value) ? name : []));
-  return originOf([...values, ['', holders.join()]]);
+  return findRecordOrigin([...values, ['', holders.join()]]);
 }
 
 /**
@@ -152,7 +157,7 @@ function fieldMembers(value: JsonValue): readonly Payload[] {
   const hasMessage = [...value.members.values()].some(
     (one) => one.length > minMessageLength && holdsEvent(one),
   );
-  const event = hasMessage ? undefined : eventOfFields(flattenMembers(value.entries));
+  const event = hasMessage ? undefined : rebuildEvent(flattenMembers(value.entries));
   return event === undefined ? [] : [{ kind: 'fields', value, event, origin: event.origin }];
 }
 
@@ -165,9 +170,9 @@ function fieldMembers(value: JsonValue): readonly Payload[] {
 function messageText(value: JsonValue): readonly Payload[] {
   const { members, elements } = value;
   if (holdsEvent(value) || value.string === '' || isEventLine(value)) return asMessages([value]);
-  if (elements.every(({ isLeaf }) => isLeaf) && elements.some(holdsEvent)) return ofRow(elements);
+  if (elements.every(({ isLeaf }) => isLeaf) && elements.some(holdsEvent)) return readRow(elements);
   const cells = athenaCells(members);
-  if (cells.some(holdsEvent)) return ofRow(cells);
+  if (cells.some(holdsEvent)) return readRow(cells);
   const messages = [...members.values()].filter((one) => holdsEvent(one) || isEventLine(one));
   return messages.length === 0 ? [] : asMessages(messages, originBeside(messages, members));
 }
@@ -178,11 +183,11 @@ function athenaCells(members: ReadonlyMap<string, JsonValue>): readonly JsonValu
   return cells.flatMap((cell) => cell.members.get('VarCharValue') ?? []);
 }
 
-function ofRow(elements: readonly JsonValue[]): readonly Payload[] {
+function readRow(elements: readonly JsonValue[]): readonly Payload[] {
   const messages = elements.filter(holdsEvent);
   const others = elements.filter((element) => !holdsEvent(element));
   if (messages.length > 1) return asMessages([...messages, ...others]);
-  return asMessages(messages, originAmong(others.flatMap(({ string }) => string ?? [])));
+  return asMessages(messages, findOriginInCells(others.flatMap(({ string }) => string ?? [])));
 }
 
 const eventStart =

@@ -1,14 +1,14 @@
 import type { Container } from '../container';
-import { originOf, withDefault, type Origin } from '../fields/recordOrigin';
-import { OtherText } from '../notes/otherText';
-import { claimsOf, type PageClaims, searchClaims } from '../notes/pages';
+import { findRecordOrigin, mergeOrigins, type RecordOrigin } from '../fields/recordOrigin';
+import { ForeignTextBuffer } from '../notes/otherText';
+import { parsePageClaims, type PageClaims, parseSearchClaims } from '../notes/pages';
 import { RecordReader } from '../records/recordReader';
 import { SplitEvents } from '../records/splitEvents';
 import { findPayloads } from './findPayloads';
 import { JsonCutter, type JsonPiece } from './jsonCutter';
 import { holdsEvent, type Payload } from './jsonForms';
 import { JsonValue } from './jsonValue';
-import { parsed } from './parsedJson';
+import { tryParseJson } from './parsedJson';
 
 /** JSON in any mix of the forms in `jsonForms.ts`. */
 export const json: Container = {
@@ -25,7 +25,7 @@ class JsonRecords extends RecordReader {
   private readonly cutter = new JsonCutter(
     (piece) => this.emitPiece(piece),
     (at) => this.emitTemplated(at),
-    (envelope) => this.endPage(claimsOf(envelope, this.rows)),
+    (envelope) => this.endPage(parsePageClaims(envelope, this.rows)),
   );
   /** The records since the last page. */
   private rows = 0;
@@ -35,13 +35,13 @@ class JsonRecords extends RecordReader {
   /** The current piece's emitted messages by text, in source order. */
   private readonly emitted = new Map<string, JsonValue[]>();
   private readonly messages = new SplitEvents(this.output);
-  private readonly text = new OtherText(/\S/);
+  private readonly text = new ForeignTextBuffer(/\S/);
   /** Text skipped after damage. Brackets and commas alone are not reported. */
-  private readonly lost = new OtherText(/[^\s[\]{},]/);
+  private readonly lost = new ForeignTextBuffer(/[^\s[\]{},]/);
 
   /** Separate templates for top-level records and array elements, whose separators differ. */
-  private readonly alone = this.newTemplates(json.unwrap);
-  private readonly listed = this.newTemplates((sink, options): RecordReader => {
+  private readonly topLevelTemplates = this.newTemplates(json.unwrap);
+  private readonly elementTemplates = this.newTemplates((sink, options): RecordReader => {
     const records = new JsonRecords(sink, options);
     records.cutter.cut('[', true);
     return records;
@@ -49,7 +49,10 @@ class JsonRecords extends RecordReader {
   /** Range of the last value parsed. */
   private last: JsonPiece | undefined;
 
-  private heading: { readonly text: string; readonly origin: Origin } = { text: '', origin: {} };
+  private heading: { readonly text: string; readonly origin: RecordOrigin } = {
+    text: '',
+    origin: {},
+  };
 
   override end(): void {
     super.end();
@@ -72,7 +75,7 @@ class JsonRecords extends RecordReader {
     const follows = last !== undefined && /^[\s,]*$/.test(this.window.text.slice(last.end, at));
     this.last = undefined;
     this.reportLost();
-    const templates = this.cutter.isOpen ? this.listed : this.alone;
+    const templates = this.cutter.isOpen ? this.elementTemplates : this.topLevelTemplates;
     const { record } = this.output;
     const end = this.emitMatching(templates, at, follows ? last.start : at);
     this.rows += this.output.record - record;
@@ -80,11 +83,11 @@ class JsonRecords extends RecordReader {
   }
 
   /** What the members before a list say about its events: `{"stream": …, "events": […]}`. */
-  private get headingOrigin(): Origin {
+  private get headingOrigin(): RecordOrigin {
     const text = this.cutter.heading;
     if (text !== this.heading.text) {
-      const members = Object.entries(parsed(`${text}"":0}`) ?? {});
-      const origin = originOf(
+      const members = Object.entries(tryParseJson(`${text}"":0}`) ?? {});
+      const origin = findRecordOrigin(
         members.map(([name, value]) => [name, typeof value === 'string' ? value : undefined]),
       );
       this.heading = { text, origin: origin.stream === undefined ? {} : origin };
@@ -102,17 +105,17 @@ class JsonRecords extends RecordReader {
     const { start, end } = piece;
     this.last = piece.kind === 'value' ? piece : undefined;
     if (piece.kind === 'lost' || piece.kind === 'text') {
-      this[piece.kind].add(this.window, start, end, this.placeOf);
+      this[piece.kind].add(this.window, start, end, this.locate);
       return;
     }
     this.reportLost();
-    const { value, isWhole } = JsonValue.read(this.window, start, end, this.placeOf);
+    const { value, isWhole } = JsonValue.read(this.window, start, end, this.locate);
     const before = this.output.count;
     this.taken.clear();
     this.emitted.clear();
     this.takenMiddles = 0;
     if (value !== undefined) {
-      const claims = searchClaims(value);
+      const claims = parseSearchClaims(value);
       if (claims?.rows !== 0 || findPayloads(value, true).length > 0)
         this.emitValue(value, piece.kind === 'value', this.headingOrigin);
       // A duplicate or damaged key can hide an event.
@@ -125,7 +128,7 @@ class JsonRecords extends RecordReader {
     }
     if (piece.kind !== 'damage' && isWhole) return;
     // Everything after the last event of a damaged record counts as lost.
-    const place = this.placeOf(start, end);
+    const place = this.locate(start, end);
     const reported =
       this.output.count === before ? 0 : this.output.end - (place?.offset ?? Infinity);
     const lost = place === undefined && reported !== 0 ? 0 : end - start - Math.max(0, reported);
@@ -133,7 +136,7 @@ class JsonRecords extends RecordReader {
       const from = piece.damage === 'cut' ? start : end;
       this.sink.note({
         kind: 'damaged',
-        place: this.placeOf(from, end),
+        place: this.locate(from, end),
         damage: piece.damage,
         lost,
       });
@@ -150,7 +153,7 @@ class JsonRecords extends RecordReader {
   }
 
   /** @param outer the origin given by the enclosing record */
-  private emitValue(value: JsonValue, isWhole: boolean, outer: Origin): void {
+  private emitValue(value: JsonValue, isWhole: boolean, outer: RecordOrigin): void {
     const payloads = findPayloads(value, isWhole);
     for (const payload of payloads) this.emit(payload, outer);
     if (payloads.length === 0 && isWhole && !this.emitUnclaimed(value))
@@ -164,7 +167,7 @@ class JsonRecords extends RecordReader {
   private emitUnclaimed(value: JsonValue): boolean {
     if (this.taken.has(value.start) || !value.hasText) return false;
     const isEvent = holdsEvent(value);
-    if (isEvent || (value.type === 'string' && value.printed.search(middle) >= 0)) {
+    if (isEvent || (value.type === 'string' && value.sourceText.search(middle) >= 0)) {
       this.emit({ kind: isEvent ? 'message' : 'foreign', value });
       return true;
     }
@@ -172,34 +175,34 @@ class JsonRecords extends RecordReader {
     return inside.filter((one) => this.emitUnclaimed(one)).length > 0;
   }
 
-  private emit(payload: Payload, outer?: Origin): void {
+  private emit(payload: Payload, outer?: RecordOrigin): void {
     const { kind, value } = payload;
-    const origin = withDefault(payload.origin ?? {}, outer);
+    const origin = mergeOrigins(payload.origin ?? {}, outer);
     if (kind !== 'empty' && kind !== 'packed') this.taken.add(value.start);
     switch (kind) {
       case 'message':
         this.emitMessage(value, origin);
         break;
       case 'packed':
-        this.output.packed(value.string ?? '', value.place);
+        this.output.unwrapBase64(value.string ?? '', value.location);
         break;
       case 'certificate':
-        this.output.event(kind, value.printed, value.place, origin);
+        this.output.event(kind, value.sourceText, value.location, origin);
         break;
       case 'fields':
-        this.output.event(payload.event.kind, payload.event.text, value.place, origin);
+        this.output.event(payload.event.kind, payload.event.text, value.location, origin);
         break;
       case 'control':
-        this.sink.note({ kind: 'skipped', place: value.place, what: payload.type });
+        this.sink.note({ kind: 'skipped', place: value.location, what: payload.type });
         break;
       case 'foreign':
-        this.output.foreign(value.printed, value.length, value.place);
+        this.output.foreign(value.sourceText, value.length, value.location);
         break;
       case 'empty':
     }
   }
 
-  private emitMessage(message: JsonValue, origin: Origin): void {
+  private emitMessage(message: JsonValue, origin: RecordOrigin): void {
     const text = message.string;
     if (text === undefined) {
       if (message.type !== 'null') this.emitValue(message, true, origin);
@@ -207,7 +210,7 @@ class JsonRecords extends RecordReader {
     }
     this.takenMiddles += countOf(middle, text);
     if (holdsEvent(message) && this.isCopy(message, text.trim())) return;
-    this.messages.message(text, message.place, origin);
+    this.messages.message(text, message.location, origin);
   }
 
   /** Logstash and Elasticsearch keep copies of a message in its record: `event.original`, `fields`. */

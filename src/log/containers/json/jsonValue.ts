@@ -1,7 +1,7 @@
 import { getNodePath, parseTree, type Node, type ParseError } from 'jsonc-parser';
 import type { ByteText } from '../records/byteText';
-import type { PlaceOf, SourcePlace } from '../sourcePlace';
-import { parsed } from './parsedJson';
+import type { Locate, SourceLocation } from '../sourcePlace';
+import { tryParseJson } from './parsedJson';
 
 const noMembers: ReadonlyMap<string, JsonValue> = new Map();
 
@@ -10,14 +10,14 @@ const noMembers: ReadonlyMap<string, JsonValue> = new Map();
  * syntax error is omitted.
  */
 export class JsonValue {
-  private known: Map<string, JsonValue> | undefined;
+  private cachedMembers: Map<string, JsonValue> | undefined;
 
   private constructor(
     private readonly bytes: ByteText,
     private readonly base: number,
     private readonly node: Node,
-    private readonly whole: number,
-    private readonly placeOf: PlaceOf,
+    private readonly firstErrorOffset: number,
+    private readonly placeOf: Locate,
   ) {}
 
   /** Parses the value in [start, end). `isWhole` is false after a syntax error. */
@@ -25,7 +25,7 @@ export class JsonValue {
     bytes: ByteText,
     start: number,
     end: number,
-    placeOf: PlaceOf,
+    placeOf: Locate,
   ): { readonly value: JsonValue | undefined; readonly isWhole: boolean } {
     const errors: ParseError[] = [];
     // With one character per byte, node offsets are byte offsets.
@@ -48,7 +48,7 @@ export class JsonValue {
     return this.bytes.text.slice(this.start, this.to).includes('"');
   }
 
-  get place(): SourcePlace | undefined {
+  get location(): SourceLocation | undefined {
     return this.placeOf(this.start, this.to);
   }
 
@@ -67,7 +67,7 @@ export class JsonValue {
   }
 
   /** The source text. */
-  get printed(): string {
+  get sourceText(): string {
     return this.bytes.decode(this.start, this.to);
   }
 
@@ -75,25 +75,26 @@ export class JsonValue {
   get string(): string | undefined {
     if (this.node.type !== 'string') return undefined;
     // For ASCII, the parser's value is already correct.
-    if (this.whole === Infinity && this.bytes.isAscii) return String(this.node.value);
-    const { printed } = this;
+    if (this.firstErrorOffset === Infinity && this.bytes.isAscii) return String(this.node.value);
+    const { sourceText } = this;
     // It may have a control character that should have been escaped.
-    return (parsed(printed) as string | undefined) ?? printed.slice(1, -1);
+    return (tryParseJson(sourceText) as string | undefined) ?? sourceText.slice(1, -1);
   }
 
   /** The decoded string, or the source text of any other value except `null`. */
-  get words(): string | undefined {
-    return this.type === 'null' ? undefined : (this.string ?? this.printed);
+  get text(): string | undefined {
+    return this.type === 'null' ? undefined : (this.string ?? this.sourceText);
   }
 
   /** An object's members in order. The first of duplicate keys wins. */
   get members(): ReadonlyMap<string, JsonValue> {
     if (this.node.type !== 'object') return noMembers;
-    if (this.known === undefined) {
-      this.known = new Map();
-      for (const [key, value] of this.entries) if (!this.known.has(key)) this.known.set(key, value);
+    if (this.cachedMembers === undefined) {
+      this.cachedMembers = new Map();
+      for (const [key, value] of this.entries)
+        if (!this.cachedMembers.has(key)) this.cachedMembers.set(key, value);
     }
-    return this.known;
+    return this.cachedMembers;
   }
 
   /** Like `members`, but keeps duplicate keys. */
@@ -104,7 +105,7 @@ export class JsonValue {
       const key = children?.[0];
       const value = children?.[1];
       if (key === undefined || value === undefined || !this.isRead(value)) continue;
-      entries.push([this.of(key).string ?? '', this.of(value)]);
+      entries.push([this.wrap(key).string ?? '', this.wrap(value)]);
     }
     return entries;
   }
@@ -113,7 +114,7 @@ export class JsonValue {
     if (this.node.type !== 'array') return [];
     return (this.node.children ?? [])
       .filter((node) => this.isRead(node))
-      .map((node) => this.of(node));
+      .map((node) => this.wrap(node));
   }
 
   /**
@@ -136,13 +137,15 @@ export class JsonValue {
 
   /** An object or array keeps its contents up to a syntax error; a truncated scalar is dropped. */
   private isRead(node: Node): boolean {
-    if (node.offset > this.whole) return false;
+    if (node.offset > this.firstErrorOffset) return false;
     return (
-      node.type === 'object' || node.type === 'array' || node.offset + node.length <= this.whole
+      node.type === 'object' ||
+      node.type === 'array' ||
+      node.offset + node.length <= this.firstErrorOffset
     );
   }
 
-  private of(node: Node): JsonValue {
-    return new JsonValue(this.bytes, this.base, node, this.whole, this.placeOf);
+  private wrap(node: Node): JsonValue {
+    return new JsonValue(this.bytes, this.base, node, this.firstErrorOffset, this.placeOf);
   }
 }

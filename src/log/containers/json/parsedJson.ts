@@ -1,10 +1,10 @@
 import { plainName } from '../fields/fieldNames';
 import { isNullPlaceholder } from '../fields/nullPlaceholders';
 
-export type Members = Readonly<Record<string, unknown>>;
+export type JsonMembers = Readonly<Record<string, unknown>>;
 
 /** Undefined if the text is not JSON. */
-export function parsed(json: string): unknown {
+export function tryParseJson(json: string): unknown {
   try {
     return JSON.parse(json);
   } catch {
@@ -12,9 +12,9 @@ export function parsed(json: string): unknown {
   }
 }
 
-export function membersOf(value: unknown): Members | undefined {
+export function asJsonMembers(value: unknown): JsonMembers | undefined {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
-    ? (value as Members)
+    ? (value as JsonMembers)
     : undefined;
 }
 
@@ -38,10 +38,10 @@ function asJson(text: string): string {
 }
 
 /** Undoes what a table does to a value: objects as text, numbered items, and words for null. */
-function restored(value: unknown): unknown {
+function restoreCell(value: unknown): unknown {
   if (typeof value !== 'string')
-    return membersOf(value)?.[0] ? Object.values(value as Members) : value;
-  if (/^\s*[[{].*[\]}]\s*$/s.test(value)) return parsed(asJson(value)) ?? value;
+    return asJsonMembers(value)?.[0] ? Object.values(value as JsonMembers) : value;
+  if (/^\s*[[{].*[\]}]\s*$/s.test(value)) return tryParseJson(asJson(value)) ?? value;
   return value && !isNullPlaceholder(value) ? value : null;
 }
 
@@ -50,18 +50,18 @@ function restored(value: unknown): unknown {
  * be spelled in any way: `eventName`, `EventName`, `event_name`, `Event name`.
  */
 export function valuesAt(value: unknown, ...[name, ...rest]: string[]): readonly unknown[] {
-  const inner = restored(value) ?? [];
+  const inner = restoreCell(value) ?? [];
   const items: readonly unknown[] = Array.isArray(inner) ? inner : [inner];
   if (name === undefined) return items;
   return items.flatMap((item) => {
-    const members = membersOf(item) ?? {};
-    const key = name in members ? name : Object.keys(members).find((own) => isSame(own, name));
+    const members = asJsonMembers(item) ?? {};
+    const key = name in members ? name : Object.keys(members).find((own) => isSameName(own, name));
     return key === undefined ? [] : valuesAt(members[key], ...rest);
   });
 }
 
 /** Compares names regardless of spelling. Tests the last letter first, which rules out most quickly. */
-function isSame(one: string, other: string): boolean {
+function isSameName(one: string, other: string): boolean {
   const isNear = one.at(-1)?.toLowerCase() === other.at(-1)?.toLowerCase();
   return isNear && plainName(one) === plainName(other);
 }

@@ -3,8 +3,8 @@ import { countLineEnds } from '../../text/linePlaces';
 import { isGrepSeparator } from '../../text/segments';
 import type { Container } from '../container';
 import { RecordReader } from '../records/recordReader';
-import { isRestOf, lineChangeOf, type LineChange } from './lineChange';
-import { labelPlace, RepeatedPrefix, type LineStart } from './repeatedPrefix';
+import { continuesLine, detectLineChange, type LineChange } from './lineChange';
+import { findLabelInLine, RepeatedPrefix, type LineStart } from './repeatedPrefix';
 
 /**
  * Logs whose lines a tool has prefixed, reversed, wrapped, or cut into excerpts that run into the
@@ -13,7 +13,7 @@ import { labelPlace, RepeatedPrefix, type LineStart } from './repeatedPrefix';
 export const changedLines: Container = {
   name: 'changed-lines',
   isText: false,
-  recognises: ({ text }) => lineChangeOf(text) !== undefined,
+  recognises: ({ text }) => detectLineChange(text) !== undefined,
   unwrap: (sink, options) => new ChangedLines(sink, options),
 };
 
@@ -22,7 +22,7 @@ const quotedTime = /(?:^|\n)[^\S\n]*"(?=.*Time).*"[^\S\n]*(?:\n|$)/;
 /** Changed lines in quotes, which would otherwise be taken for JSON. */
 export const quotedLines: Container = {
   ...changedLines,
-  recognises: ({ text }) => quotedTime.test(text) && lineChangeOf(text)?.isQuoted === true,
+  recognises: ({ text }) => quotedTime.test(text) && detectLineChange(text)?.isQuoted === true,
 };
 
 /** Detecting the change takes at least two events. */
@@ -47,17 +47,17 @@ class ChangedLines extends RecordReader {
     const { text } = this.window;
     if (this.change === undefined && !ended && countLineEnds(text, 0, text.length) < minLines)
       return 0;
-    const change = (this.change ??= lineChangeOf(text));
+    const change = (this.change ??= detectLineChange(text));
     if (change?.isSorted === true) {
       this.sink.note({ kind: 'damaged', place: undefined, damage: 'lines', lost: text.length });
       return text.length;
     }
     const limit = this.completeLines(ended).length;
     let lines: OwnLine[] = [];
-    let of: LineStart | undefined;
+    let linePrefix: LineStart | undefined;
     let consumed = 0;
     const emit = (next: number): void => {
-      this.emit(lines, of);
+      this.emit(lines, linePrefix);
       lines = [];
       consumed = next;
     };
@@ -73,12 +73,13 @@ class ChangedLines extends RecordReader {
         continue;
       }
       const isTime = isEventStart(line, start, line.length);
-      const isOfOther = of !== undefined && own !== undefined && own.source !== of.source;
+      const isOfOther =
+        linePrefix !== undefined && own !== undefined && own.source !== linePrefix.source;
       const isPiece =
-        change?.pieceLabel !== undefined && labelPlace(line)?.label === change.pieceLabel;
+        change?.pieceLabel !== undefined && findLabelInLine(line)?.label === change.pieceLabel;
       if (isOfOther || isPiece || (isTime && change?.isReversed !== true)) emit(at);
       lines.push({ ...parsed, isContinuation: this.continues(lines.at(-1), line) });
-      of = own;
+      linePrefix = own;
       if (isTime && change?.isReversed === true) emit(next);
     }
     if (ended) emit(limit);
@@ -95,7 +96,7 @@ class ChangedLines extends RecordReader {
 
   private continues(last: OwnLine | undefined, line: string): boolean {
     if (this.change === undefined || last === undefined) return false;
-    return isRestOf(this.window.text.slice(last.line, last.end), line, this.change);
+    return continuesLine(this.window.text.slice(last.line, last.end), line, this.change);
   }
 
   /** A long stretch without events is other text, not damage. */
@@ -103,7 +104,7 @@ class ChangedLines extends RecordReader {
     return this.read(true);
   }
 
-  private emit(lines: readonly OwnLine[], of: LineStart | undefined): void {
+  private emit(lines: readonly OwnLine[], linePrefix: LineStart | undefined): void {
     const [first] = lines;
     const end = lines.at(-1)?.end;
     if (first === undefined || end === undefined) return;
@@ -127,6 +128,6 @@ class ChangedLines extends RecordReader {
       })
       .join('');
     if (text.trim() === '') return;
-    this.output.message(text, this.placeOf(first.start, end), of ?? {});
+    this.output.message(text, this.locate(first.start, end), linePrefix ?? {});
   }
 }

@@ -1,9 +1,9 @@
-import { contentStart, newFieldLine, readLine, visitLines } from '../../text/fieldLine';
+import { contentStart, newFieldLine, readFieldLine, visitLines } from '../../text/fieldLine';
 import { terminalCodes } from '../../text/printable';
 import type { Container } from '../container';
 import { ContainerHead } from '../containerHead';
-import { labelPlace } from './repeatedPrefix';
-import { Stripper, stripping, type Remove } from './stripper';
+import { findLabelInLine } from './repeatedPrefix';
+import { Stripper, unwrapWithStripper, type Remove } from './stripper';
 
 /** Text between a colour code and its reset. */
 const coloured = /\u001b\[[\d;]{1,16}m[^\n]*\u001b\[(?:0{0,2}|[234]9|2[2-9])m/; // oxlint-disable-line no-control-regex -- ESC is intended
@@ -40,7 +40,7 @@ class ReportingStripper extends ColourStripper {
     const whole = super.strip((start, end) => {
       // These bytes are already counted with the enclosing event.
       if (start !== this.last)
-        this.output.foreign(this.window.decode(start, end), 0, this.placeOf(start, end));
+        this.output.foreign(this.window.decode(start, end), 0, this.locate(start, end));
       this.last = end;
       remove(start, end);
     }, ended);
@@ -57,7 +57,7 @@ function container(
     name: 'coloured',
     isText: false,
     recognises: ({ text }) => coloured.test(text) && recognises(text),
-    unwrap: stripping(Reader),
+    unwrap: unwrapWithStripper(Reader),
   };
 }
 
@@ -83,8 +83,8 @@ function hasColouredLines(text: string): boolean {
 function isColouredLine(line: string): boolean {
   const own = line.slice(contentStart(line, 0, line.length));
   if (!coloured.test(own)) return false;
-  if (!readLine(own, 0, own.length, newFieldLine())) {
-    return labelPlace(own.replace(terminalCodes, '')) !== undefined;
+  if (!readFieldLine(own, 0, own.length, newFieldLine())) {
+    return findLabelInLine(own.replace(terminalCodes, '')) !== undefined;
   }
   let isOfTool = false;
   visitLines(own, 0, own.length, (field) => {

@@ -1,13 +1,13 @@
-import { type Origin, originAmong, originInPrefix } from '../fields/recordOrigin';
+import { type RecordOrigin, findOriginInCells, findOriginInPrefix } from '../fields/recordOrigin';
 import { findLine, lineEnd } from '../../text/fieldLine';
-import { surelyBegins } from '../../text/segments';
+import { alwaysStartsEvent } from '../../text/segments';
 import type { Container } from '../container';
 import { RecordReader } from '../records/recordReader';
 import { escapedEvent } from '../records/escapedEvents';
-import { isoTime } from '../text/prefixForms';
+import { isoTimePattern } from '../text/prefixForms';
 
 /** The syslog header: time, host and program. A non-ASCII space takes two or three bytes. */
-const header = `(?:[A-Z][a-z]{2} {1,6}\\d{1,2} {1,3}\\d\\d:\\d\\d:\\d\\d|${isoTime}) {1,3}\\S{1,255} {1,3}\\S{1,128}: {0,3}`;
+const header = `(?:[A-Z][a-z]{2} {1,6}\\d{1,2} {1,3}\\d\\d:\\d\\d:\\d\\d|${isoTimePattern}) {1,3}\\S{1,255} {1,3}\\S{1,128}: {0,3}`;
 /** The same in RFC 5424, with a process, a message id and structured data. */
 const newHeader = String.raw`<\d{1,3}>1 (?:\S{1,255} ){5}(?:-|\[[^\n]{0,400}?\]) {1,3}`;
 /** The other columns of `jq @tsv`: times, ids and names. */
@@ -49,7 +49,8 @@ function isFirstEscaped(text: string): boolean {
   const first = findLine(
     text,
     (_, at, end) =>
-      (isEscaped(at) || surelyBegins(text, at, end)) && !plainCertificate.test(text.slice(at, end)),
+      (isEscaped(at) || alwaysStartsEvent(text, at, end)) &&
+      !plainCertificate.test(text.slice(at, end)),
   );
   return first !== undefined && isEscaped(first);
 }
@@ -83,15 +84,15 @@ class EscapedLines extends RecordReader {
     const columns = (before + (after?.[0] ?? '')).split('\t');
     const origin =
       columns.length > 1
-        ? originAmong(columns.filter((one) => /hsm-|cluster-/.test(one)))
-        : originInPrefix(before);
+        ? findOriginInCells(columns.filter((one) => /hsm-|cluster-/.test(one)))
+        : findOriginInPrefix(before);
     this.emit(start, after === null ? end : start + after.index, origin);
   }
 
   /** @returns `end` */
-  private emit(start: number, end: number, origin: Origin = {}): number {
+  private emit(start: number, end: number, origin: RecordOrigin = {}): number {
     if (end > start)
-      this.output.message(this.window.decode(start, end), this.placeOf(start, end), origin);
+      this.output.message(this.window.decode(start, end), this.locate(start, end), origin);
     return end;
   }
 }

@@ -1,5 +1,5 @@
-import { textOfBytes } from '../records/byteText';
-import { labelPlace } from './repeatedPrefix';
+import { decodeByteText } from '../records/byteText';
+import { findLabelInLine } from './repeatedPrefix';
 
 /** What a tool has done to the lines of a log. */
 export interface LineChange {
@@ -45,12 +45,12 @@ interface LabelledLine {
  * @param head the start of the text, one character per byte
  * @returns undefined if the lines are unchanged or hold no event
  */
-export function lineChangeOf(head: string): LineChange | undefined {
+export function detectLineChange(head: string): LineChange | undefined {
   const lines = head.split('\n', maxLines + 1);
   if (lines.length > minSuffixLines) lines.pop(); // it may be cut
   const labelled: LabelledLine[] = [];
   lines.forEach((text, index) => {
-    const place = labelPlace(text);
+    const place = findLabelInLine(text);
     if (place === undefined) return;
     labelled.push({ index, text, label: place.label, prefix: text.slice(0, place.at).trim() });
   });
@@ -64,8 +64,9 @@ export function lineChangeOf(head: string): LineChange | undefined {
   const suffix = hasSeveral ? commonEnd(labelled.map(({ text }) => text.trimEnd())) : '';
   const width = isReversed
     ? undefined
-    : (widthOf(lines, labelled, columnsOf) ?? widthOf(lines, labelled, charactersOf));
-  const pieceLabel = isReversed ? undefined : pieceLabelOf(labels);
+    : (detectWrapWidth(lines, labelled, columnsOf) ??
+      detectWrapWidth(lines, labelled, charactersOf));
+  const pieceLabel = isReversed ? undefined : detectExcerptLabel(labels);
   const isQuoted = !hasPrefix && areQuoted(labelled);
   const isWrapped = width === undefined && !hasPrefix && areWrapped(lines, labelled);
   const isChanged =
@@ -107,7 +108,7 @@ const headLabels: readonly (string | undefined)[] = [
  * Detects excerpts that start after one event's time and end in the next event's first lines.
  * Returns their first label.
  */
-function pieceLabelOf(labels: readonly string[]): string | undefined {
+function detectExcerptLabel(labels: readonly string[]): string | undefined {
   const [first] = labels;
   const place = [...headLabels, 'Response'].indexOf(first);
   if (place < 0 && first === 'Time') return undefined;
@@ -170,7 +171,7 @@ function commonEnd(texts: readonly string[]): string {
   ) {
     length++;
   }
-  const end = textOfBytes(first.slice(first.length - length));
+  const end = decodeByteText(first.slice(first.length - length));
   return /^[^\w)]/.test(end) ? end : '';
 }
 
@@ -178,7 +179,7 @@ function commonEnd(texts: readonly string[]): string {
  * The wrap column: every unlabelled line follows a line of this width. A long user name could look
  * the same, so a `Time` line must be wrapped too.
  */
-function widthOf(
+function detectWrapWidth(
   lines: readonly string[],
   labelled: readonly LabelledLine[],
   lengthOf: (line: string) => number,
@@ -204,7 +205,11 @@ function widthOf(
 const timeWidth = 'Time: 03/12/26 03:12:07.140812,'.length;
 
 /** Whether `line` continues `before`. */
-export function isRestOf(before: string, line: string, { width, isWrapped }: LineChange): boolean {
+export function continuesLine(
+  before: string,
+  line: string,
+  { width, isWrapped }: LineChange,
+): boolean {
   if (isWrapped) {
     const hadRoom = before.trim() === '' || columnsOf(`${before} ${line}`) <= timeWidth;
     return !hadRoom && /^\s*(?:usecs:|[^:\s][^:]*$)/.test(line);
@@ -212,7 +217,7 @@ export function isRestOf(before: string, line: string, { width, isWrapped }: Lin
   if (width === undefined) return false;
   // Terminals count columns and other tools count characters, which differ for tabs.
   const isFull = charactersOf(before) === width || columnsOf(before) === width;
-  return isFull && labelPlace(line) === undefined;
+  return isFull && findLabelInLine(line) === undefined;
 }
 
 /** Width in terminal columns, with tab stops every eight. */

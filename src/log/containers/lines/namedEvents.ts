@@ -1,10 +1,10 @@
 import { hasHsmId } from '../../event/hsmId';
 import { lineEnd } from '../../text/fieldLine';
 import type { Container } from '../container';
-import { originInPrefix } from '../fields/recordOrigin';
+import { findOriginInPrefix } from '../fields/recordOrigin';
 import { readPrefix } from '../text/linePrefix';
-import { labelPlace, maxPrefixLength } from './repeatedPrefix';
-import { type Remove, Stripper, stripping } from './stripper';
+import { findLabelInLine, maxPrefixLength } from './repeatedPrefix';
+import { type Remove, Stripper, unwrapWithStripper } from './stripper';
 
 const eventStart = /Time ?: \d\d\/[\d/ :.]{21}, usecs:|\{\s*"(?:object_handle|op_code)"/;
 
@@ -12,7 +12,7 @@ const eventStart = /Time ?: \d\d\/[\d/ :.]{21}, usecs:|\{\s*"(?:object_handle|op
 function prefixOf(line: string): string {
   const prefix = line.slice(0, Math.max(0, line.slice(0, maxPrefixLength).search(eventStart)));
   const hasStream = hasHsmId(prefix) || prefix.includes('cluster-');
-  return hasStream && labelPlace(prefix) === undefined && !/["']$/.test(prefix) ? prefix : '';
+  return hasStream && findLabelInLine(prefix) === undefined && !/["']$/.test(prefix) ? prefix : '';
 }
 
 class NameStripper extends Stripper {
@@ -23,7 +23,7 @@ class NameStripper extends Stripper {
       const line = text.slice(at, lineEnd(text, at));
       if (!eventStart.test(line)) continue;
       const prefix = prefixOf(line);
-      this.origins.push({ ...originInPrefix(prefix), line: this.lineAt(at) });
+      this.origins.push({ ...findOriginInPrefix(prefix), line: this.lineAt(at) });
       remove(at, at + prefix.length);
     }
     return whole;
@@ -41,5 +41,5 @@ export const namedEvents: Container = {
     const prefix = prefixOf(line);
     return prefix !== '' && readPrefix(prefix.trimStart(), 0)?.end !== prefix.trimStart().length;
   },
-  unwrap: stripping(NameStripper),
+  unwrap: unwrapWithStripper(NameStripper),
 };

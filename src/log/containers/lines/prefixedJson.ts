@@ -1,8 +1,8 @@
 import { lineEnd } from '../../text/fieldLine';
 import type { Container } from '../container';
 import { ContainerHead } from '../containerHead';
-import { labelPlace, maxPrefixLength, RepeatedPrefix } from './repeatedPrefix';
-import { Stripper, stripping, type Remove } from './stripper';
+import { findLabelInLine, maxPrefixLength, RepeatedPrefix } from './repeatedPrefix';
+import { Stripper, unwrapWithStripper, type Remove } from './stripper';
 
 /** Lines sampled for detection. */
 const maxLines = 100;
@@ -10,7 +10,7 @@ const maxLines = 100;
 const maxText = 4096;
 
 class PrefixStripper extends Stripper {
-  private readonly prefix = new RepeatedPrefix(jsonPlace);
+  private readonly prefix = new RepeatedPrefix(findJsonStart);
   /** Whether the window starts after the prefix of its first line. */
   private isInLine = false;
 
@@ -35,8 +35,8 @@ class PrefixStripper extends Stripper {
     if (stream !== last?.stream || cluster !== last?.cluster)
       this.origins.push({ line: this.lineAt(start), stream, isGuess, cluster });
     // This is the tail of a truncated record, not a prefix.
-    if (labelPlace(line.slice(0, at).replace(/\\[nrt]/g, ' ')) !== undefined)
-      this.output.foreign(line.slice(0, at), at, this.placeOf(start, start + at));
+    if (findLabelInLine(line.slice(0, at).replace(/\\[nrt]/g, ' ')) !== undefined)
+      this.output.foreign(line.slice(0, at), at, this.locate(start, start + at));
     return at;
   }
 }
@@ -49,7 +49,7 @@ export const prefixedJson: Container = {
   name: 'prefixed-json',
   isText: false,
   recognises: ({ text, isJson }) => !isJson && isPrefixed(text),
-  unwrap: stripping(PrefixStripper),
+  unwrap: unwrapWithStripper(PrefixStripper),
 };
 
 function isPrefixed(text: string): boolean {
@@ -58,35 +58,35 @@ function isPrefixed(text: string): boolean {
   const index = text
     .slice(0, maxText)
     .split('\n')
-    .findIndex((line) => (jsonPlace(line)?.at ?? 0) > 0);
+    .findIndex((line) => (findJsonStart(line)?.at ?? 0) > 0);
   if (index < 0 || index >= maxLines) return false;
   // JSON inside an event's value is just text: user names are attacker-controlled.
   if (lines.slice(0, index + 1).some(hasLabelBefore)) return false;
-  const { firstPayload } = new ContainerHead(withoutPrefixes(lines.slice(index), jsonPlace));
+  const { firstPayload } = new ContainerHead(stripLinePrefixes(lines.slice(index), findJsonStart));
   return firstPayload !== undefined && firstPayload !== 'certificate'; // those are read in place
 }
 
 /** Joins the lines without their prefixes, which by default end where indented JSON begins. */
-export function withoutPrefixes(lines: readonly string[], placeOf = indentedPlace): string {
+export function stripLinePrefixes(lines: readonly string[], placeOf = findIndentedStart): string {
   const prefix = new RepeatedPrefix(placeOf);
   return lines.map((line) => line.slice(prefix.read(line).at)).join('\n');
 }
 
 /** Finds where indented JSON starts on a line, by a key or a final bracket. A string may hold any other sign. */
-function indentedPlace(line: string): ReturnType<typeof jsonPlace> {
+function findIndentedStart(line: string): ReturnType<typeof findJsonStart> {
   const at = /^[^"{]{0,400}\s(?="[\w-]+" ?:)/.exec(line)?.[0].length;
   if (at !== undefined) return { at };
-  return /(?<!\}, ?)[{[]\s*$/.test(line) ? jsonPlace(line) : undefined;
+  return /(?<!\}, ?)[{[]\s*$/.test(line) ? findJsonStart(line) : undefined;
 }
 
 function hasLabelBefore(line: string): boolean {
-  return labelPlace(line.slice(0, jsonPlace(line)?.at)) !== undefined;
+  return findLabelInLine(line.slice(0, findJsonStart(line)?.at)) !== undefined;
 }
 
 const jsonStart = /\{\s*(?:"(?!")|\}|$)|\[\s*(?:"(?!")|[{[\]]|$)|"(?:Time[ \t]*:|\{\\")/;
 
 /** Finds where JSON starts on a line; undefined if the line continues an earlier value. */
-function jsonPlace(line: string): { readonly at: number } | undefined {
+function findJsonStart(line: string): { readonly at: number } | undefined {
   const text = line.slice(0, maxPrefixLength);
   const at = text.search(jsonStart);
   // After a key or another value, this is nested JSON.

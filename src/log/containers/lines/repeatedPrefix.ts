@@ -1,14 +1,16 @@
 import { blankClass } from '../../text/blanks';
-import { labelPattern, labels } from '../../text/labels';
-import { type Origin, originInPrefix } from '../fields/recordOrigin';
+import { labelPattern, fieldLabels } from '../../text/labels';
+import { type RecordOrigin, findOriginInPrefix } from '../fields/recordOrigin';
 
-const labelAnywhere = new RegExp(`(?<![A-Za-z])(?:${labelPattern(labels)})(?=${blankClass}*:)`);
+const labelAnywhere = new RegExp(
+  `(?<![A-Za-z])(?:${labelPattern(fieldLabels)})(?=${blankClass}*:)`,
+);
 
 /** No known tool writes a longer prefix. */
 export const maxPrefixLength = 400;
 
 /** Finds the first known label in a line. */
-export function labelPlace(
+export function findLabelInLine(
   line: string,
 ): { readonly at: number; readonly label: string } | undefined {
   const found = labelAnywhere.exec(line.slice(0, maxPrefixLength));
@@ -19,7 +21,7 @@ export function labelPlace(
 const fileName = /(?<![^\s:])\d*[^\s:\d][^\s:]*\.[A-Za-z]\w{0,8}(?=[:-])/;
 
 /** A parsed line prefix. */
-export interface LineStart extends Origin {
+export interface LineStart extends RecordOrigin {
   /** Offset after the prefix. */
   readonly at: number;
   /** The file name or HSM id that distinguishes interleaved logs. */
@@ -37,13 +39,15 @@ export class RepeatedPrefix {
   private pattern: RegExp | undefined;
   private start: Omit<LineStart, 'at'> = none;
 
-  /** @param placeOf finds where a line's own text starts */
+  /** @param findTextStart finds where a line's own text starts */
   constructor(
-    private readonly placeOf: (line: string) => { readonly at: number } | undefined = labelPlace,
+    private readonly findTextStart: (
+      line: string,
+    ) => { readonly at: number } | undefined = findLabelInLine,
   ) {}
 
   read(line: string): LineStart {
-    const own = this.placeOf(line);
+    const own = this.findTextStart(line);
     if (own !== undefined) this.learn(line.slice(0, own.at));
     const at = own?.at ?? this.pattern?.exec(line)?.[0].length;
     return at === undefined ? { at: 0, ...none } : { at, ...this.start };
@@ -63,7 +67,7 @@ export class RepeatedPrefix {
       // `grep` uses dashes on context lines.
       .replace(/[:-](\\d\+[:-])?$/, (end) => (end.length > 1 ? '[:-]\\d+[:-]' : '[:-]'));
     this.pattern = new RegExp(`^${pattern}`);
-    const origin = originInPrefix(prefix);
+    const origin = findOriginInPrefix(prefix);
     this.start = { ...origin, source: origin.stream ?? fileName.exec(prefix)?.[0] };
   }
 }

@@ -1,7 +1,7 @@
 import { lastAtOrBefore } from '../../ordering/binarySearch';
 import type { Container } from '../container';
-import type { NotePlace } from '../sourcePlace';
-import { withDefault, type Origin } from '../fields/recordOrigin';
+import type { NoteLocation } from '../sourcePlace';
+import { mergeOrigins, type RecordOrigin } from '../fields/recordOrigin';
 import { RecordReader } from '../records/recordReader';
 import { TextRecords } from '../text/textRecords';
 
@@ -12,7 +12,7 @@ const maxDepth = 3;
 const maxRemovals = 1 << 17;
 
 /** Unwraps with a `Stripper`, or as plain text beyond the nesting limit. */
-export function stripping(
+export function unwrapWithStripper(
   Reader: new (...input: Parameters<Container['unwrap']>) => Stripper,
 ): Container['unwrap'] {
   return (sink, options) => new (options.depth < maxDepth ? Reader : TextRecords)(sink, options);
@@ -30,19 +30,19 @@ export abstract class Stripper extends RecordReader {
   private readonly shifts = [this.options.offset ?? 0];
   private written = 0;
   /** The lines at which the origin named by the removed text changes. */
-  protected readonly origins: (Origin & { readonly line: number })[] = [];
+  protected readonly origins: (RecordOrigin & { readonly line: number })[] = [];
 
   private readonly inner = this.options.inside(
     {
       event: (event) => {
         const { kind, message, source } = event;
-        const origin = withDefault(event, this.originAt(source?.line ?? Infinity));
-        this.output.event(kind, message, this.original(source), origin);
+        const origin = mergeOrigins(event, this.originAt(source?.line ?? Infinity));
+        this.output.event(kind, message, this.mapToOriginal(source), origin);
       },
       page: (claims) => this.sink.page?.(claims),
       note: (note) =>
         this.sink.note(
-          note.kind === 'blank' ? note : { ...note, place: this.original(note.place) },
+          note.kind === 'blank' ? note : { ...note, place: this.mapToOriginal(note.place) },
         ),
     },
     { ...this.options, stream: undefined, cluster: undefined, places: true, offset: 0 },
@@ -80,12 +80,12 @@ export abstract class Stripper extends RecordReader {
   }
 
   /** The origin that a line's prefix named. Lines must be requested in order. */
-  private originAt(line: number): Origin {
+  private originAt(line: number): RecordOrigin {
     while (this.origins[1] !== undefined && this.origins[1].line <= line) this.origins.shift();
     return this.origins[0] ?? {};
   }
 
-  private original<Place extends NotePlace>(place: Place | undefined): Place | undefined {
+  private mapToOriginal<Place extends NoteLocation>(place: Place | undefined): Place | undefined {
     if (place === undefined || this.options.places === false) return undefined;
     const inFile = (at: number): number =>
       at + (this.shifts[lastAtOrBefore(this.removals, at)] ?? 0);

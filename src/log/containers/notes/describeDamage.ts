@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
-import type { NotePlace } from '../sourcePlace';
+import type { NoteLocation } from '../sourcePlace';
 
 /** Damage at one place, after which reading resumes if possible. */
-const ofPart = {
+const partMessages = {
   cut: 'the file is cut off here. Everything before it was read. Fetch or copy the file again to get the rest.',
   json: 'this is not valid JSON. It was skipped up to the next record. Compare the file with its source.',
   yaml: 'this is not valid YAML, or it uses an alias. It was skipped up to the next record. Fetch the events again.',
@@ -19,7 +19,7 @@ const ofPart = {
 };
 
 /** Damage that applies to the whole file and so has no place. */
-const ofFile = {
+const fileMessages = {
   archive:
     'this file is in an unsupported compression format, or is a zip archive in a pipe. Unpack it first, or pass the zip file by name.',
   tar: 'this is a tar archive, which cannot be read from a pipe. Pass the file by name.',
@@ -36,13 +36,13 @@ const ofFile = {
     'this is a CloudHSM audit log whose lines were sorted, cut off at the start or written with different characters or spacing, so they cannot be grouped into events. Get the log again as the HSM wrote it.',
 };
 
-const messages = { ...ofPart, ...ofFile };
+const messages = { ...partMessages, ...fileMessages };
 
 /** Why input could not be read. */
 export type Damage = keyof typeof messages;
 
 export interface DamagedPart {
-  readonly place: NotePlace | undefined;
+  readonly place: NoteLocation | undefined;
   readonly damage: Damage;
   /** Number of events read before it; set only if it has no place. */
   readonly event?: number;
@@ -61,18 +61,18 @@ export function describeDamage(
   others: readonly DamagedPart[] = [],
   count = 1 + others.length,
 ): string {
-  const where = formatPlace(part);
+  const where = formatLocation(part);
   const sentences = l10n.t(messages[part.damage]);
   if (where === undefined) return sentences;
   return [
     `${where}: ${sentences}`,
-    ...samePlaces(others.slice(0, maxPlaces - 1).map(formatPlace), count - 1),
+    ...listOtherLocations(others.slice(0, maxPlaces - 1).map(formatLocation), count - 1),
   ].join(' ');
 }
 
 /** Compressed data has no offsets, so the preceding event locates a part there. */
-function formatPlace({ place, damage, event }: DamagedPart): string | undefined {
-  if (damage in ofFile) return undefined;
+function formatLocation({ place, damage, event }: DamagedPart): string | undefined {
+  if (damage in fileMessages) return undefined;
   if (place === undefined) {
     return event === undefined || event === 0
       ? l10n.t('before the first event')
@@ -84,7 +84,10 @@ function formatPlace({ place, damage, event }: DamagedPart): string | undefined 
 }
 
 /** Lists further places with the same damage, if any. */
-function samePlaces(places: readonly (string | undefined)[], count: number): readonly string[] {
+function listOtherLocations(
+  places: readonly (string | undefined)[],
+  count: number,
+): readonly string[] {
   if (count <= 0) return [];
   const named = places.join('; ');
   const more = count - places.length;

@@ -34,7 +34,7 @@ const matches =
  * Sources: CloudWatch Logs API reference, GetQueryResults; Elasticsearch reference, "Search".
  * @param envelope the JSON members of a response, other than its rows
  */
-export function claimsOf(envelope: string, rows: number): PageClaims {
+export function parsePageClaims(envelope: string, rows: number): PageClaims {
   const counted = Number(matches.exec(envelope)?.[1] ?? 0);
   // Elasticsearch stops counting at 10,000.
   const total = /"relation"\s*:\s*"gte"/.test(envelope) ? counted + 1 : counted;
@@ -45,17 +45,17 @@ export function claimsOf(envelope: string, rows: number): PageClaims {
 }
 
 /** The claims of a response of Elasticsearch, OpenSearch, Solr, Graylog or Athena; undefined for other JSON. */
-export function searchClaims({ members }: JsonValue): PageClaims | undefined {
+export function parseSearchClaims({ members }: JsonValue): PageClaims | undefined {
   const holder = members.get('hits') ?? members.get('response') ?? members.get('ResultSet');
   if (holder === undefined && !members.has('total_results')) return undefined;
   const all = new Map([...members, ...(holder?.members ?? [])]);
   const rows = all.get('docs') ?? all.get('Rows') ?? all.get('messages') ?? all.get('hits');
-  if (rows?.type !== 'array') return holder && searchClaims(holder);
+  if (rows?.type !== 'array') return holder && parseSearchClaims(holder);
   if (all.has('aggregations') && rows.elements.length === 0) return undefined;
   const envelope = [...all]
     .filter(([, value]) => value !== rows && value !== holder)
-    .map(([name, { printed }]) => `"${name === 'total' ? 'hits.total' : name}":${printed}`);
-  return claimsOf(envelope.join(), rows.elements.length);
+    .map(([name, { sourceText }]) => `"${name === 'total' ? 'hits.total' : name}":${sourceText}`);
+  return parsePageClaims(envelope.join(), rows.elements.length);
 }
 
 /** A line with which the AWS CLI gives up. Source: botocore, exceptions.py. */
@@ -77,7 +77,7 @@ const statusRow = /^(?:\w+\t)?(?:Running|Failed|Cancelled|Timeout)\r?\nRESULTS\t
 export const statisticsRow = /^STATISTICS.*\t(\d+)(?:\.0)?\t\d+(?:\.0)?\s*$/m;
 
 /** Reads a query's status before the first event of a plain text, and its total or an error after the last. */
-export function textClaims(text: LogText): PageClaims | undefined {
+export function parseTextClaims(text: LogText): PageClaims | undefined {
   if (statusRow.test(text.slice(0, Math.min(text.length, 64)))) return { stop: 'query' };
   if (endsInError(text)) return { stop: 'error' };
   const [, total] = statisticsRow.exec(tailOf(text)) ?? [];

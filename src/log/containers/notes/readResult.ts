@@ -1,9 +1,9 @@
 import { withSpaces } from '../../text/blanks';
 import type { ContainerNote, ContainerSink } from '../unwrapper';
-import type { NotePlace } from '../sourcePlace';
+import type { NoteLocation } from '../sourcePlace';
 import type { Damage, DamagedPart } from './describeDamage';
 import { awsCliError, type Page, type PageClaims } from './pages';
-import type { EventRun, ReadEvents, EventRecord } from '../records/eventRun';
+import type { RecordRun, ReadEvents, EventRecord } from '../records/eventRun';
 import type { NonEvents } from '../../table/logPart';
 
 /** Places kept for each kind of note; the rest are only counted. */
@@ -14,7 +14,7 @@ export const otherGroup = 'another log group';
 
 /** Text that belongs to no event. */
 export interface ForeignText {
-  readonly place: NotePlace | undefined;
+  readonly place: NoteLocation | undefined;
   /** The start of the text. Untrusted. */
   readonly text: string;
   readonly stream?: string;
@@ -31,7 +31,7 @@ export interface Unwrapped extends Omit<NonEvents, 'texts'> {
  * event.
  */
 export class ReadResult implements ContainerSink {
-  private batch: (EventRecord | EventRun)[] = [];
+  private batch: (EventRecord | RecordRun)[] = [];
   events = 0;
   /** Bytes outside events: text and whitespace between them, other messages, damaged parts. */
   foreignBytes = 0;
@@ -62,7 +62,7 @@ export class ReadResult implements ContainerSink {
     this.batch.push(record);
   }
 
-  run(run: EventRun): void {
+  run(run: RecordRun): void {
     this.events += run.starts.length;
     this.batch.push(run);
   }

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../text/printable';
-import { withoutSecrets } from '../../text/secrets';
+import { maskSecrets } from '../../text/secrets';
 import { describeDamage } from './describeDamage';
 import { type ReadResult, otherGroup } from './readResult';
 import type { NonEvents } from '../../table/logPart';
@@ -32,11 +32,11 @@ export function readingNotes(reading: ReadResult): readonly string[] {
   const { foreign, foreignCount, skippedCount } = reading;
   const texts = foreign.map(({ place, text }) =>
     place?.line === undefined
-      ? l10n.t('this is not an audit event: {0}', printable(withoutSecrets(text.trim()), 80))
+      ? l10n.t('this is not an audit event: {0}', printable(maskSecrets(text.trim()), 80))
       : l10n.t(
           'line {0} is not an audit event: {1}',
           place.line,
-          printable(withoutSecrets(text.trim()), 80),
+          printable(maskSecrets(text.trim()), 80),
         ),
   );
   const more = foreignCount - foreign.length;

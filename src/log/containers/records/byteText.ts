@@ -1,6 +1,6 @@
 import { wideBlanks } from '../../text/blanks';
 import { skipBlanks } from '../../text/fieldLine';
-import { concatenatedAs } from '../../typedArrays';
+import { concatArrays } from '../../typedArrays';
 
 /**
  * A view of bytes with one character per byte, so string offsets equal file offsets whatever the
@@ -55,7 +55,7 @@ const byteOf: ReadonlyMap<string, number> = new Map(
 );
 
 /** Decodes a substring of `ByteText.text` whose offset is no longer known. */
-export function textOfBytes(piece: string): string {
+export function decodeByteText(piece: string): string {
   if (!beyondAscii.test(piece)) return piece;
   return utf8.decode(Uint8Array.from(piece, (one) => byteOf.get(one) ?? 0x3f));
 }
@@ -66,10 +66,10 @@ export function utf8Length(text: string): number {
 }
 
 /** Concatenates two buffers, without copying if the first is empty. */
-export function joined(first: Uint8Array, second: Uint8Array): Uint8Array {
-  return first.length === 0 ? second : concatenated([first, second]);
+export function appendBytes(first: Uint8Array, second: Uint8Array): Uint8Array {
+  return first.length === 0 ? second : concatBytes([first, second]);
 }
 
-export function concatenated(parts: readonly Uint8Array[]): Uint8Array {
-  return concatenatedAs(Uint8Array, parts);
+export function concatBytes(parts: readonly Uint8Array[]): Uint8Array {
+  return concatArrays(Uint8Array, parts);
 }

@@ -1,5 +1,5 @@
 import { blankClass } from '../../text/blanks';
-import { segments } from '../../text/segments';
+import { splitSegments } from '../../text/segments';
 
 const time = `Time${blankClass}*:${blankClass}*\\d\\d/\\d\\d/\\d\\d${blankClass}{1,3}\\d\\d:\\d\\d:\\d\\d\\.\\d{1,6},${blankClass}*usecs:\\d{1,19}`;
 const lineEnd = String.raw`(?:\\{1,4}[nr]|#01[25])`;
@@ -33,7 +33,7 @@ function syslogMessage(line: string): string {
   const text = line.replace(/#01[125]/g, (escape) =>
     String.fromCharCode(parseInt(escape.slice(1), 8)),
   );
-  const [first, another] = Array.from(segments(text)).filter(({ kind }) => kind !== 'between');
+  const [first, another] = Array.from(splitSegments(text)).filter(({ kind }) => kind !== 'between');
   if (first === undefined || another === undefined) return text;
   const value = text.slice(first.end);
   return (

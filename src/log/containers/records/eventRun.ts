@@ -1,5 +1,5 @@
 import { blankLine, type TextRun } from '../../table/joinedLog';
-import type { SourcePlace } from '../sourcePlace';
+import type { SourceLocation } from '../sourcePlace';
 
 /** One event, taken out of its container. */
 export interface EventRecord {
@@ -16,13 +16,13 @@ export interface EventRecord {
    * The event's place in the original; for JSON and CSV, the enclosing string with its quotes.
    * Undefined in compressed or re-encoded containers.
    */
-  readonly source: SourcePlace | undefined;
+  readonly source: SourceLocation | undefined;
   /** The number of the event in its file, from 0. */
   readonly record: number;
 }
 
 /** Consecutive events in columns, without an object or a string for each. */
-export interface EventRun extends TextRun {
+export interface RecordRun extends TextRun {
   /** The number of the first event in its file. */
   readonly record: number;
   /** Offset, length and line of each event. The length is 0 if it has no place. */
@@ -39,17 +39,17 @@ export interface RunOrigin extends Pick<EventRecord, 'kind' | 'stream' | 'isGues
 }
 
 /** Events in file order: single ones from a parser, and runs from its templates. */
-export type ReadEvents = readonly (EventRecord | EventRun)[];
+export type ReadEvents = readonly (EventRecord | RecordRun)[];
 
 /** Reads one event's place from the `places` column. */
-export function placeIn(places: Float64Array, index: number): SourcePlace | undefined {
+export function readRunLocation(places: Float64Array, index: number): SourceLocation | undefined {
   const length = places[3 * index + 1] ?? 0;
   if (length === 0) return undefined;
   return { offset: places[3 * index] ?? 0, length, line: places[3 * index + 2] ?? 0 };
 }
 
 /** Expands runs into single events. */
-export function singleRecords(events: ReadEvents): readonly EventRecord[] {
+export function expandRuns(events: ReadEvents): readonly EventRecord[] {
   const records: EventRecord[] = [];
   for (const one of events) {
     if ('message' in one) {
@@ -61,7 +61,7 @@ export function singleRecords(events: ReadEvents): readonly EventRecord[] {
     one.origins.forEach(({ kind, stream, isGuess, cluster }, number) => {
       for (let at = firsts[number] ?? 0; at < (firsts[number + 1] ?? starts.length); at++) {
         const message = text.slice(starts[at], (starts[at + 1] ?? text.length) - blankLine.length);
-        const source = placeIn(places, at);
+        const source = readRunLocation(places, at);
         const event = { kind, message, stream, cluster, source, record: one.record + at };
         records.push(isGuess ? { ...event, isGuess } : event);
       }

@@ -1,14 +1,14 @@
 import { fromBase64 } from '../../text/base64';
 import { contentStart, skipBlanks } from '../../text/fieldLine';
-import { segments } from '../../text/segments';
+import { splitSegments } from '../../text/segments';
 import type { ContainerSink, ReaderOptions } from '../unwrapper';
-import type { SourcePlace } from '../sourcePlace';
+import type { SourceLocation } from '../sourcePlace';
 import type { Damage } from '../notes/describeDamage';
 import { readPrefix } from '../text/linePrefix';
-import { withDefault, type Origin } from '../fields/recordOrigin';
+import { mergeOrigins, type RecordOrigin } from '../fields/recordOrigin';
 import { strayLength } from '../../table/logPart';
 import { utf8Length } from './byteText';
-import { singleRecords, type EventRun } from './eventRun';
+import { expandRuns, type RecordRun } from './eventRun';
 import { unescapeEvent } from './escapedEvents';
 
 /** Nesting limit for containers, more than any service produces. */
@@ -37,18 +37,18 @@ export class RecordOutput {
   }
 
   /** Emits a log message, which is usually exactly one event. */
-  message(message: string, place: SourcePlace | undefined, origin: Origin): void {
+  message(message: string, place: SourceLocation | undefined, origin: RecordOrigin): void {
     const lines = unescapeEvent(message);
     // Some collectors turn LF into CR. If both occur, CR is just text.
     const text = lines.includes('\n') ? lines : lines.replaceAll('\r', '\n');
-    const parts = Array.from(segments(text));
+    const parts = Array.from(splitSegments(text));
     if (parts.every(({ kind }) => kind === 'between') && /^\s*[[{]/.test(text)) {
-      this.inside(new TextEncoder().encode(text), place, origin);
+      this.unwrapNested(new TextEncoder().encode(text), place, origin);
       return;
     }
     for (const { kind, start, end } of parts) {
       if (kind !== 'between') {
-        const own = withDefault(origin, readPrefix(text, skipBlanks(text, start, end)));
+        const own = mergeOrigins(origin, readPrefix(text, skipBlanks(text, start, end)));
         this.event(kind, text.slice(contentStart(text, start, end), end), place, own);
       } else if (/[^\s[\],-]/.test(text.slice(start, end))) {
         this.foreign(text.slice(start, end).trim(), undefined, place, origin.stream);
@@ -60,8 +60,8 @@ export class RecordOutput {
   event(
     kind: 'audit' | 'certificate',
     message: string,
-    place: SourcePlace | undefined,
-    origin: Origin,
+    place: SourceLocation | undefined,
+    origin: RecordOrigin,
   ): void {
     this.markEmitted(place);
     const { stream = this.options.stream, cluster = this.options.cluster, isGuess } = origin;
@@ -69,15 +69,15 @@ export class RecordOutput {
     this.sink.event(isGuess ? { ...event, isGuess } : event);
   }
 
-  run(events: Omit<EventRun, 'record'>): void {
+  run(events: Omit<RecordRun, 'record'>): void {
     const run = { record: this.record, ...events };
     this.record += run.starts.length;
     if (this.sink.run !== undefined) this.sink.run(run);
-    else for (const record of singleRecords([run])) this.sink.event(record);
+    else for (const record of expandRuns([run])) this.sink.event(record);
   }
 
   /** @param bytes size in the file; defaults to the text's UTF-8 length */
-  foreign(text: string, bytes: number | undefined, place?: SourcePlace, stream?: string): void {
+  foreign(text: string, bytes: number | undefined, place?: SourceLocation, stream?: string): void {
     this.markEmitted(place);
     // An invalid byte re-encodes as three, so cap the size.
     const most = place?.length ?? Infinity;
@@ -90,29 +90,29 @@ export class RecordOutput {
     });
   }
 
-  private markEmitted(place: SourcePlace | undefined): void {
+  private markEmitted(place: SourceLocation | undefined): void {
     this.emitted++;
     if (place !== undefined) this.last = place.offset + place.length;
   }
 
   /** Unwraps a base64-encoded file, compressed or not. */
-  packed(base64: string, place: SourcePlace | undefined): void {
+  unwrapBase64(base64: string, place: SourceLocation | undefined): void {
     try {
       const bytes = fromBase64(base64);
       const isGzip = bytes[0] === 0x1f && bytes[1] === 0x8b;
       if (!isGzip) {
-        this.inside(bytes, undefined, {}, place);
+        this.unwrapNested(bytes, undefined, {}, place);
       } else if (this.options.gunzip === undefined) {
-        this.damaged('packed', base64.length, place);
+        this.reportDamage('packed', base64.length, place);
       } else {
-        this.inside(this.options.gunzip(bytes), undefined, {}, place);
+        this.unwrapNested(this.options.gunzip(bytes), undefined, {}, place);
       }
     } catch (error) {
-      this.damaged(error instanceof RangeError ? 'bomb' : 'packed', base64.length, place);
+      this.reportDamage(error instanceof RangeError ? 'bomb' : 'packed', base64.length, place);
     }
   }
 
-  private damaged(damage: Damage, lost: number, place: SourcePlace | undefined): void {
+  private reportDamage(damage: Damage, lost: number, place: SourceLocation | undefined): void {
     this.markEmitted(place);
     this.sink.note({ kind: 'damaged', place, damage, lost });
   }
@@ -122,20 +122,20 @@ export class RecordOutput {
    * @param place the place given to its events
    * @param notePlace the place given to its notes
    */
-  private inside(
+  private unwrapNested(
     bytes: Uint8Array,
-    place: SourcePlace | undefined,
-    origin: Origin,
+    place: SourceLocation | undefined,
+    origin: RecordOrigin,
     notePlace = place,
   ): void {
     const { inside, depth } = this.options;
     if (depth >= maxDepth) {
-      this.damaged('deep', bytes.length, notePlace);
+      this.reportDamage('deep', bytes.length, notePlace);
       return;
     }
     const sink: ContainerSink = {
       event: (event) => {
-        this.event(event.kind, event.message, place, withDefault(event, origin));
+        this.event(event.kind, event.message, place, mergeOrigins(event, origin));
         this.markEmitted(notePlace);
       },
       note: (note) => {

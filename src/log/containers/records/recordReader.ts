@@ -1,8 +1,8 @@
 import { countLineEnds } from '../../text/linePlaces';
 import type { ContainerSink, ReaderOptions, Unwrapper } from '../unwrapper';
-import type { SourcePlace } from '../sourcePlace';
+import type { SourceLocation } from '../sourcePlace';
 import type { Damage } from '../notes/describeDamage';
-import { ByteText, concatenated } from './byteText';
+import { ByteText, concatBytes } from './byteText';
 import { RecordOutput } from './recordOutput';
 import { RecordTemplates } from './recordTemplates';
 
@@ -27,7 +27,7 @@ export abstract class RecordReader implements Unwrapper {
   private unread: Uint8Array[] = [];
   private unreadLength = 0;
   /** The length at which to parse again. Retrying a record on every chunk would be quadratic. */
-  private enough = 0;
+  private retryLength = 0;
   private step = longStep;
   /** The window's offset in the file. */
   private offset: number;
@@ -52,14 +52,14 @@ export abstract class RecordReader implements Unwrapper {
       at += part.length;
       const start = at - this.unreadLength;
       // A pipe may fall silent after this chunk, so do not hold back a record that lies within it.
-      if (this.unreadLength < this.enough && (start < 0 || at < chunk.length)) continue;
-      const bytes = start < 0 ? concatenated(this.unread) : chunk.subarray(start);
+      if (this.unreadLength < this.retryLength && (start < 0 || at < chunk.length)) continue;
+      const bytes = start < 0 ? concatBytes(this.unread) : chunk.subarray(start);
       at = Math.max(at, start + this.slide(bytes, false));
     }
   }
 
   end(): void {
-    this.slide(concatenated(this.unread), true);
+    this.slide(concatBytes(this.unread), true);
   }
 
   /** Parses the unread input, with which `bytes` starts, and returns the length consumed. */
@@ -75,7 +75,7 @@ export abstract class RecordReader implements Unwrapper {
     const rest = this.window.bytes.subarray(consumed);
     this.unread = [rest];
     this.unreadLength = rest.length;
-    this.enough = Math.min(2 * rest.length, this.maxRecordLength);
+    this.retryLength = Math.min(2 * rest.length, this.maxRecordLength);
     return consumed;
   }
 
@@ -111,13 +111,13 @@ export abstract class RecordReader implements Unwrapper {
   }
 
   /** Maps a range to its location in the file, unless the input was unpacked or re-encoded. */
-  protected readonly placeOf = (start: number, end: number): SourcePlace | undefined =>
+  protected readonly locate = (start: number, end: number): SourceLocation | undefined =>
     this.options.places === false
       ? undefined
       : { offset: this.offset + start, length: end - start, line: this.lineAt(start) };
 
   protected reportDamage(damage: Damage, start: number, end: number): void {
-    this.sink.note({ kind: 'damaged', place: this.placeOf(start, end), damage });
+    this.sink.note({ kind: 'damaged', place: this.locate(start, end), damage });
   }
 
   /** See `RecordTemplates` for the parameters. */

@@ -1,6 +1,6 @@
 import { getOrAdd } from '../../maps';
 import { PrintMemory } from '../../print/printMemory';
-import { Hole, numbered, textTemplate, type TemplatePart } from '../../print/textTemplate';
+import { Hole, withOperand, deriveTextTemplate, type TemplatePart } from '../../print/textTemplate';
 import { blankLine, startsEvent } from '../../table/joinedLog';
 import { AsciiBytes } from '../../text/asciiBytes';
 import { countLineEnds } from '../../text/linePlaces';
@@ -174,7 +174,7 @@ export class RecordTemplates {
     if (own === undefined || !startsEvent(own.message) || own.stream?.includes('\ufffd')) return;
     const layout = layoutOf(own, record);
     const expected = JSON.stringify(layout);
-    const template = textTemplate(recordParts(record), (marked) => {
+    const template = deriveTextTemplate(recordParts(record), (marked) => {
       const event = this.readAlone(marked);
       const isAlike = event !== undefined && JSON.stringify(layoutOf(event, marked)) === expected;
       return isAlike ? [{ text: event.message + blankLine, width: 0 }] : undefined;
@@ -285,7 +285,7 @@ function recordParts(record: string): readonly TemplatePart[] {
     if (hole === undefined) continue;
     // Fixed widths keep the message at the same offset in every matching record.
     const hasWidth = hole === 'digits' || (hole === 'decimal' && index < message);
-    const next = hasWidth ? numbered(Hole.digits, value.length) : Hole[hole];
+    const next = hasWidth ? withOperand(Hole.digits, value.length) : Hole[hole];
     parts.push({ text: record.slice(fixed, index), next: isCopied ? Hole.hex : next });
     fixed = index + value.length;
   }

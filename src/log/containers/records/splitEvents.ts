@@ -1,14 +1,14 @@
-import { lineEnd, newFieldLine, readLine } from '../../text/fieldLine';
-import type { SourcePlace } from '../sourcePlace';
-import type { Origin } from '../fields/recordOrigin';
+import { lineEnd, newFieldLine, readFieldLine } from '../../text/fieldLine';
+import type { SourceLocation } from '../sourcePlace';
+import type { RecordOrigin } from '../fields/recordOrigin';
 import type { RecordOutput } from './recordOutput';
 
 /** An event still waiting for more lines. */
 interface OpenEvent {
   readonly lines: string[];
   readonly labels: Set<string>;
-  readonly place: SourcePlace | undefined;
-  readonly origin: Origin;
+  readonly place: SourceLocation | undefined;
+  readonly origin: RecordOrigin;
   end: number;
 }
 
@@ -36,7 +36,7 @@ export class SplitEvents {
     return this.open.size === 0;
   }
 
-  message(text: string, place: SourcePlace | undefined, origin: Origin): void {
+  message(text: string, place: SourceLocation | undefined, origin: RecordOrigin): void {
     const isFirst = isTimeAlone(text);
     if (this.open.size === 0 && !isFirst) {
       this.pass(text, place, origin);
@@ -60,7 +60,7 @@ export class SplitEvents {
     }
   }
 
-  private pass(text: string, place: SourcePlace | undefined, origin: Origin): void {
+  private pass(text: string, place: SourceLocation | undefined, origin: RecordOrigin): void {
     // A field without a preceding time is not an event.
     if (isFieldAlone(text)) this.output.foreign(text.trim(), undefined, place);
     else this.output.message(text, place, origin);
@@ -85,7 +85,7 @@ const line = newFieldLine();
  * the lines are in another order, such as newest first, and this one belongs to a different event.
  */
 function isNext(text: string, { labels }: OpenEvent): boolean {
-  if (!isOneLine(text) || !readLine(text, 0, lineEnd(text, 0), line)) return false;
+  if (!isOneLine(text) || !readFieldLine(text, 0, lineEnd(text, 0), line)) return false;
   const label = text.slice(line.labelStart, line.labelEnd);
   const isSecond = line.label?.id === 'sequence' || line.label?.id === 'versionNo';
   if (labels.has(label) || line.label?.id === 'time' || (labels.size === 0 && !isSecond))
@@ -102,11 +102,17 @@ const maxLineLength = 512;
 /** Whether a text is one line of an event, but not its first. */
 export function isFieldAlone(text: string): boolean {
   if (text.length > maxLineLength || !isOneLine(text)) return false;
-  return readLine(text, 0, lineEnd(text, 0), line) && ![undefined, 'time'].includes(line.label?.id);
+  return (
+    readFieldLine(text, 0, lineEnd(text, 0), line) && ![undefined, 'time'].includes(line.label?.id)
+  );
 }
 
 function isTimeAlone(text: string): boolean {
-  if (text.length > maxLineLength || !isOneLine(text) || !readLine(text, 0, lineEnd(text, 0), line))
+  if (
+    text.length > maxLineLength ||
+    !isOneLine(text) ||
+    !readFieldLine(text, 0, lineEnd(text, 0), line)
+  )
     return false;
   return line.label?.id === 'time' && timeAlone.test(text.slice(line.valueStart, line.valueEnd));
 }

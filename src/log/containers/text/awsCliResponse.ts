@@ -1,15 +1,15 @@
-import { eventOfFields } from '../fields/eventFields';
-import { originAmong, originOf } from '../fields/recordOrigin';
-import { claimsOf } from '../notes/pages';
+import { rebuildEvent } from '../fields/eventFields';
+import { findOriginInCells, findRecordOrigin } from '../fields/recordOrigin';
+import { parsePageClaims } from '../notes/pages';
 import type { RecordOutput } from '../records/recordOutput';
-import type { SourcePlace } from '../sourcePlace';
+import type { SourceLocation } from '../sourcePlace';
 import type { ContainerSink } from '../unwrapper';
 
 /** A value that the AWS CLI has printed. Its name is empty if `--query` has made a list of it. */
 export interface PrintedValue {
   readonly name: string;
   readonly text: string;
-  readonly place: SourcePlace | undefined;
+  readonly place: SourceLocation | undefined;
 }
 
 /** The start of an audit event or a certificate event, whose line ends and quotes may be escaped. */
@@ -64,12 +64,12 @@ export class AwsCliResponse {
     const others = messages.length > 1 ? [] : values.filter((value) => value !== messages[0]);
     const entries = others.map(({ name, text }) => [name, text] as const);
     const texts = others.map(({ text }) => text);
-    const origin = first.name === '' ? originAmong(texts) : originOf(entries);
+    const origin = first.name === '' ? findOriginInCells(texts) : findRecordOrigin(entries);
     // Several messages are a list of them, or rows that damage has joined.
     for (const { text, place } of messages.length > 1 ? values : messages)
       this.output.message(text, place, origin);
     if (messages.length > 0) return;
-    const event = eventOfFields(entries);
+    const event = rebuildEvent(entries);
     if (event === undefined) this.output.foreign(texts.join(' '), undefined, first.place);
     else this.output.event(event.kind, event.text, first.place, event.origin);
   }
@@ -77,7 +77,7 @@ export class AwsCliResponse {
   endPage(): void {
     this.endRow();
     const envelope = JSON.stringify(Object.fromEntries(this.members));
-    if (this.members.size > 0) this.sink.page?.(claimsOf(envelope, this.rows));
+    if (this.members.size > 0) this.sink.page?.(parsePageClaims(envelope, this.rows));
     this.members.clear();
     this.rows = 0;
   }

@@ -121,7 +121,7 @@ class TableSections extends RecordReader {
       const to = from + cell.trim().length;
       next += cell.length + 1;
       const name = this.names?.[column] ?? '';
-      return { name, text: this.window.decode(from, to), place: this.placeOf(from, to) };
+      return { name, text: this.window.decode(from, to), place: this.locate(from, to) };
     });
   }
 
@@ -130,6 +130,6 @@ class TableSections extends RecordReader {
     const text = this.window.decode(start, end).trim();
     if (text === '') return;
     this.response.endPage();
-    this.output.message(text, this.placeOf(start, end), {});
+    this.output.message(text, this.locate(start, end), {});
   }
 }

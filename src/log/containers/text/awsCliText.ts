@@ -1,10 +1,10 @@
 import { findLine, isEventStart, knownLabel, lineEnd } from '../../text/fieldLine';
 import type { Container } from '../container';
-import { textOfBytes } from '../records/byteText';
+import { decodeByteText } from '../records/byteText';
 import { escapedEvent } from '../records/escapedEvents';
 import { RecordReader } from '../records/recordReader';
-import { originAmong, type Origin, withDefault } from '../fields/recordOrigin';
-import { clusterIn } from '../streamNames';
+import { findOriginInCells, type RecordOrigin, mergeOrigins } from '../fields/recordOrigin';
+import { findClusterId } from '../streamNames';
 
 /**
  * `aws logs get-log-events` and `filter-log-events` with `--output text`. Members are tab-separated
@@ -15,7 +15,8 @@ import { clusterIn } from '../streamNames';
 export const awsCliText: Container = {
   name: 'aws-cli-text',
   isText: false,
-  recognises: ({ text, isJson }) => (isJson ? columnsAfter(text, 0) > 0 : beginsWithRecord(text)),
+  recognises: ({ text, isJson }) =>
+    isJson ? countColumnsAfter(text, 0) > 0 : beginsWithRecord(text),
   unwrap: (sink, options) => new CliTextRecords(sink, options),
 };
 
@@ -31,7 +32,7 @@ function beginsWithRecord(text: string): boolean {
   if (first === undefined) return false;
   // A stream alone before an event is a prefix, and such text is read in place.
   const message = recordAt(text, first)?.message ?? first;
-  return /\d{12}\t/.test(text.slice(first, message)) || columnsAfter(text, message) > 0;
+  return /\d{12}\t/.test(text.slice(first, message)) || countColumnsAfter(text, message) > 0;
 }
 
 /** Whether more input could still add columns after the first event. */
@@ -108,14 +109,14 @@ class CliTextRecords extends RecordReader {
     const row = this.window.text.slice(start, end);
     const queried = record.isRow ? undefined : findColumnsAfter(row);
     const found = queried ?? [...row.matchAll(rowEnd)].at(-1);
-    const { stream, isGuess } = withDefault(
+    const { stream, isGuess } = mergeOrigins(
       record,
-      queried && originAmong(queried[0].trim().split('\t')),
+      queried && findOriginInCells(queried[0].trim().split('\t')),
     );
     const isCut = isLast && found === undefined && record.isRow;
-    const name = stream && textOfBytes(stream);
+    const name = stream && decodeByteText(stream);
     const message = row.slice(0, found?.index ?? lengthOf(row, isCut));
-    this.emitMessage(start, message, { stream: name, isGuess, cluster: clusterIn(name) });
+    this.emitMessage(start, message, { stream: name, isGuess, cluster: findClusterId(name) });
     if (found !== undefined) this.emitOther(start + found.index + found[0].length, end);
     else if (isCut) this.reportDamage('cut', end, end);
   }
@@ -123,17 +124,17 @@ class CliTextRecords extends RecordReader {
   /** Emits a row that starts with its message. */
   private emitMessageFirst(start: number, end: number, isLast: boolean): void {
     const row = this.window.text.slice(start, end);
-    const columns = (this.trailingColumns ??= columnsAfter(row, 0));
+    const columns = (this.trailingColumns ??= countColumnsAfter(row, 0));
     const found = columns === 0 ? undefined : [...row.matchAll(wordsAtLineEnd(columns))].at(-1);
-    const words = textOfBytes(found?.[0].trim() ?? '').split('\t');
-    this.emitMessage(start, row.slice(0, found?.index), originAmong(words));
+    const words = decodeByteText(found?.[0].trim() ?? '').split('\t');
+    this.emitMessage(start, row.slice(0, found?.index), findOriginInCells(words));
     if (found !== undefined) this.emitOther(start + found.index + found[0].length, end);
     else if (isLast && columns > 0) this.reportDamage('cut', end, end);
   }
 
-  private emitMessage(start: number, message: string, origin: Origin): void {
+  private emitMessage(start: number, message: string, origin: RecordOrigin): void {
     const end = start + message.trimEnd().length;
-    this.output.message(this.window.decode(start, end), this.placeOf(start, end), origin);
+    this.output.message(this.window.decode(start, end), this.locate(start, end), origin);
   }
 
   /** Reports text outside any record. */
@@ -147,7 +148,7 @@ class CliTextRecords extends RecordReader {
     const end = from + other.trimEnd().length;
     const start = to - other.trimStart().length;
     if (end > start) {
-      this.output.foreign(this.window.decode(start, end), end - start, this.placeOf(start, end));
+      this.output.foreign(this.window.decode(start, end), end - start, this.locate(start, end));
     }
   }
 }
@@ -188,7 +189,7 @@ const queriedStart = new RegExp(
 /** A CloudWatch Logs timestamp in Unix ms. */
 const milliseconds = /^\d{12,13}$/;
 
-interface RecordStart extends Origin {
+interface RecordStart extends RecordOrigin {
   /** Offset of the message. */
   readonly message: number;
   /** True for an `EVENTS` row, which always ends with a timestamp. */
@@ -206,11 +207,11 @@ function recordAt(text: string, start: number): RecordStart | undefined {
   const words = queriedStart.exec(text)?.[1]?.split('\t').slice(0, -1) ?? [];
   if (!words.some((word) => milliseconds.test(word) || wordOfRecord.test(`\t${word}`)))
     return undefined;
-  return { message: queriedStart.lastIndex, ...originAmong(words), isRow: false };
+  return { message: queriedStart.lastIndex, ...findOriginInCells(words), isRow: false };
 }
 
 /** Parses the first line of a row. If the timestamp is on a later line, uses the time before the message. */
-export function awsCliRow(
+export function parseAwsCliRow(
   line: string,
 ): Record<'message' | 'stream' | 'time', string | undefined> | undefined {
   const record = line.includes('\t') ? recordAt(line, 0) : undefined;
@@ -222,7 +223,7 @@ export function awsCliRow(
 }
 
 /** Counts the columns after the message at `start`; 0 if no message starts there. */
-function columnsAfter(text: string, start: number): number {
+function countColumnsAfter(text: string, start: number): number {
   if (!beginsMessage(text, start)) return 0;
   const message = text.slice(start, nextMessage(text, start));
   return findColumnsAfter(message)?.[0].match(/\t/g)?.length ?? 0;

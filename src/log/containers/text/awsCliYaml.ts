@@ -95,7 +95,7 @@ class YamlBlocks extends RecordReader {
     const text = this.window.decode(start, end).trim();
     if (/^[-.\s]*$/.test(text)) return;
     if (!this.isInRows) this.response.endPage();
-    this.output.message(text, this.placeOf(start, end), {});
+    this.output.message(text, this.locate(start, end), {});
   }
 
   /** Returns the scalars of each list and mapping in a block, or reports the block as damaged. */
@@ -104,7 +104,7 @@ class YamlBlocks extends RecordReader {
       return [...this.collections(start, this.window.decode(start, end))];
     } catch {
       const isCut = end === this.window.text.length && !this.window.text.endsWith('\n');
-      const place = this.placeOf(start, end);
+      const place = this.locate(start, end);
       this.sink.note({ kind: 'damaged', place, damage: isCut ? 'cut' : 'yaml', lost: end - start });
       this.mayEndHere = true;
       return [];
@@ -133,7 +133,7 @@ class YamlBlocks extends RecordReader {
       parent.key = undefined;
       if (event.type === EVENT_ID.SCALAR) {
         const text = getScalarValue(block, event);
-        const place = this.placeOf(advanceTo(event.valueStart), advanceTo(event.valueEnd));
+        const place = this.locate(advanceTo(event.valueStart), advanceTo(event.valueEnd));
         if (parent.isMapping && name === undefined) parent.key = text;
         else parent.values.push({ name: name ?? '', text, place });
       } else if (event.type === EVENT_ID.POP) {

@@ -1,5 +1,5 @@
 import type { Unwrapper } from '../unwrapper';
-import { ByteText, joined } from '../records/byteText';
+import { ByteText, appendBytes } from '../records/byteText';
 
 /** Bytes sampled to detect CR-only line endings. */
 const lineEndSample = 1 << 16;
@@ -47,7 +47,7 @@ export class LineFeeds implements Unwrapper {
       this.pass(bytes);
       return;
     }
-    this.held = joined(this.held, bytes);
+    this.held = appendBytes(this.held, bytes);
     this.decide(false);
   }
 

@@ -1,6 +1,6 @@
 import { lineEnd } from '../../text/fieldLine';
 import type { Container } from '../container';
-import { originOf } from '../fields/recordOrigin';
+import { findRecordOrigin } from '../fields/recordOrigin';
 import { RecordReader } from '../records/recordReader';
 
 const eventSign = /Time[ \t]*:[ \t]*\d\d\/|"(?:object_handle|op_code)"/;
@@ -62,10 +62,10 @@ class TableRows extends RecordReader {
     const end = start + own.join('|').trimEnd().length;
     const values = [...before.split('|').slice(1), ...cells];
     const names = this.names.length === values.length ? this.names : values.map(guessedName);
-    const origin = originOf(values.map((value, column) => [names[column] ?? '', value]));
+    const origin = findRecordOrigin(values.map((value, column) => [names[column] ?? '', value]));
     const message = this.window.decode(start, end);
     const lines = /^[^,]*, usecs:\d+<br/.test(message) ? message.split(/<br ?\/?>/) : [message];
-    this.output.message(lines.join('\n'), this.placeOf(start, end), origin);
+    this.output.message(lines.join('\n'), this.locate(start, end), origin);
     if (close < 0) this.reportDamage('cut', end, end);
     return close < 0 ? limit : start + close + 1;
   }
@@ -75,6 +75,6 @@ class TableRows extends RecordReader {
     const text = this.window.decode(start, end);
     for (const [, names = ''] of text.matchAll(header)) this.names = names.split('|');
     const other = text.replace(header, '').replace(decoration, '').trim();
-    if (other !== '') this.output.message(other, this.placeOf(start, end), {});
+    if (other !== '') this.output.message(other, this.locate(start, end), {});
   }
 }

@@ -43,7 +43,7 @@ class InsightsRows extends RecordReader {
       const end = next < 0 ? lines.length : below + next;
       const rest = this.readRow(at, end);
       const other = rest < end ? this.window.decode(rest, end).trim() : '';
-      if (other !== '') this.output.message(other, this.placeOf(rest, end), {});
+      if (other !== '') this.output.message(other, this.locate(rest, end), {});
       at = end;
     }
     return lines.length;
@@ -60,7 +60,7 @@ class InsightsRows extends RecordReader {
     if (name !== undefined) {
       const start = at + before.length;
       const value = this.window.decode(start, end).trimEnd();
-      response.addField({ name, text: value, place: this.placeOf(start, end) });
+      response.addField({ name, text: value, place: this.locate(start, end) });
     } else if (line.startsWith('STATISTICS')) {
       response.members.set('recordsMatched', statisticsRow.exec(line)?.[1] ?? '0');
       response.endPage();

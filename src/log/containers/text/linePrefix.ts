@@ -1,5 +1,5 @@
 import { hsmIdIn } from '../../event/hsmId';
-import { clusterIn } from '../streamNames';
+import { findClusterId } from '../streamNames';
 import { type PrefixForm, prefixForms } from './prefixForms';
 
 /** A parsed prefix. */
@@ -80,5 +80,5 @@ export function readPrefix(text: string, first: number): LinePrefix | undefined 
   const { group, alone, stream: word = alone } = pattern.exec(text)?.groups ?? {};
   // Brackets, quotes and separators are no part of a name.
   const stream = word !== undefined && /[\]>"',;|=]/.test(word) ? (hsmIdIn(word) ?? word) : word;
-  return { form: name, end, stream, cluster: clusterIn(group) ?? clusterIn(stream) };
+  return { form: name, end, stream, cluster: findClusterId(group) ?? findClusterId(stream) };
 }

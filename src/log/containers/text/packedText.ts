@@ -24,7 +24,7 @@ class PackedRecords extends RecordReader {
     const records = text.split(/\s(?=H4sI)/);
     const rest = ended ? '' : (records.pop() ?? '');
     for (const record of records) {
-      if (record.trim() !== '') this.output.packed(record.replace(/\s+/g, ''), undefined);
+      if (record.trim() !== '') this.output.unwrapBase64(record.replace(/\s+/g, ''), undefined);
     }
     return text.length - rest.length;
   }

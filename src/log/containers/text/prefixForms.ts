@@ -24,7 +24,8 @@ const colours = `(?:${escapeSequence}){0,4}`;
 const blanks = `(?:${blankClass}|${escapeSequence}){1,600}`;
 
 /** `2021-05-06T07:08:10.123Z`, with any zone or none. */
-export const isoTime = '\\d{4}-\\d\\d-\\d\\d[T ]\\d\\d:\\d\\d:\\d\\d[^ \\t\\r\\n\\]\\u001b]{0,16}';
+export const isoTimePattern =
+  '\\d{4}-\\d\\d-\\d\\d[T ]\\d\\d:\\d\\d:\\d\\d[^ \\t\\r\\n\\]\\u001b]{0,16}';
 
 /**
  * A one-word log stream name, which cannot contain `:` or `*`. A lone dash is a separator, and a
@@ -62,7 +63,7 @@ export const prefixForms: readonly [PrefixForm, ...PrefixForm[]] = [
     name: 'aws-logs-tail',
     isExclusive: true,
     pattern: prefixPattern(
-      `${colours}${isoTime}${blanks}(?<stream>${streamWord})${blanks}${eventAhead}`,
+      `${colours}${isoTimePattern}${blanks}(?<stream>${streamWord})${blanks}${eventAhead}`,
     ),
   },
   // saw: `[time] (stream) message`, with colours inside the brackets.
@@ -72,7 +73,7 @@ export const prefixForms: readonly [PrefixForm, ...PrefixForm[]] = [
     name: 'saw',
     isExclusive: true,
     pattern: prefixPattern(
-      `${colours}\\[${colours}${isoTime}${colours}\\]${blanks}` +
+      `${colours}\\[${colours}${isoTimePattern}${colours}\\]${blanks}` +
         `(?:\\(${colours}(?<stream>${streamWord})${colours}\\)${blanks})?`,
     ),
   },
@@ -84,7 +85,7 @@ export const prefixForms: readonly [PrefixForm, ...PrefixForm[]] = [
     isExclusive: true,
     pattern: prefixPattern(
       `${colours}(?:(?<group>${groupWord})${blanks}(?:(?<stream>${streamAfterGroup})${blanks})?|(?<alone>${streamAlone})${blanks})` +
-        `(?:${isoTime}${blanks})?(?:${isoTime}${blanks})?${eventAhead}`,
+        `(?:${isoTimePattern}${blanks})?(?:${isoTimePattern}${blanks})?${eventAhead}`,
     ),
   },
   // `group stream event-id time message`; options can omit any part. Without the id, it is as above.
@@ -94,7 +95,7 @@ export const prefixForms: readonly [PrefixForm, ...PrefixForm[]] = [
     isExclusive: true,
     pattern: prefixPattern(
       `${colours}(?:(?<group>${groupWord})${blanks})?(?:(?<stream>${streamAlone})${blanks})?` +
-        `\\d{56} (?:${isoTime} )?${eventAhead}`,
+        `\\d{56} (?:${isoTimePattern} )?${eventAhead}`,
     ),
   },
   // `time - group - stream - event-id - message`; options can omit any part.
@@ -103,7 +104,7 @@ export const prefixForms: readonly [PrefixForm, ...PrefixForm[]] = [
     name: 'cw',
     isExclusive: true,
     pattern: prefixPattern(
-      `${colours}(?:${isoTime}${dash})?(?:${colours}(?<group>${groupWord})${dash})?` +
+      `${colours}(?:${isoTimePattern}${dash})?(?:${colours}(?<group>${groupWord})${dash})?` +
         `(?:${colours}(?<stream>(?!\\d{40})${streamWord})${dash})?` +
         `(?:${colours}\\d{40,64}${dash})?(?<= - )${eventAhead}`,
     ),
@@ -114,7 +115,9 @@ export const prefixForms: readonly [PrefixForm, ...PrefixForm[]] = [
   {
     name: 'toolkit',
     isExclusive: false,
-    pattern: prefixPattern(`(?:${isoTime}|(?:[01]\\d|2[0-3]):[0-5]\\d:[0-5]\\d)\\t[ \\t]{0,8}`),
+    pattern: prefixPattern(
+      `(?:${isoTimePattern}|(?:[01]\\d|2[0-3]):[0-5]\\d:[0-5]\\d)\\t[ \\t]{0,8}`,
+    ),
   },
   // An S3 export task puts a time before each event. So do `aws logs tail --format short` and
   // `awslogs --no-group --no-stream`.
@@ -123,7 +126,7 @@ export const prefixForms: readonly [PrefixForm, ...PrefixForm[]] = [
     name: 's3-export',
     isExclusive: false,
     pattern: prefixPattern(
-      `\\[?${colours}${isoTime}\\]?${blanks}(?:${isoTime}${blanks})?(?:\\((?<stream>[^)\\s]{1,512})\\)[ \\t]+)?`,
+      `\\[?${colours}${isoTimePattern}\\]?${blanks}(?:${isoTimePattern}${blanks})?(?:\\((?<stream>[^)\\s]{1,512})\\)[ \\t]+)?`,
     ),
   },
 ];

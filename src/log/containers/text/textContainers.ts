@@ -1,5 +1,5 @@
 import { findLine, isEventStart, lineEnd, skipBlanks } from '../../text/fieldLine';
-import { segments } from '../../text/segments';
+import { splitSegments } from '../../text/segments';
 import type { Container } from '../container';
 import { readPrefix } from './linePrefix';
 import { TextRecords } from './textRecords';
@@ -33,7 +33,7 @@ export const certificateText = textContainer('certificates', ({ text }) => certi
 
 /** Text whose first event has a prefix from `prefixForms.ts`. */
 export const prefixedText = textContainer('prefixed', ({ text }) => {
-  for (const { kind, start } of segments(text)) {
+  for (const { kind, start } of splitSegments(text)) {
     if (kind === 'between') continue;
     return readPrefix(text, skipBlanks(text, start, lineEnd(text, start))) !== undefined;
   }

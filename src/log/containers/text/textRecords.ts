@@ -1,8 +1,8 @@
 import { contentStart, isEventStart, lineEnd, skipBlanks, trimBlanks } from '../../text/fieldLine';
-import { segments, type Segment } from '../../text/segments';
-import { type ByteText, textOfBytes } from '../records/byteText';
+import { splitSegments, type Segment } from '../../text/segments';
+import { type ByteText, decodeByteText } from '../records/byteText';
 import { readPrefix, type LinePrefix } from './linePrefix';
-import { OtherText } from '../notes/otherText';
+import { ForeignTextBuffer } from '../notes/otherText';
 import { RecordReader } from '../records/recordReader';
 
 /**
@@ -18,7 +18,7 @@ export class TextRecords extends RecordReader {
   /**
    * Foreign text since the last event. JSON array punctuation and lines of dashes are not reported.
    */
-  private readonly other = new OtherText(/[^\s[\],-]/);
+  private readonly other = new ForeignTextBuffer(/[^\s[\],-]/);
   /**
    * A prefix alone on the last line of `other`. It belongs to the next event if one follows
    * directly.
@@ -64,13 +64,13 @@ export class TextRecords extends RecordReader {
     /** An event may continue as long as only whitespace follows it. */
     let open: Segment | undefined;
     let next = from;
-    let rest = segments(text, from);
+    let rest = splitSegments(text, from);
     for (let segment; (segment = rest.next().value) !== undefined;) {
       if (open !== undefined && mayContinue(window, open, segment)) continue;
       if (open !== undefined) this.emitEvent(open);
       next = open === undefined ? segment.start : this.emitTemplated(open, segment);
       open = undefined;
-      if (next > segment.start) rest = segments(text, next);
+      if (next > segment.start) rest = splitSegments(text, next);
       else if (segment.kind === 'between') this.addOther(segment);
       else open = segment;
     }
@@ -106,8 +106,8 @@ export class TextRecords extends RecordReader {
     const added = prefix?.form === 'toolkit' ? toolkitIndentation : indentationBefore(text, first);
     const printed = this.window.decode(start, end);
     const message = added === '' ? printed : printed.replaceAll(`\n${added}`, '\n');
-    this.output.event(kind, message, this.placeOf(start, end), {
-      stream: prefix?.stream && textOfBytes(prefix.stream),
+    this.output.event(kind, message, this.locate(start, end), {
+      stream: prefix?.stream && decodeByteText(prefix.stream),
       cluster: prefix?.cluster,
     });
   }
@@ -115,7 +115,7 @@ export class TextRecords extends RecordReader {
   private addOther({ start, end }: Segment): void {
     const { text } = this.window;
     const add = (from: number, to: number): void =>
-      this.other.add(this.window, from, to, this.placeOf);
+      this.other.add(this.window, from, to, this.locate);
     const last = text.slice(start, end).trimEnd();
     if (last === '') {
       add(start, end);

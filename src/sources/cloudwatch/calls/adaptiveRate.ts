@@ -13,8 +13,8 @@ const minRate = 1;
  * Idle time that a burst may make up for, in ms, before and after a limit is known. Kept small
  * because a throttled burst reveals nothing about the sustained rate.
  */
-const firstBurst = 200;
-const laterBurst = 120;
+const firstBurstMs = 200;
+const laterBurstMs = 120;
 /** Rate increase per response while no limit is known. */
 const quickStep = 3;
 /** Caps the rate at this multiple of the measured response rate. */
@@ -47,8 +47,8 @@ export class AdaptiveRate {
   /** Start of the current period without throttling. */
   private calmSince: number;
   private grownAt: number;
-  private readonly answers: number[] = [];
-  private answered = 0;
+  private readonly responseTimes: number[] = [];
+  private responseCount = 0;
   private readonly waiters: (() => void)[] = [];
   private pumping = false;
 
@@ -80,7 +80,7 @@ export class AdaptiveRate {
   /** Resolves when the next request may be sent, in FIFO order. Rejects on abort. */
   async acquire(signal?: AbortSignal): Promise<void> {
     signal?.throwIfAborted();
-    if (this.waiters.length === 0 && this.take()) return;
+    if (this.waiters.length === 0 && this.tryAcquire()) return;
     await new Promise<void>((resolve, reject) => {
       const waiter = (): void => {
         signal?.removeEventListener('abort', abort);
@@ -99,9 +99,9 @@ export class AdaptiveRate {
 
   succeeded(): void {
     const now = this.clock.now();
-    this.answered++;
-    this.answers.push(now);
-    while ((this.answers[0] ?? now) < now - windowMs) this.answers.shift();
+    this.responseCount++;
+    this.responseTimes.push(now);
+    while ((this.responseTimes[0] ?? now) < now - windowMs) this.responseTimes.shift();
     const seconds = Math.max(0, now - this.grownAt) / 1000;
     this.grownAt = now;
     // An unused rate proves nothing, however long it goes unthrottled.
@@ -128,7 +128,7 @@ export class AdaptiveRate {
     const isBacklog = now - this.halvedAt < windowMs;
     const met = isBacklog ? (this.limit ?? this.rate) : this.rate;
     const taken = Math.max(this.responsesPerSecond(now), this.rate * minLimitShare);
-    if (this.answered > fewAnswers) this.limit = Math.max(minRate, Math.min(met, taken));
+    if (this.responseCount > fewAnswers) this.limit = Math.max(minRate, Math.min(met, taken));
     this.halvedAt = now;
     this.calmSince = now;
     this.grownAt = now;
@@ -137,15 +137,15 @@ export class AdaptiveRate {
   }
 
   private responsesPerSecond(now: number): number {
-    const since = Math.max(this.answers[0] ?? now, now - windowMs);
-    const recent = this.answers.filter((at) => at >= since).length;
+    const since = Math.max(this.responseTimes[0] ?? now, now - windowMs);
+    const recent = this.responseTimes.filter((at) => at >= since).length;
     return (recent * 1000) / Math.max(250, now - since);
   }
 
-  private take(): boolean {
+  private tryAcquire(): boolean {
     const now = this.clock.now();
     if (this.nextAt > now) return false;
-    const burst = this.limit === undefined ? firstBurst : laterBurst;
+    const burst = this.limit === undefined ? firstBurstMs : laterBurstMs;
     this.nextAt = Math.max(this.nextAt, now - burst) + 1000 / this.rate;
     return true;
   }
@@ -154,7 +154,7 @@ export class AdaptiveRate {
     if (this.pumping) return;
     this.pumping = true;
     while (this.waiters.length > 0) {
-      if (this.take()) this.waiters.shift()?.();
+      if (this.tryAcquire()) this.waiters.shift()?.();
       else await this.clock.sleep(Math.max(1, this.nextAt - this.clock.now()));
     }
     this.pumping = false;

@@ -4,7 +4,7 @@ import { MfaSessions } from '../mfaSessions';
 import type { ProxyChoice } from './proxyChoice';
 import { noEndpointVariants, type ServiceConnection } from './serviceConnection';
 import { quietLogger } from './quietLogger';
-import { nonEmpty, profileSettings } from '../profiles';
+import { nonEmpty, readProfileSettings } from '../profiles';
 
 /** In ms. A page is at most 1 MB, so a healthy connection finishes long before. */
 const timeouts = {
@@ -32,19 +32,19 @@ export interface ClientOptions {
  * Returns the configuration for every SDK client of a connection. Certificates are always verified,
  * even with `http.proxyStrictSSL` off: otherwise any server could read the session token.
  */
-export async function clientSettings(
+export async function buildClientSettings(
   connection: ServiceConnection,
   { mfa = new MfaSessions(), proxy, renewals, credentials }: ClientOptions = {},
 ) {
   const { region, profile, endpoint } = connection;
-  const { own } = await profileSettings(profile);
+  const { own } = await readProfileSettings(profile);
   const setting = (name: string) => nonEmpty(process.env[`AWS_${name.toUpperCase()}`]) ?? own[name];
   const transport = {
     requestHandler: {
       ...timeouts,
       // This timer also runs while VS Code finds the proxy, loads certificates and authenticates.
       connectionTimeout: connection.byOptions === true ? 4_000 : 15_000,
-      ...(await agents(proxy?.(), await trusted(setting('ca_bundle')))),
+      ...(await createAgents(proxy?.(), await loadCertificates(setting('ca_bundle')))),
     },
     useFipsEndpoint: setting('use_fips_endpoint')?.toLowerCase() === 'true',
     useDualstackEndpoint: setting('use_dualstack_endpoint')?.toLowerCase() === 'true',
@@ -62,7 +62,7 @@ export async function clientSettings(
   };
 }
 
-export type Operation<Request, Answer> = (
+export type SdkOperation<Request, Answer> = (
   request: Request,
   signal?: AbortSignal,
 ) => Promise<Answer>;
@@ -77,7 +77,7 @@ interface SdkCommand<Answer> {
   resolveMiddleware(...all: never[]): (request: never) => Promise<{ output: Answer }>;
 }
 
-export function send<Answer>(
+export function sendSdkCommand<Answer>(
   client: SdkClient,
   command: SdkCommand<Answer>,
   abortSignal?: AbortSignal,
@@ -86,15 +86,15 @@ export function send<Answer>(
 }
 
 /** Turns an SDK command class into a function that sends it. */
-export function operationOf<Request, Answer>(
+export function bindSdkCommand<Request, Answer>(
   client: SdkClient,
   Command: new (request: Request) => SdkCommand<Answer> & { readonly input: Request },
-): Operation<Request, Omit<Answer, '$metadata'>> {
-  return (request, signal) => send(client, new Command(request), signal);
+): SdkOperation<Request, Omit<Answer, '$metadata'>> {
+  return (request, signal) => sendSdkCommand(client, new Command(request), signal);
 }
 
 /** The usual certificates and the AWS CLI's bundle. Undefined leaves the choice to Node.js. */
-async function trusted(bundle: string | undefined): Promise<string[] | undefined> {
+async function loadCertificates(bundle: string | undefined): Promise<string[] | undefined> {
   if (bundle === undefined || process.env.NODE_EXTRA_CA_CERTS) return undefined;
   const { rootCertificates } = process.getBuiltinModule('node:tls');
   // If it is missing but needed, the request reports the certificate.
@@ -102,7 +102,7 @@ async function trusted(bundle: string | undefined): Promise<string[] | undefined
   return own === undefined ? undefined : [...rootCertificates, own];
 }
 
-async function agents(choice: ProxyChoice | undefined, ca: string[] | undefined) {
+async function createAgents(choice: ProxyChoice | undefined, ca: string[] | undefined) {
   if (choice === undefined) return ca && { httpsAgent: { ca } };
   const { ProxyAgent } = await import(/* webpackChunkName: "proxy" */ './proxyAgents.js');
   const agent = new ProxyAgent(choice, ca);

@@ -4,10 +4,10 @@ import type {
   GetLogEventsResponse,
   OutputLogEvent,
 } from '@aws-sdk/client-cloudwatch-logs';
-import { parsed } from '../../../log/containers/json/parsedJson';
+import { tryParseJson } from '../../../log/containers/json/parsedJson';
 
 /** An HTTP response before the SDK deserializes it. */
-interface Answer {
+interface RawResponse {
   readonly statusCode: number;
   body: Readable | Uint8Array;
 }
@@ -17,15 +17,15 @@ interface Answer {
  * fetch. The SDK still gets the rest of the response and all error responses.
  * @returns a getter for the events, valid once the command has resolved
  */
-export function takeEvents(command: GetLogEventsCommand): () => OutputLogEvent[] | undefined {
+export function interceptEvents(command: GetLogEventsCommand): () => OutputLogEvent[] | undefined {
   let events: OutputLogEvent[] | undefined;
   command.middlewareStack.add(
     (next) => async (request) => {
       const result = await next(request);
-      const answer = result.response as Answer;
+      const answer = result.response as RawResponse;
       if (answer.statusCode === 200) {
-        const text = await textOf(answer.body);
-        const page = parsed(text) as GetLogEventsResponse | undefined;
+        const text = await readBody(answer.body);
+        const page = tryParseJson(text) as GetLogEventsResponse | undefined;
         events = page?.events;
         // Let the SDK report invalid JSON. It would accept an empty body, hence the space.
         const rest = page === undefined ? text || ' ' : JSON.stringify({ ...page, events: [] });
@@ -39,7 +39,7 @@ export function takeEvents(command: GetLogEventsCommand): () => OutputLogEvent[]
 }
 
 /** @throws if the connection breaks */
-async function textOf(body: Readable | Uint8Array): Promise<string> {
+async function readBody(body: Readable | Uint8Array): Promise<string> {
   if (body instanceof Uint8Array) return Buffer.from(body).toString();
   const chunks: Uint8Array[] = [];
   for await (const chunk of body) chunks.push(chunk as Uint8Array);

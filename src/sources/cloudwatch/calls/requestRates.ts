@@ -8,7 +8,7 @@ export interface ApiRates {
   readonly clock: Clock;
   of(operation: string): AdaptiveRate;
   /** Spaces requests at a fixed interval, for an operation with a small quota. */
-  spacing(operation: string, milliseconds: number): Spacing;
+  spacing(operation: string, milliseconds: number): RequestSpacer;
   /** Switches to the limiters shared by all connections to this account and region. */
   learnAccount(id: string): void;
 }
@@ -19,16 +19,16 @@ export interface ApiRates {
  */
 export class RequestRates {
   private readonly rates = new Map<string, AdaptiveRate>();
-  private readonly spacings = new Map<string, Spacing>();
+  private readonly spacings = new Map<string, RequestSpacer>();
 
   constructor(readonly clock: Clock) {}
 
   /** Keyed by profile until the account is known. */
   for({ region, profile, endpoint }: Omit<AwsConnection, 'name'>): ApiRates {
-    const place = JSON.stringify([region, endpoint]);
+    const destination = JSON.stringify([region, endpoint]);
     let account = JSON.stringify(['profile', profile]);
     const used = new Set<string>();
-    const keyOf = (operation: string): string => `${operation} ${place} ${account}`;
+    const keyOf = (operation: string): string => `${operation} ${destination} ${account}`;
     const use = (operation: string): string => {
       used.add(operation);
       return keyOf(operation);
@@ -42,7 +42,7 @@ export class RequestRates {
           () => new AdaptiveRate(this.clock, documentedQuota(operation, region)),
         ),
       spacing: (operation, milliseconds) =>
-        getOrAdd(this.spacings, use(operation), () => new Spacing(milliseconds, this.clock)),
+        getOrAdd(this.spacings, use(operation), () => new RequestSpacer(milliseconds, this.clock)),
       learnAccount: (id) => {
         if (id === account) return;
         const before = [...used].map((operation) => [operation, keyOf(operation)] as const);
@@ -107,8 +107,8 @@ function documentedQuota(operation: string, region: string): number | undefined 
 }
 
 /** Spaces requests evenly, so that a service with a small quota never throttles. */
-export class Spacing {
-  private free = -Infinity;
+export class RequestSpacer {
+  private nextSlotMs = -Infinity;
 
   /** @param milliseconds between the starts of two requests */
   constructor(
@@ -118,8 +118,8 @@ export class Spacing {
 
   async acquire(signal?: AbortSignal): Promise<void> {
     const now = this.clock.now();
-    const turn = Math.max(now, this.free);
-    this.free = turn + this.milliseconds;
+    const turn = Math.max(now, this.nextSlotMs);
+    this.nextSlotMs = turn + this.milliseconds;
     if (turn > now) await this.clock.sleep(turn - now, signal);
   }
 }

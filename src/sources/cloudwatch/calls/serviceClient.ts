@@ -1,18 +1,18 @@
 import { setMaxListeners } from 'node:events';
 import type { AwsConnection } from '../../connections/connection';
 import type { Retries } from '../../fetch/retries';
-import { allItems, type ListPage } from '../../listPage';
+import { collectPages, type ListPage } from '../../listPage';
 import { PageGuard } from '../../pageGuard';
 import { awsErrorOf, isThrottling, type AwsCall } from '../errors/awsErrorKind';
-import { asksForSignIn, humanAwsError, isAbort } from '../errors/awsErrors';
-import { profileInUse, type ProfileInUse } from '../profiles';
+import { asksForSignIn, explainAwsError, isAbort } from '../errors/awsErrors';
+import { findProfileInUse, type ProfileInUse } from '../profiles';
 import type { AwsOperation, AwsServicePrefix } from './awsServices';
-import type { ClientOptions, Operation } from './clientSettings';
-import { serviceConnection, type ServiceConnection } from './serviceConnection';
+import type { ClientOptions, SdkOperation } from './clientSettings';
+import { resolveEndpoint, type ServiceConnection } from './serviceConnection';
 
 type NameIn<Api> = keyof Api & AwsOperation;
-export type RequestOf<Send> = Send extends Operation<infer Request, unknown> ? Request : never;
-export type AnswerOf<Send> = Send extends Operation<never, infer Answer> ? Answer : never;
+export type RequestOf<Send> = Send extends SdkOperation<infer Request, unknown> ? Request : never;
+export type ResponseOf<Send> = Send extends SdkOperation<never, infer Answer> ? Answer : never;
 
 /** The operation to call, and what an error message may name. */
 export interface CallTarget<Name = AwsOperation> extends Pick<AwsCall, 'logGroup' | 'logStream'> {
@@ -29,7 +29,7 @@ interface RateLimiter {
   succeeded?(): void;
 }
 
-interface Opened<Api> {
+interface OpenClient<Api> {
   readonly connection: Promise<ServiceConnection>;
   readonly api: Promise<Api>;
   /** Generation of the MFA session that `api` uses. */
@@ -39,7 +39,7 @@ interface Opened<Api> {
 
 /** A connection's client for one service. Opens on first use, and throws failures as `HumanError`. */
 export class ServiceClient<Api> {
-  private current: Opened<Api> | undefined;
+  private current: OpenClient<Api> | undefined;
 
   /** @param open creates the service's operations, by name; called again after a failure */
   constructor(
@@ -51,19 +51,22 @@ export class ServiceClient<Api> {
   ) {}
 
   async call<Name extends NameIn<Api>>(
-    what: CallTarget<Name>,
+    target: CallTarget<Name>,
     request: RequestOf<Api[Name]>,
     signal?: AbortSignal,
-  ): Promise<AnswerOf<Api[Name]>> {
+  ): Promise<ResponseOf<Api[Name]>> {
     signal?.throwIfAborted();
     // Every pending request adds a listener, so more than ten is not a leak.
     if (signal !== undefined) setMaxListeners(0, signal);
-    const limiter = this.limiterOf?.(what.operation);
+    const limiter = this.limiterOf?.(target.operation);
     await limiter?.acquire(signal);
     signal?.throwIfAborted();
-    const opened = this.opened();
+    const opened = this.ensureOpen();
     try {
-      const send = (await opened.api)[what.operation] as Operation<unknown, AnswerOf<Api[Name]>>;
+      const send = (await opened.api)[target.operation] as SdkOperation<
+        unknown,
+        ResponseOf<Api[Name]>
+      >;
       const answer = await send(request, signal);
       limiter?.succeeded?.();
       return answer;
@@ -72,7 +75,7 @@ export class ServiceClient<Api> {
       signal?.throwIfAborted();
       // A client caches its credentials. Retry with a new one, in case the user has signed in.
       if (this.current === opened && !isThrottling(awsErrorOf(error))) this.current = undefined;
-      const human = await this.failure(error, what, opened);
+      const human = await this.explainError(error, target, opened);
       if (asksForSignIn(human)) await this.options.mfa?.forget(this.given, opened.session);
       throw human;
     }
@@ -80,19 +83,19 @@ export class ServiceClient<Api> {
 
   /** Yields the items of a paginated call, skipping empty pages other than the last. */
   async *pages<Name extends NameIn<Api>, Item>(
-    what: CallTarget<Name>,
+    target: CallTarget<Name>,
     request: RequestOf<Api[Name]> & object,
     signal: AbortSignal | undefined,
-    itemsOf: (answer: AnswerOf<Api[Name]>) => readonly Item[],
+    itemsOf: (answer: ResponseOf<Api[Name]>) => readonly Item[],
     retries?: Retries,
   ): AsyncGenerator<ListPage<Item>, void, undefined> {
     const name = this.service === 'logs' ? 'nextToken' : 'NextToken';
-    const guard = new PageGuard(what.operation);
+    const guard = new PageGuard(target.operation);
     let token: string | undefined;
     do {
-      const place = token === undefined ? {} : { [name]: token };
-      const ask = (): Promise<AnswerOf<Api[Name]>> =>
-        this.call(what, { ...request, ...place }, signal);
+      const paging = token === undefined ? {} : { [name]: token };
+      const ask = (): Promise<ResponseOf<Api[Name]>> =>
+        this.call(target, { ...request, ...paging }, signal);
       const answer = await (retries?.run(ask, signal) ?? ask());
       token = nextPageToken((answer as Partial<Record<typeof name, string>>)[name], token);
       if (token !== undefined) guard.check({ ...Object(answer), [name]: '', $metadata: '' });
@@ -103,31 +106,35 @@ export class ServiceClient<Api> {
 
   /** Collects every response of a paginated call. */
   async all<Name extends NameIn<Api>>(
-    what: CallTarget<Name>,
+    target: CallTarget<Name>,
     request: RequestOf<Api[Name]> & object,
     signal: AbortSignal | undefined,
-  ): Promise<readonly AnswerOf<Api[Name]>[]> {
-    return allItems(this.pages(what, request, signal, (answer) => [answer]));
+  ): Promise<readonly ResponseOf<Api[Name]>[]> {
+    return collectPages(this.pages(target, request, signal, (answer) => [answer]));
   }
 
   /** Converts an error, such as one that occurred after the call returned. */
-  async failure(error: unknown, what: CallTarget, opened = this.opened()): Promise<unknown> {
-    const call = { ...what, connection: await this.connection(opened) };
+  async explainError(
+    error: unknown,
+    target: CallTarget,
+    opened = this.ensureOpen(),
+  ): Promise<unknown> {
+    const call = { ...target, connection: await this.connection(opened) };
     // The profile only improves the message.
-    const profile = (this.options.findProfile ?? profileInUse)(this.given.profile);
-    return humanAwsError(error, call, await profile.catch(() => undefined));
+    const profile = (this.options.findProfile ?? findProfileInUse)(this.given.profile);
+    return explainAwsError(error, call, await profile.catch(() => undefined));
   }
 
   /** Returns the connection with its effective endpoint, if that can be resolved. */
-  connection(opened = this.opened()): Promise<ServiceConnection> {
+  connection(opened = this.ensureOpen()): Promise<ServiceConnection> {
     return opened.connection.catch(() => this.given); // `call` reports it
   }
 
-  private opened(): Opened<Api> {
+  private ensureOpen(): OpenClient<Api> {
     const { current, given, options } = this;
     const renewals = options.renewals?.();
     if (current !== undefined && current.renewals === renewals) return current;
-    const connection = serviceConnection(given, this.service);
+    const connection = resolveEndpoint(given, this.service);
     const api = connection.then((resolved) => this.open(resolved, options));
     api.catch(() => undefined); // `call` reports it
     const session = options.mfa?.generation(given) ?? 0;

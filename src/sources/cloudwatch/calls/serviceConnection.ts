@@ -3,7 +3,7 @@ import { getOrAdd } from '../../../log/maps';
 import type { AwsConnection, EndpointOverride } from '../../connections/connection';
 import { isEndpoint } from '../../connections/connectionCheck';
 import { HumanError } from '../../humanError';
-import { type Environment, profileSettings, nonEmpty } from '../profiles';
+import { type Environment, readProfileSettings, nonEmpty } from '../profiles';
 import { type AwsServicePrefix, serviceIds, serviceTitles } from './awsServices';
 
 /** A connection with one service's endpoint, which may come from the environment or the profile. */
@@ -25,14 +25,14 @@ export const noEndpointVariants = { useFipsEndpoint: false, useDualstackEndpoint
  * Guide, "Service-specific endpoints".
  * @throws HumanError if the configured value is not a valid URL
  */
-export async function serviceConnection(
+export async function resolveEndpoint(
   given: AwsConnection,
   service: AwsServicePrefix | SignInService,
   environment: Environment = process.env,
 ): Promise<ServiceConnection> {
   const { endpoint, ...connection } = given;
   if (endpoint !== undefined && (service === 'logs' || !isLogsEndpoint(endpoint))) return given;
-  const settings = await profileSettings(given.profile, environment);
+  const settings = await readProfileSettings(given.profile, environment);
   const ignored =
     nonEmpty(environment.AWS_IGNORE_CONFIGURED_ENDPOINT_URLS) ??
     settings.own.ignore_configured_endpoint_urls;
@@ -93,14 +93,14 @@ function withEndpoint(
 }
 
 /** Lists the endpoints set by the environment or the profile, each with its services. */
-export async function endpointOverrides(
+export async function listEndpointOverrides(
   connection: AwsConnection,
   environment: Environment = process.env,
 ): Promise<readonly EndpointOverride[]> {
   const found = new Map<string, EndpointOverride & { readonly services: string[] }>();
   for (const [service, title] of serviceTitles) {
     try {
-      const { endpoint, endpointSetBy } = await serviceConnection(connection, service, environment);
+      const { endpoint, endpointSetBy } = await resolveEndpoint(connection, service, environment);
       if (endpoint === undefined || endpointSetBy === undefined) continue;
       const key = JSON.stringify([endpoint, endpointSetBy]);
       const one = getOrAdd(found, key, () => ({

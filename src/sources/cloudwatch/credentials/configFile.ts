@@ -6,9 +6,9 @@ import { printable } from '../../../log/text/printable';
 import { HumanError } from '../../humanError';
 import { hasOpenQuote, withoutComment } from './shellWords';
 
-export interface Section {
+export interface ConfigSection {
   /** The file and the line of its header. */
-  readonly place: string;
+  readonly location: string;
   /** By name in lower case, or `parent.name` if nested. A value may end in a comment. */
   readonly values: Record<string, string>;
   /** Set if a mistake makes it unclear whose credentials the section has. */
@@ -19,7 +19,7 @@ export interface Section {
 
 interface ConfigFile {
   /** By header. */
-  readonly sections: Map<string, Section>;
+  readonly sections: Map<string, ConfigSection>;
   /** The mistakes for which the AWS CLI refuses the whole file. */
   readonly warnings: string[];
   /** Set if there are credentials whose header is missing or damaged. */
@@ -28,14 +28,15 @@ interface ConfigFile {
 
 /** The lines from one header to the next. A section that is defined twice has two. */
 interface Block {
-  place: string;
+  location: string;
   /** The settings so far. */
   readonly names: Set<string>;
   /** If the header is missing or damaged, the sections to which the lines may belong. */
-  readonly doubtful: readonly Section[];
+  readonly doubtful: readonly ConfigSection[];
 }
 
-const identity = /^(aws_access_key_id|role_arn|source_profile|credential_process|sso_account_id)$/;
+const identitySetting =
+  /^(aws_access_key_id|role_arn|source_profile|credential_process|sso_account_id)$/;
 /** A header, even if it lacks brackets or has a word in front of it. */
 const anyHeader = /^\[|^[^\s:=]*\s*\[[^=]*\]$|^\p{L}[^=[]*\]$|^profile \S+$/u;
 const headerWord = /^(profile |sso-session |services |default$)/;
@@ -62,25 +63,25 @@ class ConfigParser {
   private readonly headerAdvice = l10n.t(
     'A header is missing or damaged. Write it as in [default].',
   );
-  private section: Section = { place: '', values: {}, warnings: [] };
-  private block: Block = { place: '', names: new Set(), doubtful: [this.section] };
+  private section: ConfigSection = { location: '', values: {}, warnings: [] };
+  private block: Block = { location: '', names: new Set(), doubtful: [this.section] };
   /** The last setting, to which lines with a deeper indentation belong. */
   private last = { name: '', indent: Infinity };
 
-  addLine(line: string, place: string): void {
+  addLine(line: string, location: string): void {
     const [text, indent] = [line.trim(), line.search(/\S/)];
     if (/^([#;]|$)/.test(text)) return;
     const [, key = '', value = ''] = /^([\w.-]+)\s*[=:](.*)/.exec(text) ?? [];
     const name = key.toLowerCase();
     if (indent > this.last.indent && this.continueSetting(text, name, value)) return;
     if (name !== '') {
-      this.addSetting(name, value, place);
+      this.addSetting(name, value, location);
       this.last = { name, indent };
     } else if (anyHeader.test(withoutComment(text))) {
-      this.startSection(text, place);
+      this.startSection(text, location);
     } else if (!/[=:]/.test(text)) {
       const sentence = '{0}: This is not a setting, so it was ignored. Begin a comment with #.';
-      this.file.warnings.push(l10n.t(sentence, place));
+      this.file.warnings.push(l10n.t(sentence, location));
     }
   }
 
@@ -99,29 +100,33 @@ class ConfigParser {
     return isNested;
   }
 
-  private startSection(text: string, place: string): void {
+  private startSection(text: string, location: string): void {
     const header = /^\[(.+?)\](?:\s*[#;].*|[^\]]*)$/.exec(text)?.[1];
     const title = header ?? guessHeader(text);
     // A damaged header may be only a note in the middle of a section.
     const mayInterrupt = !headerWord.test(title) && !hasIdentity(this.section);
     const interrupted = mayInterrupt ? [this.section] : [];
-    this.section = getOrAdd(this.file.sections, title, () => ({ place, values: {}, warnings: [] }));
+    this.section = getOrAdd(this.file.sections, title, () => ({
+      location,
+      values: {},
+      warnings: [],
+    }));
     const doubtful = header ? [] : [...interrupted, this.section];
-    this.block = { place, names: new Set(), doubtful };
+    this.block = { location, names: new Set(), doubtful };
     this.last = { name: '', indent: Infinity };
-    if (header === undefined) this.file.warnings.push(`${place}: ${this.headerAdvice}`);
+    if (header === undefined) this.file.warnings.push(`${location}: ${this.headerAdvice}`);
   }
 
-  private addSetting(name: string, value: string, place: string): void {
+  private addSetting(name: string, value: string, location: string): void {
     const { file, section, block, headerAdvice } = this;
     const { values } = section;
-    if (block.place === '') file.warnings.push(`${place}: ${headerAdvice}`);
-    block.place ||= place;
-    if (identity.test(name) && block.doubtful.length > 0) {
-      file.orphanFault = mistakeAt(block.place, headerAdvice);
+    if (block.location === '') file.warnings.push(`${location}: ${headerAdvice}`);
+    block.location ||= location;
+    if (identitySetting.test(name) && block.doubtful.length > 0) {
+      file.orphanFault = configError(block.location, headerAdvice);
       for (const owner of block.doubtful) owner.fault ??= file.orphanFault;
     } else if (Object.hasOwn(values, name) && values[name]?.trim() !== value.trim()) {
-      noteRepetition(section, name, place, block.names.has(name));
+      noteRepetition(section, name, location, block.names.has(name));
     }
     values[name] = value;
     block.names.add(name);
@@ -144,22 +149,27 @@ function continuesCommand(command: string, text: string): boolean {
 }
 
 /** Reports a setting with two values. A second identity may belong to a profile whose header is commented out. */
-function noteRepetition(section: Section, name: string, place: string, isUnderOneHeader: boolean) {
-  if (!identity.test(name)) {
+function noteRepetition(
+  section: ConfigSection,
+  name: string,
+  location: string,
+  isUnderOneHeader: boolean,
+) {
+  if (!identitySetting.test(name)) {
     // Earlier releases signed in with the later value, so this must not become an error.
     const sentence = '{0}: Using the later {1}, which is set twice. Remove one.';
-    section.warnings.push(l10n.t(sentence, place, name));
+    section.warnings.push(l10n.t(sentence, location, name));
   } else if (isUnderOneHeader || name === 'aws_access_key_id') {
     const sentence = '{0} is set twice. Remove one, or give each profile its own header.';
-    section.fault ??= mistakeAt(place, l10n.t(sentence, name));
+    section.fault ??= configError(location, l10n.t(sentence, name));
   } else {
     const sentence = '{0}: Using the later {1} of a profile that is defined twice. Remove one.';
-    section.warnings.push(l10n.t(sentence, place, name));
+    section.warnings.push(l10n.t(sentence, location, name));
   }
 }
 
 /** To the AWS CLI, `[DEFAULT]` has the defaults of all sections. To the SDK, it is a profile. */
-function inheritDefaults(sections: Map<string, Section>): void {
+function inheritDefaults(sections: Map<string, ConfigSection>): void {
   const defaults = sections.get('DEFAULT');
   if (defaults === undefined) return;
   for (const section of sections.values()) {
@@ -167,23 +177,23 @@ function inheritDefaults(sections: Map<string, Section>): void {
     Object.assign(section.values, { ...defaults.values, ...section.values });
   }
   const sentence = '{0}: The AWS CLI does not accept DEFAULT as a profile. Rename it.';
-  defaults.warnings.push(l10n.t(sentence, defaults.place));
+  defaults.warnings.push(l10n.t(sentence, defaults.location));
   if (!hasIdentity(defaults)) sections.delete('DEFAULT');
 }
 
 /** Whether a section says who signs in. */
-export function hasIdentity(section: Section | undefined): boolean {
+export function hasIdentity(section: ConfigSection | undefined): boolean {
   const names = Object.keys(section?.values ?? {});
-  return names.some((name) => identity.test(name) || name === 'login_session');
+  return names.some((name) => identitySetting.test(name) || name === 'login_session');
 }
 
 /** Never quote the line, which may hold a secret. The nature `signIn` makes a tail wait for a correction. */
-export function mistakeAt(place: string, advice: string): HumanError {
+export function configError(location: string, advice: string): HumanError {
   const summary = {
     cause: l10n.t('Invalid AWS configuration'),
     retryLabel: l10n.t('Correct it, then try again'),
   };
-  return new HumanError(printable(`${place}: ${advice}`, 1000), 'retry', {
+  return new HumanError(printable(`${location}: ${advice}`, 1000), 'retry', {
     nature: 'signIn',
     summary,
   });

@@ -2,24 +2,26 @@ import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import * as path from 'node:path';
 import * as l10n from '@vscode/l10n';
-import { hasIdentity, readConfigFile, type Section } from './configFile';
+import { hasIdentity, readConfigFile, type ConfigSection } from './configFile';
 import { splitPosixWords, withoutComment } from './shellWords';
 
 /** A profile in both files. Contains secrets: never store or display them. */
-export interface Profile extends Section {
+export interface MergedProfile extends ConfigSection {
   readonly name: string;
   /** The section from which all parts of the access key are read, so that two keys are never mixed. */
-  readonly keys: Section;
+  readonly keys: ConfigSection;
   readonly hasKeysInCredentials: boolean;
 }
 
-export type Configuration = Awaited<ReturnType<typeof readConfiguration>>;
+export type AwsConfiguration = Awaited<ReturnType<typeof readAwsConfiguration>>;
 
 /** Rereads both files, as users edit them while we run. Source: botocore, `configloader.py`. */
-export async function readConfiguration() {
+export async function readAwsConfiguration() {
   const { AWS_CONFIG_FILE, AWS_SHARED_CREDENTIALS_FILE } = process.env;
-  const configFile = await readConfigFile(expanded(AWS_CONFIG_FILE, '~/.aws/config'));
-  const keyFile = await readConfigFile(expanded(AWS_SHARED_CREDENTIALS_FILE, '~/.aws/credentials'));
+  const configFile = await readConfigFile(expandPath(AWS_CONFIG_FILE, '~/.aws/config'));
+  const keyFile = await readConfigFile(
+    expandPath(AWS_SHARED_CREDENTIALS_FILE, '~/.aws/credentials'),
+  );
   const [config, secrets] = [configFile.sections, keyFile.sections];
   const own = sectionsOf(config, 'profile', secrets);
   const sessions = sectionsOf(config, 'sso-session');
@@ -32,7 +34,7 @@ export async function readConfiguration() {
       if (values[name] === '') Reflect.deleteProperty(values, name);
     }
   }
-  const profiles = new Map<string, Profile>();
+  const profiles = new Map<string, MergedProfile>();
   for (const [name, section] of new Map([...secrets, ...own])) {
     const secret = secrets.get(name);
     const values = { ...section.values, ...secret?.values };
@@ -44,7 +46,7 @@ export async function readConfiguration() {
     );
     if (hasOneKey && values.aws_secret_access_key && !keys.values.aws_secret_access_key) {
       const sentence = '{0}: Using the secret key from the other file. Move it to this section.';
-      warnings.push(l10n.t(sentence, keys.place));
+      warnings.push(l10n.t(sentence, keys.location));
       keys = { ...keys, values };
     }
     profiles.set(name, {
@@ -63,10 +65,10 @@ export async function readConfiguration() {
   return { profiles, sessions, services, warnings, orphanFault };
 }
 
-type Sections = ReadonlyMap<string, Section>;
+type Sections = ReadonlyMap<string, ConfigSection>;
 
 function sectionsOf(config: Sections, kind: string, secrets?: Sections): Sections {
-  const found = new Map<string, Section>();
+  const found = new Map<string, ConfigSection>();
   for (const [header, section] of config) {
     const [first, name, more] = splitPosixWords(header === 'default' ? 'profile default' : header);
     if (!first?.startsWith(kind) || !name || more !== undefined) continue;
@@ -81,26 +83,30 @@ function sectionsOf(config: Sections, kind: string, secrets?: Sections): Section
  * Of two spellings of a header, the AWS CLI reads only the later. If that leaves it without
  * credentials or a region, they come from the earlier.
  */
-function completeSection(later: Section, earlier: Section, secret: Section | undefined): void {
+function completeSection(
+  later: ConfigSection,
+  earlier: ConfigSection,
+  secret: ConfigSection | undefined,
+): void {
   const canSignIn = hasIdentity(later) || hasIdentity(secret);
   if (!canSignIn && earlier.fault) later.fault = earlier.fault;
   for (const [name, value] of Object.entries(earlier.values)) {
     if (name in later.values || (canSignIn && name !== 'region')) continue;
     later.values[name] = value;
     const sentence = '{0}: This profile is defined twice, and both parts are used. Merge them.';
-    later.warnings.push(l10n.t(sentence, later.place));
+    later.warnings.push(l10n.t(sentence, later.location));
   }
 }
 
 /** Expands `~` and variables. On Windows, the AWS CLI ignores HOME, which the SDK prefers. */
-function expanded(given: string | undefined, usual: string): string {
+function expandPath(given: string | undefined, usual: string): string {
   const file = (given === undefined || given === '' ? usual : given).replace(
     /\$\w+|\$\{\w+\}|%\w+%/g,
     (variable) => process.env[variable.replace(/\W/g, '')] ?? variable,
   );
   if (!/^~[\\/]/.test(file)) return file;
-  const places = [homedir(), process.env.HOME].map(
+  const candidates = [homedir(), process.env.HOME].map(
     (home) => home && path.join(home, file.slice(2)),
   );
-  return places.find((place) => place && existsSync(place)) ?? '';
+  return candidates.find((candidate) => candidate && existsSync(candidate)) ?? '';
 }

@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import type { AwsCredentialIdentity } from '@smithy/types';
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../../log/text/printable';
-import { mistakeAt } from './configFile';
-import type { Profile } from './configuration';
+import { configError } from './configFile';
+import type { MergedProfile } from './configuration';
 import { SignInNeeded } from './environmentFallback';
 import { hasOpenQuote, parsePosixCommand, parseWindowsCommand } from './shellWords';
 
@@ -19,7 +19,7 @@ const maxOutput = 1 << 20;
  * Runs a profile's `credential_process` once, and again when its credentials expire. The SDK's
  * provider gives it an input that never ends, so one that asks for a code would hang.
  */
-export function fromProcess(profile: Profile, input: ProcessInput) {
+export function fromProcess(profile: MergedProfile, input: ProcessInput) {
   let last: AwsCredentialIdentity | undefined;
   let running: Promise<AwsCredentialIdentity> | undefined;
   return async (): Promise<AwsCredentialIdentity> => {
@@ -29,11 +29,11 @@ export function fromProcess(profile: Profile, input: ProcessInput) {
   };
 }
 
-async function startProcess({ name, place, values }: Profile, options: SpawnOptions) {
+async function startProcess({ name, location, values }: MergedProfile, options: SpawnOptions) {
   const line = values.credential_process ?? '';
   const isWindows = process.platform === 'win32';
   if (!isWindows && hasOpenQuote(line))
-    throw mistakeAt(place, l10n.t('credential_process has an unclosed quote. Close it.'));
+    throw configError(location, l10n.t('credential_process has an unclosed quote. Close it.'));
   const command = isWindows ? parseWindowsCommand(line) : parsePosixCommand(line);
   const [program = '', ...args] = command.words;
   const startShell = () => spawn(command.shellLine, { ...options, shell: true });
@@ -46,11 +46,11 @@ async function startProcess({ name, place, values }: Profile, options: SpawnOpti
     if (isWindows) return startShell();
     const sentence =
       'The credential process of profile "{0}" could not be started. Check that "{1}" is installed and executable.';
-    throw mistakeAt(place, l10n.t(sentence, name, program));
+    throw configError(location, l10n.t(sentence, name, program));
   }
 }
 
-async function run(profile: Profile, input: ProcessInput) {
+async function run(profile: MergedProfile, input: ProcessInput) {
   const isTerminal = input === 'terminal';
   const child = await startProcess(profile, {
     stdio: [input === 'none' ? 'ignore' : 'inherit', 'pipe', isTerminal ? 'inherit' : 'pipe'],
@@ -61,21 +61,21 @@ async function run(profile: Profile, input: ProcessInput) {
   child.stderr?.on('data', (part) => (errors = `${errors}${part}`.slice(-maxOutput)));
   // After a timeout, its own children may hold the pipes open.
   await once(child, 'close').catch(() => child.stdio.map((pipe) => pipe?.destroy()));
-  const credentials = child.exitCode === 0 ? credentialsIn(output) : undefined;
+  const credentials = child.exitCode === 0 ? parseCredentials(output) : undefined;
   if (credentials) return credentials;
   const advice = l10n.t(
     'The credential process of profile "{0}" returned no credentials. Run it in a terminal to see why or to enter a code, then try again. The profile is in {1}.',
     profile.name,
-    profile.place,
+    profile.location,
   );
-  const said = errors.trim().split('\n').at(-1);
-  const message = said ? l10n.t('{0} The process said: {1}', advice, said) : advice;
+  const lastError = errors.trim().split('\n').at(-1);
+  const message = lastError ? l10n.t('{0} The process said: {1}', advice, lastError) : advice;
   const summary = { cause: l10n.t('Credential process failed') };
   throw new SignInNeeded(printable(message, 1000), 'retry', { nature: 'signIn', summary });
 }
 
 /** Source: AWS SDKs and Tools Reference Guide, "Process credential provider". */
-function credentialsIn(output: string): AwsCredentialIdentity | undefined {
+function parseCredentials(output: string): AwsCredentialIdentity | undefined {
   try {
     const answer = JSON.parse(output.trim()) as Readonly<Record<string, unknown>>;
     const { AccessKeyId: id, SecretAccessKey: secret, SessionToken, Expiration } = answer;

@@ -2,14 +2,14 @@ import type { AwsCredentialIdentityProvider as Provider } from '@smithy/types';
 import * as l10n from '@vscode/l10n';
 import type { AwsConnection } from '../../connections/connection';
 import { HumanError } from '../../humanError';
-import { awsErrorKind, awsErrorOf } from '../errors/awsErrorKind';
+import { classifyAwsError, awsErrorOf } from '../errors/awsErrorKind';
 import { hasKeys } from '../profiles';
 
 /** A profile lacks a code or a sign-in that we cannot ask for. */
 export class SignInNeeded extends HumanError {}
 
 export function needsSignIn(error: unknown): boolean {
-  const kind = awsErrorKind(awsErrorOf(error), { region: '' });
+  const kind = classifyAwsError(awsErrorOf(error), { region: '' });
   return error instanceof SignInNeeded || kind === 'signedOut' || kind === 'mfaNeeded';
 }
 

@@ -9,25 +9,25 @@ import { quietLogger as logger } from '../calls/quietLogger';
 import {
   isLogsEndpoint,
   noEndpointVariants,
-  serviceConnection,
+  resolveEndpoint,
   type SignInService,
 } from '../calls/serviceConnection';
 import { asksForSignIn } from '../errors/awsErrors';
 import {
   type ProfileInUse,
-  profileInUse,
-  roleChain,
-  type SignIn,
+  findProfileInUse,
+  findRoleChain,
+  type SignInMethod,
   signInOf,
   usesEnvironmentKeys,
 } from '../profiles';
-import { mistakeAt } from './configFile';
-import { type Configuration, type Profile, readConfiguration } from './configuration';
+import { configError } from './configFile';
+import { type AwsConfiguration, type MergedProfile, readAwsConfiguration } from './configuration';
 import { fromProcess, type ProcessInput } from './credentialProcess';
 import { needsSignIn } from './environmentFallback';
 
 /** The client settings with which to reach the sign-in services. */
-export interface Transport {
+export interface SignInTransport {
   readonly requestHandler: object;
   readonly useFipsEndpoint: boolean;
   readonly useDualstackEndpoint: boolean;
@@ -49,23 +49,23 @@ const noFiles = { filepath: devNull, configFilepath: devNull, logger };
  * on to the machine's role if a profile is missing or fails.
  * @throws HumanError if the profile is incomplete or ambiguous
  */
-export async function profileCredentials(
+export async function createCredentialProvider(
   { name, region, profile }: AwsConnection,
-  transport: Transport,
+  transport: SignInTransport,
   interaction: Interaction,
 ): Promise<Provider> {
   const { input, mfaCodeProvider, warn } = interaction;
-  const files = await readConfiguration();
+  const files = await readAwsConfiguration();
   if (await usesEnvironmentKeys(profile)) {
     files.warnings.forEach(warn);
     return environmentKeys;
   }
-  const inUse = await profileInUse(profile);
+  const inUse = await findProfileInUse(profile);
   const { roles, source } = resolveRoleChain(inUse, files, warn);
 
   const named = profile === undefined ? {} : { profile };
   const usesSts = roles.length > 0 || inUse.signIn === 'webIdentity';
-  const { endpoint } = usesSts ? await serviceConnection({ name, region, ...named }, 'sts') : {};
+  const { endpoint } = usesSts ? await resolveEndpoint({ name, region, ...named }, 'sts') : {};
   const clientConfig = {
     ...transport,
     region: roles[0]?.values.region ?? region,
@@ -78,7 +78,7 @@ export async function profileCredentials(
   if (first === undefined && innermost !== undefined) {
     const sentence =
       'Profile "{0}" has no credentials with which to assume its role. Give it either a source_profile that has some, or a credential_source.';
-    throw mistakeAt(innermost.place, l10n.t(sentence, innermost.name));
+    throw configError(innermost.location, l10n.t(sentence, innermost.name));
   }
   const provider = roles.reduceRight<Provider>(
     (masterCredentials, { values }) =>
@@ -101,20 +101,20 @@ export async function profileCredentials(
 }
 
 /** Warns of the mistakes that can be forgiven in a profile and its source profiles, and throws on the others. */
-function resolveRoleChain(inUse: ProfileInUse, files: Configuration, warn: Interaction['warn']) {
+function resolveRoleChain(inUse: ProfileInUse, files: AwsConfiguration, warn: Interaction['warn']) {
   // The credentials without a header may be the ones that this profile lacks.
   if (inUse.found?.signIn === undefined && files.orphanFault) throw files.orphanFault;
   if (inUse.found === undefined && inUse.name !== 'default') {
     throw Object.assign(new Error('No such profile.'), { name: 'CredentialsProviderError' });
   }
-  const { roles, source } = roleChain(inUse.name, files);
+  const { roles, source } = findRoleChain(inUse.name, files);
   const chain = source ? [...roles, source] : roles;
   for (const { fault } of chain) if (fault) throw fault;
   [...files.warnings, ...chain.flatMap(({ warnings }) => warnings)].forEach(warn);
   if (source?.values.role_arn && inUse.signIn === 'process') {
     const sentence =
       '{0}: Using the credential process of profile "{1}", because its role has no source with credentials. The process must assume the role itself.';
-    warn(l10n.t(sentence, source.place, source.name));
+    warn(l10n.t(sentence, source.location, source.name));
   }
   return { roles, source };
 }
@@ -125,8 +125,8 @@ function resolveRoleChain(inUse: ProfileInUse, files: Configuration, warn: Inter
  */
 function withOwnCredentials(
   preferred: Provider,
-  profile: Profile,
-  tried: SignIn | 'role' | undefined,
+  profile: MergedProfile,
+  tried: SignInMethod | 'role' | undefined,
   { input, warn }: Interaction,
 ): Provider {
   const { name, values } = profile;
@@ -149,21 +149,21 @@ function withOwnCredentials(
     });
 }
 
-function fromKeys({ name, keys }: Profile): Provider {
+function fromKeys({ name, keys }: MergedProfile): Provider {
   const { aws_access_key_id: accessKeyId, aws_secret_access_key: secretAccessKey } = keys.values;
   if (!accessKeyId || !secretAccessKey || /["']|[^ -~]/.test(accessKeyId)) {
     const sentence =
       'Profile "{0}" has an incomplete or damaged key. Set aws_access_key_id and aws_secret_access_key, without quotes.';
-    return () => Promise.reject(mistakeAt(keys.place, l10n.t(sentence, name)));
+    return () => Promise.reject(configError(keys.location, l10n.t(sentence, name)));
   }
   const sessionToken = keys.values.aws_session_token ?? keys.values.aws_security_token ?? '';
   return () => Promise.resolve({ accessKeyId, secretAccessKey, sessionToken });
 }
 
 function sourceCredentials(
-  profile: Profile,
-  { sessions }: Configuration,
-  clientConfig: Transport,
+  profile: MergedProfile,
+  { sessions }: AwsConfiguration,
+  clientConfig: SignInTransport,
   input: ProcessInput,
 ): Provider | undefined {
   const { values } = profile;
@@ -201,9 +201,9 @@ function sourceCredentials(
 }
 
 function fromSso(
-  { place, values }: Profile,
-  sessions: Configuration['sessions'],
-  transport: Transport,
+  { location, values }: MergedProfile,
+  sessions: AwsConfiguration['sessions'],
+  transport: SignInTransport,
 ): Provider {
   const lines = [...linesOf(values, /^sso_/)];
   const { sso_session: title = '' } = values;
@@ -213,7 +213,8 @@ function fromSso(
       const sentence = session
         ? 'The AWS SDK cannot read the name "{0}". Rename the session without # or ; and sign in again.'
         : 'There is no sso-session "{0}". Correct the name, or add it with: aws configure sso-session';
-      return () => Promise.reject(mistakeAt(session?.place ?? place, l10n.t(sentence, title)));
+      return () =>
+        Promise.reject(configError(session?.location ?? location, l10n.t(sentence, title)));
     }
     // After a dot, the SDK takes a name with spaces too.
     lines.push(`[sso-session.${title}]`, ...linesOf(session.values, /^sso_/));
@@ -221,7 +222,7 @@ function fromSso(
   return fromSettings(sdk.fromSSO, ['sso', 'sso_oidc'], lines, transport);
 }
 
-function linesOf(values: Profile['values'], names: RegExp): readonly string[] {
+function linesOf(values: MergedProfile['values'], names: RegExp): readonly string[] {
   return Object.keys(values).flatMap((name) => (names.test(name) ? `${name}=${values[name]}` : []));
 }
 
@@ -234,7 +235,7 @@ function fromSettings(
   from: (options: object) => Provider,
   services: readonly SignInService[],
   lines: readonly string[],
-  { requestHandler }: Transport,
+  { requestHandler }: SignInTransport,
 ): Provider {
   return async (caller) => {
     const isCustom = (await Promise.all(services.map(hasCustomEndpoint))).includes(true);
@@ -251,7 +252,7 @@ function fromSettings(
 
 /** The SDK finds these endpoints itself, in the environment and in the environment's profile. */
 function hasCustomEndpoint(service: SignInService): Promise<boolean> {
-  return serviceConnection({ name: '', region: '' }, service).then(
+  return resolveEndpoint({ name: '', region: '' }, service).then(
     ({ endpoint }) => endpoint !== undefined,
     () => false,
   );

@@ -128,7 +128,7 @@ const certificateCode = /CERT|SELF_SIGNED|UNABLE_TO_(GET_ISSUER|VERIFY)/;
 type Destination = Pick<ServiceConnection, 'region' | 'endpoint'>;
 
 /** Classifies an error. The connection's region and endpoint decide what an unknown host means. */
-export function awsErrorKind(error: AwsError, destination: Destination): AwsErrorKind {
+export function classifyAwsError(error: AwsError, destination: Destination): AwsErrorKind {
   // Network errors go before the HTTP status, because a response can be cut off.
   return (
     classifyByName(error) ??
@@ -140,7 +140,7 @@ export function awsErrorKind(error: AwsError, destination: Destination): AwsErro
 function classifyByName(error: AwsError): AwsErrorKind | undefined {
   const { name, message, status } = error;
   if (name === 'CredentialsProviderError' || name === 'TokenProviderError') {
-    return credentialsErrorKind(error);
+    return classifyCredentialsError(error);
   }
   if (name === 'InvalidSignatureException' || name === 'SignatureDoesNotMatch') {
     return /expired|not yet current/i.test(message) ? 'clockSkew' : 'wrongSignature';
@@ -200,7 +200,7 @@ const kindBySignInError: ReadonlyMap<string, AwsErrorKind> = new Map<string, Aws
  * The SDK gives all credential errors one name, so look for the cause in the message. The fallback
  * is `noCredentials`, whose advice depends on the profile.
  */
-function credentialsErrorKind({ message }: AwsError): AwsErrorKind {
+function classifyCredentialsError({ message }: AwsError): AwsErrorKind {
   const name = /\b[A-Z]\w+Exception\b/.exec(message)?.[0] ?? '';
   const named = kindBySignInError.get(name) ?? kindByName.get(name);
   if (named !== undefined) return named;

@@ -5,30 +5,30 @@ import { type ErrorNature, HumanError } from '../../humanError';
 import {
   type AwsError,
   type AwsErrorKind,
-  awsErrorKind,
+  classifyAwsError,
   awsErrorOf,
   type AwsCall,
 } from './awsErrorKind';
 import {
-  type Advice,
-  expiredCredentials,
-  mfaNeeded,
-  mfaRefused,
-  missingCredentials,
-  roleRefused,
-  signedOut,
+  type ErrorAdvice,
+  explainExpiredCredentials,
+  explainMfaNeeded,
+  explainMfaRefused,
+  explainMissingCredentials,
+  explainRoleRefused,
+  explainSignedOut,
 } from './credentialsAdvice';
 import { summarizeAwsError } from './errorSummaries';
 import {
   endpointRemedy,
   endpointSettingName,
   isMissingAddress,
-  noService,
-  refused,
+  explainMissingService,
+  explainRefusedConnection,
   serviceName,
-  serviceFailure,
-  unknownCall,
-  gatewayFailure,
+  explainServiceFailure,
+  explainUnknownCall,
+  explainGatewayFailure,
 } from './serviceAdvice';
 import { awsAction, servicePrefix, serviceTitle } from '../calls/awsServices';
 import type { ProfileInUse } from '../profiles';
@@ -50,11 +50,11 @@ export function asksForSignIn(error: unknown): boolean {
  * IDs, so it goes only to the log, through `cause`. Aborts and `HumanError`s pass through.
  * @param profile the profile used for the call, if known
  */
-export function humanAwsError(thrown: unknown, call: AwsCall, profile?: ProfileInUse): unknown {
+export function explainAwsError(thrown: unknown, call: AwsCall, profile?: ProfileInUse): unknown {
   if (thrown instanceof HumanError || isAbort(thrown)) return thrown;
   const error = awsErrorOf(thrown);
-  const kind = awsErrorKind(error, call.connection);
-  const given = advice(kind, error, call, profile);
+  const kind = classifyAwsError(error, call.connection);
+  const given = chooseAdvice(kind, error, call, profile);
   const { message, remedy, terminal, summary } =
     typeof given === 'string' ? { message: given, remedy: 'retry' as const } : given;
   // Names come from files and settings and may contain anything.
@@ -81,28 +81,28 @@ const natures: Partial<Record<AwsErrorKind, ErrorNature>> = {
   mfaRefused: 'signIn',
 };
 
-function advice(
+function chooseAdvice(
   kind: AwsErrorKind,
   error: AwsError,
   call: AwsCall,
   profile: ProfileInUse | undefined,
-): Advice {
+): ErrorAdvice {
   const { connection } = call;
   const service = serviceName(call);
   const title = serviceTitle(call.operation);
   switch (kind) {
     case 'noCredentials':
-      return missingCredentials(error, connection, profile);
+      return explainMissingCredentials(error, connection, profile);
     case 'signedOut':
-      return signedOut(error, connection, profile);
+      return explainSignedOut(error, connection, profile);
     case 'expiredCredentials':
-      return expiredCredentials(error, connection, profile);
+      return explainExpiredCredentials(error, connection, profile);
     case 'mfaNeeded':
-      return mfaNeeded(connection, profile);
+      return explainMfaNeeded(connection, profile);
     case 'mfaRefused':
-      return mfaRefused(connection, profile);
+      return explainMfaRefused(connection, profile);
     case 'roleRefused':
-      return roleRefused(connection, profile);
+      return explainRoleRefused(connection, profile);
     case 'unknownKey':
       return {
         message: l10n.t(
@@ -143,13 +143,13 @@ function advice(
         remedy: endpointRemedy(connection),
       };
     case 'noNetwork':
-      if (isMissingAddress(error, call)) return noService(call);
+      if (isMissingAddress(error, call)) return explainMissingService(call);
       return l10n.t(
         '{0} cannot be reached. Check the network, the VPN and the proxy, then try again.',
         service,
       );
     case 'refused':
-      return refused(error, connection, service);
+      return explainRefusedConnection(error, connection, service);
     case 'noAnswer':
       return l10n.t(
         '{0} did not answer in time. Check the network, the VPN and the proxy, then try again.',
@@ -199,11 +199,11 @@ function advice(
         'CloudWatch Logs page tokens last 24 hours, and this one has expired. Open the log again.',
       );
     case 'serviceFailure':
-      return serviceFailure(call);
+      return explainServiceFailure(call);
     case 'unknownCall':
-      return unknownCall(call);
+      return explainUnknownCall(call);
     case 'gatewayFailure':
-      return gatewayFailure(call, error);
+      return explainGatewayFailure(call, error);
     case 'proxyLogin':
       return l10n.t(
         'The proxy for {0} asks for a user name and a password (HTTP status 407). Add them to the address in {1}: http://NAME:PASSWORD@HOST:PORT',
@@ -239,18 +239,18 @@ function advice(
   }
 }
 
-function accessDenied(error: AwsError, { operation, connection, logGroup }: AwsCall): Advice {
+function accessDenied(error: AwsError, { operation, connection, logGroup }: AwsCall): ErrorAdvice {
   // Prefer the action the service names: it may be AssumeRole rather than our operation.
   const action = /perform: ([\w-]+:\w+)/.exec(error.message)?.[1] ?? awsAction(operation);
   const everything =
     servicePrefix(operation) === 'logs'
       ? l10n.t('the log groups of region {0}', connection.region)
       : l10n.t('{0} in region {1}', serviceTitle(operation), connection.region);
-  const place = logGroup ?? everything;
+  const resource = logGroup ?? everything;
   const sentence = /explicit deny/i.test(error.message)
     ? 'A policy denies {0} on {1}. Ask the account administrator, or change {2}.'
     : 'The credentials in use do not allow {0} on {1}. Ask for that permission, or change {2}.';
-  const message = l10n.t(sentence, action, place, formatSetting(connection, 'profile'));
+  const message = l10n.t(sentence, action, resource, formatSetting(connection, 'profile'));
   const summary = { ...summarizeAwsError('accessDenied'), missingAction: action };
   return { message, remedy: 'editConnection', summary };
 }

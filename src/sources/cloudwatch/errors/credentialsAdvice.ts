@@ -7,7 +7,7 @@ import { summarizeAwsError } from './errorSummaries';
 import type { ProfileInUse } from '../profiles';
 
 /** An error message. On its own, it comes with the button to try again. */
-export type Advice = string | AdviceWithRemedy;
+export type ErrorAdvice = string | AdviceWithRemedy;
 
 /** An error message and the button to offer with it. */
 interface AdviceWithRemedy {
@@ -18,38 +18,38 @@ interface AdviceWithRemedy {
   readonly summary?: ErrorSummary;
 }
 
-export function noSuchProfile(connection: AwsConnection, name: string): AdviceWithRemedy {
+export function explainMissingProfile(connection: AwsConnection, name: string): AdviceWithRemedy {
   return {
     message: l10n.t(
       'The AWS configuration files have no profile "{0}". Correct {1}, or add it with: aws configure --profile {2}',
       name,
       formatSetting(connection, 'profile'),
-      argument(name),
+      quoteProfile(name),
     ),
     remedy: 'editConnection',
     summary: { cause: l10n.t('Profile not found') },
   };
 }
 
-export function missingCredentials(
+export function explainMissingCredentials(
   error: AwsError,
   connection: AwsConnection,
   profile: ProfileInUse | undefined,
-): Advice {
-  if (profile?.named && !profile.found) return noSuchProfile(connection, profile.name);
-  const named = profile === undefined ? '' : sourceOf(profile);
+): ErrorAdvice {
+  if (profile?.named && !profile.found) return explainMissingProfile(connection, profile.name);
+  const named = profile === undefined ? '' : sourceProfileName(profile);
   switch (profile?.signIn) {
     case 'login':
-      return signedOut(error, connection, profile);
+      return explainSignedOut(error, connection, profile);
     case 'sso':
       return {
         message: l10n.t(
           'Profile "{0}" is missing IAM Identity Center settings. Complete it with: aws configure sso --profile {1}',
           named,
-          argument(named),
+          quoteProfile(named),
         ),
         remedy: 'editConnection',
-        terminal: `aws configure sso --profile ${argument(named)}`,
+        terminal: `aws configure sso --profile ${quoteProfile(named)}`,
       };
     case 'webIdentity':
       return l10n.t(
@@ -73,10 +73,10 @@ export function missingCredentials(
       message: l10n.t(
         'Profile "{0}" provides no credentials. Complete it with: aws configure --profile {1}',
         named,
-        argument(named),
+        quoteProfile(named),
       ),
       remedy: 'editConnection',
-      terminal: `aws configure --profile ${argument(named)}`,
+      terminal: `aws configure --profile ${quoteProfile(named)}`,
     };
   }
   return {
@@ -94,17 +94,17 @@ export function missingCredentials(
   };
 }
 
-export function signedOut(
+export function explainSignedOut(
   error: AwsError,
   connection: AwsConnection,
   profile: ProfileInUse | undefined,
-): Advice {
+): ErrorAdvice {
   const own = connection.profile ?? (profile?.named ? profile.name : undefined);
   const named = profile?.found?.signInProfile ?? own;
   const way = profile?.signIn;
   const byLogin = way === 'login' || (way !== 'sso' && !/sso/i.test(error.message));
   const signIn = byLogin ? 'aws login' : 'aws sso login';
-  const terminal = named === undefined ? signIn : `${signIn} --profile ${argument(named)}`;
+  const terminal = named === undefined ? signIn : `${signIn} --profile ${quoteProfile(named)}`;
   return {
     message: error.message.includes('CreateOAuth2Token')
       ? l10n.t(
@@ -121,19 +121,19 @@ export function signedOut(
   };
 }
 
-export function expiredCredentials(
+export function explainExpiredCredentials(
   error: AwsError,
   connection: AwsConnection,
   profile: ProfileInUse | undefined,
-): Advice {
+): ErrorAdvice {
   switch (profile?.signIn) {
     case 'sso':
     case 'login':
-      return signedOut(error, connection, profile);
+      return explainSignedOut(error, connection, profile);
     case 'process':
       return l10n.t(
         'The credentials of profile "{0}" have expired. Renew what its credential process reads, then try again.',
-        sourceOf(profile),
+        sourceProfileName(profile),
       );
     case 'webIdentity':
       return l10n.t(
@@ -161,12 +161,15 @@ export function expiredCredentials(
   return profile?.named
     ? l10n.t(
         'The credentials of profile "{0}" have expired. Renew them, then try again.',
-        sourceOf(profile),
+        sourceProfileName(profile),
       )
     : l10n.t('The AWS credentials in use have expired. Renew them, then try again.');
 }
 
-export function mfaNeeded(connection: AwsConnection, profile: ProfileInUse | undefined): Advice {
+export function explainMfaNeeded(
+  connection: AwsConnection,
+  profile: ProfileInUse | undefined,
+): ErrorAdvice {
   return {
     message: l10n.t(
       'Profile "{0}" asks for an MFA code, which cannot be entered here. Get temporary credentials with the AWS CLI and set {1} to their profile.',
@@ -177,14 +180,20 @@ export function mfaNeeded(connection: AwsConnection, profile: ProfileInUse | und
   };
 }
 
-export function mfaRefused(connection: AwsConnection, profile: ProfileInUse | undefined): Advice {
+export function explainMfaRefused(
+  connection: AwsConnection,
+  profile: ProfileInUse | undefined,
+): ErrorAdvice {
   return l10n.t(
     'AWS rejected the MFA code of profile "{0}". A code works only once: wait for the next one, then try again.',
     profileName(connection, profile),
   );
 }
 
-export function roleRefused(connection: AwsConnection, profile: ProfileInUse | undefined): Advice {
+export function explainRoleRefused(
+  connection: AwsConnection,
+  profile: ProfileInUse | undefined,
+): ErrorAdvice {
   return {
     message: l10n.t(
       'You are signed in, but you have no access to the role of profile "{0}". Ask for the role, or change {1}.',
@@ -196,7 +205,7 @@ export function roleRefused(connection: AwsConnection, profile: ProfileInUse | u
 }
 
 /** The profile that holds the credentials. For a role, this is its source profile. */
-function sourceOf({ found, name }: ProfileInUse): string {
+function sourceProfileName({ found, name }: ProfileInUse): string {
   return found?.signInProfile ?? name;
 }
 
@@ -209,7 +218,7 @@ function profileName(connection: AwsConnection, profile: ProfileInUse | undefine
  * and cmd.exe expands `%NAME%`. A line break would run the command, and a bidi mark would disguise
  * it.
  */
-function argument(profile: string): string {
+function quoteProfile(profile: string): string {
   if (/^\w[\w.@+-]*$/.test(profile)) return profile;
   return `"${profile.replace(/["\u201c-\u201f$`!%\\]/g, '').replace(unprintable, '')}"`;
 }

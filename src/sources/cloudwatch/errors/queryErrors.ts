@@ -15,7 +15,7 @@ const positionPattern = / at line (\d+) and position (\d+)\b/;
  * ranges older than the log groups or their retention. Other errors pass through.
  * @param text the query as sent
  */
-export function queryError(error: unknown, text: string): unknown {
+export function explainQueryError(error: unknown, text: string): unknown {
   if (!(error instanceof HumanError)) return error;
   const { name, message } = awsCauseOf(error);
   if (name === 'LimitExceededException') return tooManyQueries(error);
@@ -28,11 +28,11 @@ export function queryError(error: unknown, text: string): unknown {
     );
   }
   // The query as sent differs from the user's document, so its position would mislead.
-  const words = message.replace(positionPattern, '');
-  const reason = printable(words || l10n.t('no reason given'), maxReasonLength);
+  const description = message.replace(positionPattern, '');
+  const reason = printable(description || l10n.t('no reason given'), maxReasonLength);
   return new QuerySyntaxError(
     l10n.t('CloudWatch Logs does not understand the query: {0}', reason),
-    placeOf(error.cause) ?? placeInMessage(message, text),
+    offsetsInError(error.cause) ?? offsetsInMessage(message, text),
     { cause: error.cause },
   );
 }
@@ -91,14 +91,14 @@ function tooManyQueries({ cause }: HumanError): HumanError {
   );
 }
 
-function placeOf(thrown: unknown): QuerySyntaxError['place'] {
+function offsetsInError(thrown: unknown): QuerySyntaxError['place'] {
   const { queryCompileError } = Object(thrown) as Partial<MalformedQueryException>;
   const { startCharOffset: from, endCharOffset: to } = queryCompileError?.location ?? {};
   if (typeof from !== 'number') return undefined;
   return { from, to: typeof to === 'number' && to > from ? to : from + 1 };
 }
 
-function placeInMessage(message: string, text: string): QuerySyntaxError['place'] {
+function offsetsInMessage(message: string, text: string): QuerySyntaxError['place'] {
   const [, line, position] = positionPattern.exec(message)?.map(Number) ?? [];
   if (line === undefined || position === undefined) return undefined;
   const before = text.split('\n').slice(0, line - 1);

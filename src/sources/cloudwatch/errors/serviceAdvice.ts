@@ -4,10 +4,14 @@ import type { Remedy } from '../../humanError';
 import { servicePrefix, serviceTitle, dataOf } from '../calls/awsServices';
 import type { ServiceConnection } from '../calls/serviceConnection';
 import type { AwsError, AwsCall } from './awsErrorKind';
-import type { Advice } from './credentialsAdvice';
+import type { ErrorAdvice } from './credentialsAdvice';
 
 /** The service, endpoint or proxy refused the connection. */
-export function refused(error: AwsError, connection: ServiceConnection, service: string): Advice {
+export function explainRefusedConnection(
+  error: AwsError,
+  connection: ServiceConnection,
+  service: string,
+): ErrorAdvice {
   const address = error.address ?? service;
   // If the refusing port is not the endpoint's, it belongs to a proxy.
   if (connection.endpoint === undefined || !address.endsWith(`:${portOf(connection.endpoint)}`)) {
@@ -43,7 +47,7 @@ export function isMissingAddress({ code }: AwsError, { operation, connection }: 
 }
 
 /** The service may not be available in the region. */
-export function noService({ operation, connection }: AwsCall): Advice {
+export function explainMissingService({ operation, connection }: AwsCall): ErrorAdvice {
   return {
     message: l10n.t(
       '{0} has no address in region {1}: the service may not be available there. Check {2}, then the network.',
@@ -73,7 +77,7 @@ export function serviceName({ operation, connection: { endpoint, region } }: Aws
 }
 
 /** The service reported an internal error. */
-export function serviceFailure(call: AwsCall): Advice {
+export function explainServiceFailure(call: AwsCall): ErrorAdvice {
   const sentence = l10n.t(
     '{0} reported an internal error. Try again in a minute to get {1}.',
     serviceName(call),
@@ -85,7 +89,7 @@ export function serviceFailure(call: AwsCall): Advice {
 }
 
 /** The endpoint, typically an emulator, does not implement the operation. */
-export function unknownCall(call: AwsCall): Advice {
+export function explainUnknownCall(call: AwsCall): ErrorAdvice {
   return {
     message: l10n.t(
       '{0} does not support {1}, which is needed for {2}. To use another endpoint, change {3}.',
@@ -99,7 +103,7 @@ export function unknownCall(call: AwsCall): Advice {
 }
 
 /** A proxy or gateway could not reach the service. */
-export function gatewayFailure(call: AwsCall, { status }: AwsError): Advice {
+export function explainGatewayFailure(call: AwsCall, { status }: AwsError): ErrorAdvice {
   return l10n.t(
     'A proxy or gateway could not reach {0} (HTTP status {1}). Try again in a minute. If it still fails, check the proxy and its access to that address.',
     serviceName(call),

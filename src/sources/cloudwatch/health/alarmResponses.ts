@@ -1,5 +1,5 @@
 import type {
-  MetricAlarm as Answer,
+  MetricAlarm as SdkMetricAlarm,
   AlarmHistoryItem,
   CompositeAlarm,
   LogAlarm,
@@ -13,12 +13,12 @@ import {
 import type { AlarmChange } from '../../clusterHealth/alarms';
 import type { ClusterAlarm } from '../../clusterHealth/healthSource';
 import { dimensionValue } from './metricQueries';
-import { groupName, withoutWildcard } from '../arn';
+import { logGroupNameOf, withoutWildcard } from '../arn';
 
 /** Returns the alarm's metric, or the inputs of its expression. */
 function metricsOf(
-  alarm: Answer,
-): readonly Pick<Answer, 'Namespace' | 'MetricName' | 'Dimensions'>[] {
+  alarm: SdkMetricAlarm,
+): readonly Pick<SdkMetricAlarm, 'Namespace' | 'MetricName' | 'Dimensions'>[] {
   if (alarm.MetricName !== undefined) return [alarm];
   return (alarm.Metrics ?? []).flatMap(({ MetricStat }) => MetricStat?.Metric ?? []);
 }
@@ -27,12 +27,12 @@ function metricsOf(
 const countingStatistics = new Set<string | undefined>(['Sum', 'SampleCount']);
 
 /** Expressions whose result is on the scale of their inputs. */
-const choosing =
+const sameScaleExpression =
   /^(?:(?:MAX|MIN|AVG)\((?:METRICS\(\)|\[[\w\s,]+\])\)|FILL\(\w+,\s*(?:-?\d+|REPEAT|LINEAR)\))$/;
 const rate = /^RATE\(\w+\)$/;
 
 function comparesOf(
-  { Metrics = [] }: Answer,
+  { Metrics = [] }: SdkMetricAlarm,
   isOneMetric: boolean,
   statistic: string | undefined,
 ): ClusterAlarm['compares'] {
@@ -40,7 +40,7 @@ function comparesOf(
   if (!isOneMetric || others.length > 0 || countingStatistics.has(statistic)) {
     return 'other';
   }
-  if (expression === undefined || choosing.test(expression.trim())) return 'value';
+  if (expression === undefined || sameScaleExpression.test(expression.trim())) return 'value';
   return rate.test(expression.trim()) ? 'rate' : 'other';
 }
 
@@ -59,7 +59,7 @@ const insightsCluster =
  * Returns the metrics that a Metrics Insights alarm watches in the cluster. A query without WHERE
  * covers all clusters.
  */
-function queriedMetrics({ Metrics = [] }: Answer, cluster: string): readonly string[] {
+function queriedMetrics({ Metrics = [] }: SdkMetricAlarm, cluster: string): readonly string[] {
   return Metrics.flatMap(({ Expression = '' }) => {
     const concerns =
       !insightsWhere.test(Expression) || insightsCluster.exec(Expression)?.[1] === cluster;
@@ -71,7 +71,10 @@ function queriedMetrics({ Metrics = [] }: Answer, cluster: string): readonly str
  * Returns one entry per cluster metric that the alarm watches, including those from our audit log
  * metric filters.
  */
-export function alarmOf(alarm: Answer, cluster: string): readonly ClusterAlarm[] {
+export function convertMetricAlarm(
+  alarm: SdkMetricAlarm,
+  cluster: string,
+): readonly ClusterAlarm[] {
   const all = metricsOf(alarm);
   const watched = all.flatMap<Pick<ClusterAlarm, 'metric' | 'metricName' | 'hsm'>>(
     ({ Namespace, MetricName = '', Dimensions = [] }) => {
@@ -97,7 +100,7 @@ export function alarmOf(alarm: Answer, cluster: string): readonly ClusterAlarm[]
   const isOne = distinct.size === 1 && watched.length === all.length;
   const compares = comparesOf(alarm, isOne, statistic);
   return [...distinct.values()].map(({ metric, metricName, hsm }) => ({
-    ...common(alarm),
+    ...commonFields(alarm),
     metric,
     metricName,
     hsm: watched.some((one) => one.metricName === metricName && one.hsm !== hsm) ? undefined : hsm,
@@ -128,13 +131,14 @@ export function alarmChange({
  */
 
 /** Converts a log alarm. Returns nothing if it does not query the log group. */
-export function logAlarmOf(alarm: LogAlarm, logGroup: string): ClusterAlarm | [] {
+export function convertLogAlarm(alarm: LogAlarm, logGroup: string): ClusterAlarm | [] {
   const { LogGroupIdentifiers = [], AggregationExpression } =
     alarm.ScheduledQueryConfiguration ?? {};
-  const names = LogGroupIdentifiers.flatMap((one) => [withoutWildcard(one), groupName(one)]);
-  if (!names.includes(logGroup) && !LogGroupIdentifiers.includes(groupName(logGroup))) return [];
+  const names = LogGroupIdentifiers.flatMap((one) => [withoutWildcard(one), logGroupNameOf(one)]);
+  if (!names.includes(logGroup) && !LogGroupIdentifiers.includes(logGroupNameOf(logGroup)))
+    return [];
   return {
-    ...common(alarm),
+    ...commonFields(alarm),
     type: 'LogAlarm',
     comparison: alarm.ComparisonOperator ?? '',
     threshold: alarm.Threshold,
@@ -146,7 +150,7 @@ export function logAlarmOf(alarm: LogAlarm, logGroup: string): ClusterAlarm | []
  * Returns the composite alarms that depend, directly or indirectly, on a cluster's alarms.
  * @param known the cluster's other alarms
  */
-export function compositeAlarmsOf(
+export function findCompositeAlarms(
   alarms: readonly CompositeAlarm[],
   known: readonly ClusterAlarm[],
 ): readonly ClusterAlarm[] {
@@ -162,7 +166,7 @@ export function compositeAlarmsOf(
     }
   } while (found.size > before);
   return [...found].map((alarm) => ({
-    ...common(alarm),
+    ...commonFields(alarm),
     type: 'CompositeAlarm',
     comparison: '',
     threshold: undefined,
@@ -180,7 +184,7 @@ function isNamed(rule: string, name: string): boolean {
   return false;
 }
 
-function common(alarm: Answer | CompositeAlarm | LogAlarm) {
+function commonFields(alarm: SdkMetricAlarm | CompositeAlarm | LogAlarm) {
   const { AlarmName, StateValue, StateTransitionedTimestamp, StateUpdatedTimestamp } = alarm;
   return {
     name: AlarmName ?? '',

@@ -2,10 +2,15 @@ import type { AlarmType } from '@aws-sdk/client-cloudwatch';
 import { alarmTimesFromHistory, type AlarmChange } from '../../clusterHealth/alarms';
 import { clusterId, type ClusterAlarm, type AlarmTime } from '../../clusterHealth/healthSource';
 import type { Cluster } from '../../logGroup';
-import type { TimeRange } from '../../timeRange';
+import type { MsRange } from '../../timeRange';
 import type { ServiceClient } from '../calls/serviceClient';
 import { awsCauseOf } from '../errors/awsErrorKind';
-import { alarmOf, logAlarmOf, compositeAlarmsOf, alarmChange } from './alarmResponses';
+import {
+  convertMetricAlarm,
+  convertLogAlarm,
+  findCompositeAlarms,
+  alarmChange,
+} from './alarmResponses';
 import type { MetricsApi } from './metricsApi';
 
 /** Concurrent history requests, well below the quota of 20 per second. */
@@ -17,20 +22,20 @@ const maxRecords = 100;
 export class ClusterAlarms {
   constructor(private readonly cloudWatch: ServiceClient<MetricsApi>) {}
 
-  async of(cluster: Cluster, signal?: AbortSignal): Promise<readonly ClusterAlarm[]> {
+  async list(cluster: Cluster, signal?: AbortSignal): Promise<readonly ClusterAlarm[]> {
     const types = ['MetricAlarm', 'CompositeAlarm'] as const;
     try {
-      return await this.ofTypes(cluster, [...types, 'LogAlarm'], signal);
+      return await this.listByType(cluster, [...types, 'LogAlarm'], signal);
     } catch (error) {
       // The region may not support log alarms yet.
       if (!awsCauseOf(error).name.startsWith('Validation')) throw error;
-      return this.ofTypes(cluster, types, signal);
+      return this.listByType(cluster, types, signal);
     }
   }
 
   async times(
     alarms: readonly ClusterAlarm[],
-    range: TimeRange,
+    range: MsRange,
     signal?: AbortSignal,
   ): Promise<readonly AlarmTime[]> {
     // An alarm on several metrics is listed once per metric.
@@ -41,7 +46,7 @@ export class ClusterAlarms {
       for (const [index, alarm] of left) {
         // No history is needed if the last change precedes the range.
         const needsHistory = alarm.changed === undefined || alarm.changed >= range.from;
-        const changes = needsHistory ? await this.changes(alarm, range, signal) : [];
+        const changes = needsHistory ? await this.readHistory(alarm, range, signal) : [];
         times[index] = alarmTimesFromHistory(alarm, changes, range);
       }
     };
@@ -49,7 +54,7 @@ export class ClusterAlarms {
     return times.flat();
   }
 
-  private async ofTypes(
+  private async listByType(
     cluster: Cluster,
     types: readonly AlarmType[],
     signal: AbortSignal | undefined,
@@ -58,16 +63,16 @@ export class ClusterAlarms {
     const responses = await this.cloudWatch.all({ operation: 'DescribeAlarms' }, request, signal);
     const id = clusterId(cluster);
     const alarms = responses.flatMap(({ MetricAlarms = [], LogAlarms = [] }) => [
-      ...MetricAlarms.flatMap((alarm) => alarmOf(alarm, id)),
-      ...LogAlarms.flatMap((alarm) => logAlarmOf(alarm, cluster.logGroup)),
+      ...MetricAlarms.flatMap((alarm) => convertMetricAlarm(alarm, id)),
+      ...LogAlarms.flatMap((alarm) => convertLogAlarm(alarm, cluster.logGroup)),
     ]);
     const composite = responses.flatMap(({ CompositeAlarms = [] }) => CompositeAlarms);
-    return [...alarms, ...compositeAlarmsOf(composite, alarms)];
+    return [...alarms, ...findCompositeAlarms(composite, alarms)];
   }
 
-  private async changes(
+  private async readHistory(
     { name, type }: ClusterAlarm,
-    { from, to }: TimeRange,
+    { from, to }: MsRange,
     signal: AbortSignal | undefined,
   ): Promise<readonly AlarmChange[]> {
     const request = {

@@ -1,9 +1,9 @@
 import type { Cluster } from '@aws-sdk/client-cloudhsm-v2';
 import type { ClusterFacts } from '../../clusterHealth/healthSource';
 import {
-  operationOf,
+  bindSdkCommand,
   type ClientOptions,
-  clientSettings,
+  buildClientSettings,
   rejectEmptyResponses,
 } from '../calls/clientSettings';
 import type { ServiceConnection } from '../calls/serviceConnection';
@@ -21,7 +21,7 @@ export async function openClustersApi(connection: ServiceConnection, options?: C
   );
   const usual = new CloudHSMV2Client().config.endpointProvider;
   const client = new CloudHSMV2Client({
-    ...(await clientSettings(connection, options)),
+    ...(await buildClientSettings(connection, options)),
     protocol: TolerantJson1_1,
     // In the commercial and GovCloud regions, FIPS has only a dual-stack host. Source: AWS General
     // Reference, "AWS CloudHSM endpoints and quotas".
@@ -31,7 +31,7 @@ export async function openClustersApi(connection: ServiceConnection, options?: C
         : usual(asked),
   });
   rejectEmptyResponses(client.middlewareStack);
-  return { DescribeClusters: operationOf(client, DescribeClustersCommand) };
+  return { DescribeClusters: bindSdkCommand(client, DescribeClustersCommand) };
 }
 
 /** Converts a cluster from the response. Returns nothing if it has no ID. */

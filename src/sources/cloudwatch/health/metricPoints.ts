@@ -3,7 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { metrics } from '../../../log/reference/metrics';
 import { printable } from '../../../log/text/printable';
 import type { ClusterMetrics, MetricSeries } from '../../clusterHealth/healthSource';
-import { metricQueries, type MetricId } from './metricQueries';
+import { buildMetricDataQueries, type MetricId } from './metricQueries';
 
 /** The data received so far for one metric. */
 interface Points {
@@ -36,8 +36,8 @@ export class MetricPoints {
   }
 
   /** Returns queries for the incomplete metrics that are worth requesting. */
-  queries(): ReturnType<typeof metricQueries> {
-    return metricQueries(this.ids, this.periodMs, this.account).filter((_, index) => {
+  queries(): ReturnType<typeof buildMetricDataQueries> {
+    return buildMetricDataQueries(this.ids, this.periodMs, this.account).filter((_, index) => {
       const status = this.points[index]?.status;
       return status !== 'Complete' && status !== 'Forbidden';
     });
@@ -110,7 +110,7 @@ function unreadNotes(
     notes.push(
       l10n.t(
         'The credentials in use do not allow cloudwatch:GetMetricData for {0}. Ask for that permission.',
-        named(forbidden),
+        formatMetricNames(forbidden),
       ),
     );
   }
@@ -118,7 +118,7 @@ function unreadNotes(
     notes.push(
       l10n.t(
         'CloudWatch returned incomplete data for {0}, even after a retry. Refresh in a minute.',
-        named(partial),
+        formatMetricNames(partial),
       ),
     );
   }
@@ -129,7 +129,7 @@ function unreadNotes(
 }
 
 /** `Temperature (hsm-a), Connections (hsm-b) and 7 more`. */
-function named(ids: readonly MetricId[]): string {
+function formatMetricNames(ids: readonly MetricId[]): string {
   const names = ids.slice(0, maxNamed).map(({ metric, hsm }) => {
     const title = l10n.t(metrics[metric].title);
     return hsm === undefined ? title : `${title} (${printable(hsm)})`;

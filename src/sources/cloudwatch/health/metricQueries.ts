@@ -3,9 +3,9 @@ import {
   metricByName,
   metricNamespace,
   metrics,
-  type MetricName,
+  type HsmMetricName,
 } from '../../../log/reference/metrics';
-import type { TimeRange } from '../../timeRange';
+import type { MsRange } from '../../timeRange';
 
 /**
  * Limit per request. Source: CloudWatch API Reference, GetMetricData. A full cluster of 28 HSMs has
@@ -29,7 +29,7 @@ const periods: readonly { readonly ms: number; readonly keptMs: number }[] = [
 const maxPointsOfSeries = 400;
 
 export interface MetricId {
-  readonly metric: MetricName;
+  readonly metric: HsmMetricName;
   readonly hsm: string | undefined;
   readonly dimensions: readonly Dimension[];
 }
@@ -40,13 +40,17 @@ export interface MetricId {
  * dimensions.
  * @param hsms IDs of HSMs with a log stream; each adds ten metrics
  */
-export function metricIds(
+export function selectMetrics(
   listed: readonly Metric[],
   cluster: string,
   hsms: readonly string[],
 ): readonly MetricId[] {
   const found = new Map<string, MetricId>();
-  const add = (metric: MetricName, hsm: string | undefined, dimensions: readonly Dimension[]) => {
+  const add = (
+    metric: HsmMetricName,
+    hsm: string | undefined,
+    dimensions: readonly Dimension[],
+  ) => {
     const key = JSON.stringify([metric, hsm]);
     if (!found.has(key)) found.set(key, { metric, hsm, dimensions });
   };
@@ -80,7 +84,7 @@ export function dimensionValue(dimensions: readonly Dimension[], name: string): 
  * @param count metrics in the request
  * @param now Unix ms
  */
-export function periodFor({ from, to }: TimeRange, count: number, now: number): number {
+export function choosePeriodMs({ from, to }: MsRange, count: number, now: number): number {
   const length = to - from;
   const fits = periods.find(
     ({ ms, keptMs }) =>
@@ -92,7 +96,7 @@ export function periodFor({ from, to }: TimeRange, count: number, now: number): 
 }
 
 /** @param account the owning account, if not the caller's */
-export function metricQueries(
+export function buildMetricDataQueries(
   ids: readonly MetricId[],
   periodMs: number,
   account: string | undefined,

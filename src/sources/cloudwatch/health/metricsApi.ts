@@ -1,4 +1,4 @@
-import { operationOf, type ClientOptions, clientSettings } from '../calls/clientSettings';
+import { bindSdkCommand, type ClientOptions, buildClientSettings } from '../calls/clientSettings';
 import type { ServiceConnection } from '../calls/serviceConnection';
 
 /** The CloudWatch operations for cluster health. All are read-only. */
@@ -17,13 +17,13 @@ export async function openMetricsApi(connection: ServiceConnection, options?: Cl
     /* webpackChunkName: "aws-metrics" */ '../calls/tolerantJson.js'
   );
   const client = new CloudWatchClient({
-    ...(await clientSettings(connection, options)),
+    ...(await buildClientSettings(connection, options)),
     protocol: TolerantJson1_0,
   });
   return {
-    ListMetrics: operationOf(client, ListMetricsCommand),
-    GetMetricData: operationOf(client, GetMetricDataCommand),
-    DescribeAlarms: operationOf(client, DescribeAlarmsCommand),
-    DescribeAlarmHistory: operationOf(client, DescribeAlarmHistoryCommand),
+    ListMetrics: bindSdkCommand(client, ListMetricsCommand),
+    GetMetricData: bindSdkCommand(client, GetMetricDataCommand),
+    DescribeAlarms: bindSdkCommand(client, DescribeAlarmsCommand),
+    DescribeAlarmHistory: bindSdkCommand(client, DescribeAlarmHistoryCommand),
   };
 }

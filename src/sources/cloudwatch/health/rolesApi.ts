@@ -1,7 +1,7 @@
 import {
-  operationOf,
+  bindSdkCommand,
   type ClientOptions,
-  clientSettings,
+  buildClientSettings,
   rejectEmptyResponses,
 } from '../calls/clientSettings';
 import type { ServiceConnection } from '../calls/serviceConnection';
@@ -16,7 +16,7 @@ export async function openRolesApi(connection: ServiceConnection, options?: Clie
   );
   const usual = new IAMClient().config.endpointProvider;
   const client = new IAMClient({
-    ...(await clientSettings(connection, options)),
+    ...(await buildClientSettings(connection, options)),
     // IAM has one signing region in each partition. With a custom endpoint, the SDK would sign for
     // the connection's region instead.
     endpointProvider: (asked) => ({
@@ -25,5 +25,5 @@ export async function openRolesApi(connection: ServiceConnection, options?: Clie
     }),
   });
   rejectEmptyResponses(client.middlewareStack);
-  return { GetRole: operationOf(client, GetRoleCommand) };
+  return { GetRole: bindSdkCommand(client, GetRoleCommand) };
 }

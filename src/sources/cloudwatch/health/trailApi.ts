@@ -1,7 +1,7 @@
 import {
-  operationOf,
+  bindSdkCommand,
   type ClientOptions,
-  clientSettings,
+  buildClientSettings,
   rejectEmptyResponses,
 } from '../calls/clientSettings';
 import type { ServiceConnection } from '../calls/serviceConnection';
@@ -18,9 +18,9 @@ export async function openTrailApi(connection: ServiceConnection, options?: Clie
     /* webpackChunkName: "aws-trail" */ '../calls/tolerantJson.js'
   );
   const client = new CloudTrailClient({
-    ...(await clientSettings(connection, options)),
+    ...(await buildClientSettings(connection, options)),
     protocol: TolerantJson1_1,
   });
   rejectEmptyResponses(client.middlewareStack);
-  return { LookupEvents: operationOf(client, LookupEventsCommand) };
+  return { LookupEvents: bindSdkCommand(client, LookupEventsCommand) };
 }

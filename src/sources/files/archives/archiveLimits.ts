@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { formatBytes, formatInteger } from '../../../log/text/quantities';
-import { defaultLimits } from '../gunzip';
+import { defaultGunzipLimits } from '../gunzip';
 
 /** A simulated year of three HSMs is 1 GB. A file every five minutes makes 105,000 a year, in 9,000 folders. */
 const archiveLimits = { members: 120_000, bytes: 32e9, depth: 3 };
@@ -15,8 +15,8 @@ type ArchiveSize = typeof archiveLimits & {
 const zerosRatio = 1100;
 
 /** The most that an archive of `packed` bytes may unpack to. */
-export function maxUnpackedBytes(packed: number, ratio = defaultLimits.ratio): number {
-  return Math.max(defaultLimits.ratioFrom, ratio * packed);
+export function maxUnpackedBytes(packed: number, ratio = defaultGunzipLimits.ratio): number {
+  return Math.max(defaultGunzipLimits.ratioFrom, ratio * packed);
 }
 
 export class RefusedArchive extends Error {
@@ -31,7 +31,7 @@ export class RefusedArchive extends Error {
  */
 export function assertWithinLimits(size: Partial<ArchiveSize>, packed: number): void {
   const { members, bytes, depth } = archiveLimits;
-  const { ratio } = defaultLimits;
+  const { ratio } = defaultGunzipLimits;
   if ((size.members ?? 0) > members)
     throw new RefusedArchive(l10n.t('it has more than {0} members', formatInteger(members)));
   if ((size.depth ?? 0) > depth)

@@ -1,8 +1,8 @@
 import { existsSync, statSync } from 'node:fs';
 import * as path from 'node:path';
-import { type Member, openBytes } from '../fileBytes';
+import { type ArchiveMember, openBytes } from '../fileBytes';
 import { ScratchFile } from '../scratchFile';
-import { archiveForm } from './archiveForm';
+import { detectArchiveForm } from './archiveForm';
 import type { UnpackedArchive } from './unpackedArchive';
 
 interface OpenArchive {
@@ -14,10 +14,10 @@ interface OpenArchive {
 }
 
 /** What a path is, if it is an archive or inside one. */
-interface Archived extends Pick<OpenArchive, 'failure'> {
+interface ArchiveLookup extends Pick<OpenArchive, 'failure'> {
   /** The outermost archive, which is on the disk. */
   readonly root: string;
-  readonly member: Member | undefined;
+  readonly member: ArchiveMember | undefined;
   /** For an archive or a folder. */
   readonly names: ReadonlySet<string> | undefined;
   readonly faults: readonly string[];
@@ -39,10 +39,10 @@ export class Archives {
     this.signal?.throwIfAborted();
   }
 
-  at(file: string): Archived | undefined {
+  at(file: string): ArchiveLookup | undefined {
     if (this.opened.size === 0) return undefined;
     const key = keyOf(file);
-    for (const archive of upFrom(key)) {
+    for (const archive of ancestors(key)) {
       const opened = this.opened.get(archive);
       if (opened === undefined) continue;
       const { content, failure } = opened;
@@ -59,7 +59,7 @@ export class Archives {
   }
 
   private async unpack(file: string): Promise<void> {
-    const archive = archiveAround(file) ?? file;
+    const archive = findEnclosingArchive(file) ?? file;
     const stats = statSync(archive, { bigint: true });
     const version = [stats.dev, stats.ino, stats.size, stats.ctimeNs].join(':');
     const known = this.opened.get(archive);
@@ -69,7 +69,7 @@ export class Archives {
     if (!stats.isFile()) return;
     const bytes = openBytes(archive);
     try {
-      if (archiveForm(archive, bytes) === undefined) return;
+      if (detectArchiveForm(archive, bytes) === undefined) return;
       const { UnpackedArchive } = await import(
         /* webpackChunkName: "archives" */ './unpackedArchive.js'
       );
@@ -84,8 +84,8 @@ export class Archives {
 }
 
 /** The file on the disk into which a path leads, if it is of the form ARCHIVE/PATH. */
-export function archiveAround(file: string): string | undefined {
-  for (const one of upFrom(file)) {
+export function findEnclosingArchive(file: string): string | undefined {
+  for (const one of ancestors(file)) {
     if (existsSync(one)) return one !== file && statSync(one).isFile() ? one : undefined;
   }
   return undefined;
@@ -96,6 +96,6 @@ function keyOf(file: string): string {
   return path.join(file, '.');
 }
 
-function* upFrom(file: string): Generator<string> {
+function* ancestors(file: string): Generator<string> {
   for (let one = file; one !== path.dirname(one); one = path.dirname(one)) yield one;
 }

@@ -1,6 +1,6 @@
 import { buffer } from 'node:stream/consumers';
 import { MemoryBytes } from '../../../log/scan/logBytes';
-import { zipEntries } from './zipEntries';
+import { readZipEntries } from './zipEntries';
 
 /** The tags of Office and OpenDocument that end a line, a paragraph or a cell. */
 const lineEnd = /<(?:\/(?:\w+:)?(?:p|h|si|c)|(?:\w+:)?(?:br|cr|line-break))(?:[\s/][^<>]*)?>/g;
@@ -11,10 +11,10 @@ const longestTag = 4096;
  * The text of a document that is a zip file, such as .docx, .xlsx or .odt, in pieces.
  * @throws if it is damaged, encrypted or beyond the limits for an archive
  */
-export async function* documentText(file: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
+export async function* readZippedDocument(file: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
   const whole = await buffer(file);
   const bytes = Object.assign(new MemoryBytes(whole), { size: whole.length });
-  for await (const entry of zipEntries(bytes)) {
+  for await (const entry of readZipEntries(bytes)) {
     const decoder = new TextDecoder();
     let rest = '';
     for await (const chunk of entry.chunks()) {

@@ -1,8 +1,8 @@
 /** Source: GNU tar manual, "Basic Tar Format" and "Storing Sparse Files". */
 import { eventClue } from '../../../log/embedded/eventClue';
-import { bytesAt, chunksAt, type SizedBytes } from '../byteChunks';
+import { readBytesAt, readChunksAt, type SizedBytes } from '../byteChunks';
 import { ByteQueue } from '../byteQueue';
-import { defaultLimits, gunzipped, isGzip, type OnDamage } from '../gunzip';
+import { defaultGunzipLimits, gunzipChunks, isGzip, type OnDamage } from '../gunzip';
 
 const blockBytes = 512;
 /** For an extended header, and for what follows the end marker. */
@@ -14,11 +14,13 @@ const maxExtraBytes = 4 << 20;
  * @param onHeader receives each header's type flag, and its offset in the result
  * @throws if it is damaged or has no end marker
  */
-export async function* tarBlocks(
+export async function* readTarBlocks(
   bytes: SizedBytes,
   onHeader: (type: string, offset: number) => void,
 ): AsyncGenerator<Uint8Array> {
-  const input = new ByteQueue(isGzip(bytesAt(bytes, 0, 4)) ? gunzipTar(bytes) : chunksAt(bytes));
+  const input = new ByteQueue(
+    isGzip(readBytesAt(bytes, 0, 4)) ? gunzipTar(bytes) : readChunksAt(bytes),
+  );
   let paxSize: string | undefined;
   try {
     for (let header, offset = 0; (header = await readHeader(input)) !== undefined;) {
@@ -43,12 +45,12 @@ async function* gunzipTar(bytes: SizedBytes): AsyncGenerator<Uint8Array> {
   let rest: Uint8Array | undefined;
   const onDamage: OnDamage = (damage, offset) => {
     if (damage !== 'gzip') throw new Error(damage);
-    rest = bytesAt(bytes, offset, maxExtraBytes);
+    rest = readBytesAt(bytes, offset, maxExtraBytes);
   };
   // The ratio is tested on the members, whose zeros do not count.
-  const limits = { ...defaultLimits, ratio: Infinity };
-  const again = (offset: number) => chunksAt(bytes, offset);
-  for await (const chunk of gunzipped(new ByteQueue(again(0)), limits, onDamage, again)) {
+  const limits = { ...defaultGunzipLimits, ratio: Infinity };
+  const again = (offset: number) => readChunksAt(bytes, offset);
+  for await (const chunk of gunzipChunks(new ByteQueue(again(0)), limits, onDamage, again)) {
     if (rest !== undefined) throw new Error('damaged');
     yield chunk;
   }

@@ -4,7 +4,7 @@ import { extract } from 'tar-stream';
 import type { SizedBytes } from '../byteChunks';
 import type { ArchiveEntry } from './archiveEntry';
 import { assertWithinLimits, RefusedArchive } from './archiveLimits';
-import { tarBlocks } from './tarBlocks';
+import { readTarBlocks } from './tarBlocks';
 
 /** A tar file has no list of members. Once it shows this many, all are counted before more are unpacked. */
 const manyMembers = 5000;
@@ -14,7 +14,7 @@ const manyMembers = 5000;
  * tar-stream was chosen because it runs on Node.js 20.
  * @throws if it is damaged, after the entries before the damage
  */
-export async function* tarEntries(
+export async function* readTarEntries(
   bytes: SizedBytes,
   signal?: AbortSignal,
 ): AsyncGenerator<ArchiveEntry> {
@@ -22,7 +22,7 @@ export async function* tarEntries(
   let failure: Error | undefined;
   async function* blocks(): AsyncGenerator<Uint8Array> {
     try {
-      yield* tarBlocks(bytes, (type, offset) => type === 'S' && sparseOffsets.add(offset));
+      yield* readTarBlocks(bytes, (type, offset) => type === 'S' && sparseOffsets.add(offset));
     } catch (error) {
       failure = error as Error; // in the stream, it would discard the entries that are buffered
     }
@@ -56,7 +56,7 @@ async function assertMemberLimit(bytes: SizedBytes, signal?: AbortSignal): Promi
   // These types only describe the next member.
   const count = (type: string) => 'xgLK'.includes(type) || size.members++;
   try {
-    for await (const { length } of tarBlocks(bytes, count)) {
+    for await (const { length } of readTarBlocks(bytes, count)) {
       if (signal?.aborted) return;
       size.bytes += length;
       assertWithinLimits(size, bytes.size);

@@ -8,14 +8,14 @@ import { getOrAdd } from '../../../log/maps';
 import { hostSlicing } from '../../../log/slices';
 import { printable } from '../../../log/text/printable';
 import { HumanError } from '../../humanError';
-import { chunksAt, type SizedBytes } from '../byteChunks';
-import { type Member, openBytes } from '../fileBytes';
+import { readChunksAt, type SizedBytes } from '../byteChunks';
+import { type ArchiveMember, openBytes } from '../fileBytes';
 import type { ScratchFile } from '../scratchFile';
 import type { ArchiveEntry } from './archiveEntry';
-import { archiveForm, splitZipName } from './archiveForm';
+import { detectArchiveForm, splitZipName } from './archiveForm';
 import { assertWithinLimits, maxUnpackedBytes, RefusedArchive } from './archiveLimits';
-import { tarEntries } from './tarEntries';
-import { zipEntries } from './zipEntries';
+import { readTarEntries } from './tarEntries';
+import { readZipEntries } from './zipEntries';
 
 /** What makes a zip file one document or program: Office, OpenDocument, iWork and Java. */
 const documentPart = /^(?:\[Content_Types\]\.xml|mimetype|Index\/Document\.iwa|META-INF\/.*)$/;
@@ -24,7 +24,7 @@ const longestPath = 4096;
 
 /** An archive and the archives in it, by paths of the form ARCHIVE/PATH. No such paths exist on disk. */
 export class UnpackedArchive {
-  readonly members = new Map<string, Member>();
+  readonly members = new Map<string, ArchiveMember>();
   /** The names in each archive and folder. */
   readonly folders = new Map<string, Set<string>>();
   /** For each archive: why parts of it are unread, and which members. */
@@ -63,19 +63,19 @@ export class UnpackedArchive {
   }
 
   private async addArchive(archive: string, bytes: SizedBytes, depth: number): Promise<void> {
-    const form = archiveForm(archive, bytes);
+    const form = detectArchiveForm(archive, bytes);
     if (form === undefined || (form === 'zip' && (await this.isDocument(archive, bytes)))) return;
     this.folders.set(archive, new Set());
     const links = new Map<string, string>();
     try {
       for await (const entry of form === 'zip'
-        ? zipEntries(bytes)
-        : tarEntries(bytes, this.signal)) {
+        ? readZipEntries(bytes)
+        : readTarEntries(bytes, this.signal)) {
         this.total.bytes += entry.size;
         await this.pace(++this.total.members);
         assertWithinLimits({ ...this.total, depth }, this.packedSize);
         const { kind } = entry;
-        const name = path.join(archive, ...namesOf(entry));
+        const name = path.join(archive, ...safePathParts(entry));
         if (kind === 'file') await this.addFile(archive, entry, depth, form === 'tar');
         else if (kind === 'link' && entry.size <= longestPath)
           links.set(name, await text(Readable.from(entry.chunks())));
@@ -93,11 +93,11 @@ export class UnpackedArchive {
         this.addFault(archive, reasons().link, link);
     }
     if (this.folders.get(archive)?.size === 0 && !this.faults.has(archive))
-      this.asEmptyFile(archive);
+      this.replaceWithEmptyFile(archive);
   }
 
   /** An archive without files is judged like an empty file, since it may be a failed download. */
-  private asEmptyFile(archive: string): void {
+  private replaceWithEmptyFile(archive: string): void {
     this.folders.delete(archive);
     this.members.set(archive, {
       path: archive,
@@ -112,7 +112,7 @@ export class UnpackedArchive {
   private async isDocument(archive: string, bytes: SizedBytes): Promise<boolean> {
     let count = 0;
     try {
-      for await (const { name } of zipEntries(bytes)) {
+      for await (const { name } of readZipEntries(bytes)) {
         if (documentPart.test(name) && !/\.zip$/i.test(archive)) return true;
         await this.pace(++count);
       }
@@ -131,7 +131,7 @@ export class UnpackedArchive {
   ): Promise<void> {
     const { scratch } = this;
     const start = scratch.size;
-    const names = namesOf(entry);
+    const names = safePathParts(entry);
     // Zeros must leave room for the members that follow.
     const hasRoom = this.total.writtenBytes + entry.size <= maxUnpackedBytes(this.packedSize) / 2;
     let lacksZeros = entry.isSparse === true;
@@ -203,7 +203,7 @@ export class UnpackedArchive {
 }
 
 /** The parts of a member's path, without any that would lead out of the archive. */
-function namesOf({ name }: ArchiveEntry): readonly string[] {
+function safePathParts({ name }: ArchiveEntry): readonly string[] {
   const parts = name.slice(-longestPath).split(/[\\/]/);
   const names = parts.filter((part) => !/^\.{0,2}$/.test(part));
   return names.length > 0 ? names : ['-'];
@@ -213,13 +213,13 @@ function isAllZeros(chunk: Uint8Array): boolean {
   return chunk[0] === 0 && Buffer.compare(chunk.subarray(1), chunk.subarray(0, -1)) === 0;
 }
 
-async function mayBeLog(member: Member): Promise<boolean> {
+async function mayBeLog(member: ArchiveMember): Promise<boolean> {
   const bytes = openBytes(member);
-  for await (const chunk of chunksAt(bytes)) {
+  for await (const chunk of readChunksAt(bytes)) {
     const text = chunk.toString('latin1');
     if (eventClue.test(text) || looksLikeClientLog(text.replaceAll('\0', ''))) return true;
   }
-  return archiveForm(member.path, bytes) !== undefined;
+  return detectArchiveForm(member.path, bytes) !== undefined;
 }
 
 function damageReason(archive: string, error: unknown): string {

@@ -1,7 +1,7 @@
 import { PassThrough, pipeline } from 'node:stream';
 import { crc32, createInflateRaw, inflateRawSync } from 'node:zlib';
 import type { Entry, FileEntry } from '@zip.js/zip.js';
-import { bytesAt, chunksAt, type SizedBytes } from '../byteChunks';
+import { readBytesAt, readChunksAt, type SizedBytes } from '../byteChunks';
 import type { ArchiveEntry } from './archiveEntry';
 import { assertWithinLimits } from './archiveLimits';
 
@@ -13,12 +13,12 @@ const chunkSize = 1 << 20;
  * Lists a zip file, without unpacking anything. zip.js was chosen because it reads Deflate64.
  * @throws RefusedArchive, or another error if its list of members is damaged
  */
-export async function* zipEntries(bytes: SizedBytes): AsyncGenerator<ArchiveEntry> {
+export async function* readZipEntries(bytes: SizedBytes): AsyncGenerator<ArchiveEntry> {
   const { Reader, ZipReader, WARNING_PREPENDED_DATA, WARNING_TRAILING_CENTRAL_DIRECTORY_DATA } =
     await import(/* webpackChunkName: "zip" */ '@zip.js/zip.js/lib/zip-core-native.js');
   const reader = Object.assign(new Reader(undefined), {
     size: bytes.size,
-    readUint8Array: (at: number, length: number) => Promise.resolve(bytesAt(bytes, at, length)),
+    readUint8Array: (at: number, length: number) => Promise.resolve(readBytesAt(bytes, at, length)),
   });
   const zip = new ZipReader(reader, { useWebWorkers: false, filenameValidation: 'tolerant' });
   const declared = { members: 0, bytes: 0 };
@@ -30,12 +30,12 @@ export async function* zipEntries(bytes: SizedBytes): AsyncGenerator<ArchiveEntr
       46 + entry.rawFilename.length + entry.rawExtraField.length + entry.rawComment.length;
     declared.bytes += size;
     assertWithinLimits(declared, bytes.size);
-    const chunks = () => (entry.directory ? [] : verified(bytes, entry));
+    const chunks = () => (entry.directory ? [] : readVerified(bytes, entry));
     yield { name, size, kind: kindOf(entry), chunks };
   }
   const unlisted: string[] = [WARNING_PREPENDED_DATA];
   // The library takes the end record of zip64 for stray data if the archive could do without it.
-  const afterList = bytesAt(bytes, (zip.directoryOffset ?? 0) + listBytes, 4).toString();
+  const afterList = readBytesAt(bytes, (zip.directoryOffset ?? 0) + listBytes, 4).toString();
   if (afterList !== 'PK\x06\x06') unlisted.push(WARNING_TRAILING_CENTRAL_DIRECTORY_DATA);
   if (zip.warnings?.some(({ reason }) => unlisted.includes(reason)))
     throw new Error('unlisted members');
@@ -49,10 +49,10 @@ function kindOf(entry: Entry): ArchiveEntry['kind'] {
   return entry.symlink ? 'link' : 'file';
 }
 
-async function* verified(bytes: SizedBytes, entry: FileEntry): AsyncGenerator<Uint8Array> {
+async function* readVerified(bytes: SizedBytes, entry: FileEntry): AsyncGenerator<Uint8Array> {
   let checksum = 0;
   let left = entry.uncompressedSize;
-  for await (const chunk of entry.compressedSize === 0 ? [] : inflated(bytes, entry)) {
+  for await (const chunk of entry.compressedSize === 0 ? [] : inflate(bytes, entry)) {
     left -= chunk.length;
     if (left < 0) break;
     checksum = crc32(chunk, checksum);
@@ -62,7 +62,7 @@ async function* verified(bytes: SizedBytes, entry: FileEntry): AsyncGenerator<Ui
 }
 
 /** Uses zlib where it can, which is faster than the library's web streams. */
-function inflated(bytes: SizedBytes, entry: FileEntry): ReturnType<ArchiveEntry['chunks']> {
+function inflate(bytes: SizedBytes, entry: FileEntry): ReturnType<ArchiveEntry['chunks']> {
   const { compressionMethod, compressedSize, uncompressedSize, offset } = entry;
   if (compressionMethod === Method.deflate64) {
     const output = new PassThrough();
@@ -76,12 +76,14 @@ function inflated(bytes: SizedBytes, entry: FileEntry): ReturnType<ArchiveEntry[
     return output;
   }
   // The local header ends with the lengths of the name and the extra field, which follow it.
-  const header = bytesAt(bytes, offset, 30);
+  const header = readBytesAt(bytes, offset, 30);
   const start = offset + header.length + header.readUInt16LE(26) + header.readUInt16LE(28);
-  const packed = chunksAt(bytes, start, start + compressedSize);
+  const packed = readChunksAt(bytes, start, start + compressedSize);
   if (compressionMethod === Method.stored) return packed;
   if (Math.max(compressedSize, uncompressedSize) < chunkSize)
-    return [inflateRawSync(bytesAt(bytes, start, compressedSize), { maxOutputLength: chunkSize })];
+    return [
+      inflateRawSync(readBytesAt(bytes, start, compressedSize), { maxOutputLength: chunkSize }),
+    ];
   // Iterating the stream throws its error.
   return pipeline(packed, createInflateRaw({ chunkSize }), () => undefined);
 }

@@ -1,23 +1,26 @@
 import * as vscode from 'vscode';
 import { alarmFormats } from '../../../cluster/alarms/alarmFormats';
-import type { AlarmPlace, AlarmPlan } from '../../../cluster/alarms/alarmPlan';
-import { recommendedAlarms, type WatchedCluster } from '../../../cluster/alarms/recommendedAlarms';
-import { searchAlarm, type WatchedSearch } from '../../../cluster/alarms/searchAlarm';
+import type { AlarmTarget, AlarmPlan } from '../../../cluster/alarms/alarmPlan';
+import {
+  planRecommendedAlarms,
+  type WatchedCluster,
+} from '../../../cluster/alarms/recommendedAlarms';
+import { planSearchAlarm, type WatchedSearch } from '../../../cluster/alarms/searchAlarm';
 import { parseSearch } from '../../../log/search/parseSearch';
 import { clockOfNow } from '../../../log/search/searchTimes';
-import { searchAddress } from '../../documents/asText/legacyAddresses';
-import { explorerAddress } from '../../documents/explorerAddress';
-import { type ClusterNode, connectionOf, type HealthNode } from '../../sidebar/nodes';
-import { accountOf, groupName } from '../../../sources/cloudwatch/arn';
+import { parseSearchUri } from '../../documents/asText/legacyAddresses';
+import { parseExplorerUri } from '../../documents/explorerAddress';
+import { type ClusterNode, connectionNodeOf, type HealthNode } from '../../sidebar/nodes';
+import { accountOf, logGroupNameOf } from '../../../sources/cloudwatch/arn';
 import { clusterId } from '../../../sources/clusterHealth/healthSource';
 import type { AwsConnection } from '../../../sources/connections/connection';
 import { HumanError } from '../../../sources/humanError';
-import { type Cluster, clusterAt } from '../../../sources/logGroup';
-import type { CommandFactory, Context } from '../context';
+import { type Cluster, clusterFromLogGroup } from '../../../sources/logGroup';
+import type { CommandFactory, CommandContext } from '../context';
 import { withCancellableProgress } from '../progress';
 import { pickClusterRow } from '../pickers/rowPick';
-import { activeText, addressOf, explorerTarget } from '../views/explorerTarget';
-import { orWarn } from '../errorReporting';
+import { activeLogTextUri, decodedAddressOf, resolveExplorerTarget } from '../views/explorerTarget';
+import { tryOrWarn } from '../errorReporting';
 import { pickItem } from '../../prompts';
 
 /** Opens a document with the alarms that AWS advises for a cluster. */
@@ -32,10 +35,10 @@ export const writeAlarms: CommandFactory =
       (signal) => readTypeAndMetrics(context, cluster, health, signal),
     );
     await openAlarms(
-      recommendedAlarms({
+      planRecommendedAlarms({
         id: clusterId(cluster),
-        logGroup: groupName(cluster.logGroup),
-        place: alarmPlace(connectionOf(node)?.aws, cluster),
+        logGroup: logGroupNameOf(cluster.logGroup),
+        target: alarmScopeOf(connectionNodeOf(node)?.aws, cluster),
         ...known,
       }),
     );
@@ -43,15 +46,15 @@ export const writeAlarms: CommandFactory =
 
 /** Reads the HSM type and metrics. Anything unreadable stays unknown, which the plan notes. */
 async function readTypeAndMetrics(
-  context: Context,
+  context: CommandContext,
   cluster: Cluster,
   health: HealthNode | undefined,
   signal: AbortSignal,
 ): Promise<Pick<WatchedCluster, 'hsmType' | 'published'>> {
   const source = await health?.list.source();
   const [facts, published = []] = await Promise.all([
-    orWarn(context, signal, () => source?.facts(cluster, signal)),
-    orWarn(context, signal, () => source?.published(cluster, signal)),
+    tryOrWarn(context, signal, () => source?.facts(cluster, signal)),
+    tryOrWarn(context, signal, () => source?.published(cluster, signal)),
   ]);
   const hsms = new Set(facts?.hsms.map(({ id }) => id));
   return {
@@ -65,15 +68,23 @@ async function readTypeAndMetrics(
 
 /** Opens a document with an alarm for the active search. */
 export const writeSearchAlarm: CommandFactory = (context) => async () => {
-  const search = await activeSearch(context);
+  const search = await findActiveSearch(context);
   if (search === undefined) {
     throw new HumanError(
       vscode.l10n.t('Search the events of a cluster first: the alarm is based on that search.'),
     );
   }
   const { connection, logGroup, searched, query } = search;
-  const place = alarmPlace(context.connections.byName(connection), clusterAt(logGroup));
-  const plan = searchAlarm({ logGroup: groupName(logGroup), place, stream: searched, query });
+  const target = alarmScopeOf(
+    context.connections.byName(connection),
+    clusterFromLogGroup(logGroup),
+  );
+  const plan = planSearchAlarm({
+    logGroup: logGroupNameOf(logGroup),
+    target,
+    stream: searched,
+    query,
+  });
   if (typeof plan === 'string') throw new HumanError(plan);
   await openAlarms(plan);
 };
@@ -84,25 +95,28 @@ interface ActiveSearch extends Pick<WatchedSearch, 'logGroup' | 'query'> {
 }
 
 /** The search of the active explorer or text, if it covers a cluster. */
-async function activeSearch({ activeExplorer, clock }: Context): Promise<ActiveSearch | undefined> {
+async function findActiveSearch({
+  activeExplorer,
+  clock,
+}: CommandContext): Promise<ActiveSearch | undefined> {
   const tab = activeExplorer();
-  const text = activeText();
-  const shown =
+  const text = activeLogTextUri();
+  const view =
     tab === undefined
-      ? text && addressOf(text)
+      ? text && decodedAddressOf(text)
       : { sources: [tab.document.uri], search: tab.search.text };
-  if (shown === undefined) return undefined;
-  const [found] = shown.sources.map(searchAddress);
+  if (view === undefined) return undefined;
+  const [found] = view.sources.map(parseSearchUri);
   if (found !== undefined) return found;
-  const { uri, search } = await explorerTarget(shown);
-  const address = explorerAddress(uri);
+  const { uri, search } = await resolveExplorerTarget(view);
+  const address = parseExplorerUri(uri);
   if (address?.kind !== 'cluster') return undefined;
   const where = parseSearch(search, clockOfNow(clock() * 1000));
   return { ...address, searched: undefined, query: { where } };
 }
 
 /** @param aws undefined for the sample */
-function alarmPlace(aws: AwsConnection | undefined, { arn }: Pick<Cluster, 'arn'>): AlarmPlace {
+function alarmScopeOf(aws: AwsConnection | undefined, { arn }: Pick<Cluster, 'arn'>): AlarmTarget {
   return {
     region: aws?.region,
     profile: aws?.profile,
@@ -112,18 +126,18 @@ function alarmPlace(aws: AwsConnection | undefined, { arn }: Pick<Cluster, 'arn'
 
 /** Asks for a format and opens the alarms as an untitled document. Creates nothing in AWS. */
 async function openAlarms(plan: AlarmPlan): Promise<void> {
-  const form = await pickItem(
+  const format = await pickItem(
     alarmFormats().map((one) => ({ label: one.title, description: one.detail, one })),
     {
       title: plan.title,
       placeHolder: vscode.l10n.t('Write them as… (nothing is created in AWS)'),
     },
   );
-  if (form === undefined) return;
+  if (format === undefined) return;
   const known = new Set(await vscode.languages.getLanguages());
-  const language = form.one.languages.find((id) => known.has(id)) ?? 'plaintext';
+  const language = format.one.languages.find((id) => known.has(id)) ?? 'plaintext';
   const document = await vscode.workspace.openTextDocument({
-    content: form.one.write(plan),
+    content: format.one.write(plan),
     language,
   });
   await vscode.window.showTextDocument(document, { preview: false });

@@ -2,20 +2,20 @@ import * as vscode from 'vscode';
 import { noLogsUri } from '../../documents/cluster/noLogsAddress';
 import type { ClusterNode, ConnectionNode } from '../../sidebar/nodes';
 import { defaultLogGroupPrefix } from '../../../sources/connections/connection';
-import type { CommandFactory, Context } from '../context';
-import { activeRank } from '../pickers/activeCluster';
+import type { CommandFactory, CommandContext } from '../context';
+import { createClusterRanker } from '../pickers/activeCluster';
 import { pickOrType } from '../pickers/pickOrType';
 import { withCancellableProgress } from '../progress';
 import { pickConnectionRow } from '../pickers/rowPick';
 import { plainLabel } from '../../editor/plainLabel';
-import { orWarn } from '../errorReporting';
-import { healthOf } from '../../../sources/logSource';
+import { tryOrWarn } from '../errorReporting';
+import { openHealthSource } from '../../../sources/logSource';
 import type { ClusterAddress } from '../../documents/explorerAddress';
 
 /** Checks why a cluster has no logs, step by step, and shows the report. */
-export const checkLogs: CommandFactory =
+export const diagnoseMissingLogs: CommandFactory =
   (context) => async (node?: ClusterNode | ConnectionNode) => {
-    const address = await askedAddress(context, node);
+    const address = await askForAddress(context, node);
     if (address === undefined) return;
     const uri = noLogsUri(address);
     await withCancellableProgress(
@@ -26,8 +26,8 @@ export const checkLogs: CommandFactory =
   };
 
 /** The clicked cluster. Otherwise prompts, since a cluster without logs may not be in the tree. */
-async function askedAddress(
-  context: Context,
+async function askForAddress(
+  context: CommandContext,
   node: ClusterNode | ConnectionNode | undefined,
 ): Promise<ClusterAddress | undefined> {
   if (node?.kind === 'cluster') {
@@ -42,12 +42,12 @@ async function askedAddress(
   return id === undefined ? undefined : { connection: name, logGroup: `${prefix}${id}` };
 }
 
-async function askForCluster(context: Context, connection: string, prefix: string) {
-  const rank = await activeRank(context);
+async function askForCluster(context: CommandContext, connection: string, prefix: string) {
+  const rank = await createClusterRanker(context);
   const rankOf = ({ label }: vscode.QuickPickItem) => rank(connection, prefix + label);
   const items: vscode.QuickPickItem[] = [];
   const list = async (signal: AbortSignal): Promise<void> => {
-    const health = await healthOf(context.sourceOf(connection));
+    const health = await openHealthSource(context.sourceOf(connection));
     for await (const page of health.allFacts(signal)) {
       for (const { id, state = '' } of page.items)
         items.push({ label: plainLabel(id), description: plainLabel(state) });
@@ -56,14 +56,14 @@ async function askForCluster(context: Context, connection: string, prefix: strin
   await withCancellableProgress(
     vscode.l10n.t('Listing the clusters of {0}', connection),
     // Without permission to list clusters, the user can type the id.
-    (signal) => orWarn(context, signal, () => list(signal)),
+    (signal) => tryOrWarn(context, signal, () => list(signal)),
   );
   return pickOrType({
     title: vscode.l10n.t('Why are there no logs?'),
     placeholder: vscode.l10n.t('The cluster, or its id: cluster-…'),
     items: items.sort((one, other) => rankOf(one) - rankOf(other)),
-    typed: (text) => (/^[\w-]{3,64}$/.test(text.trim()) ? text.trim() : undefined),
-    refusal: () =>
+    parseTyped: (text) => (/^[\w-]{3,64}$/.test(text.trim()) ? text.trim() : undefined),
+    describeInvalid: () =>
       vscode.l10n.t(
         'A cluster has an id such as cluster-likphkxygsn: letters, digits and hyphens.',
       ),

@@ -3,9 +3,9 @@ import { withoutLinks } from '../../../log/text/withoutLinks';
 import { looksLikeTrail } from '../../../log/trail/trailRecords';
 import { readToStart } from '../../documents/streams/fetchedLog';
 import { streamUri } from '../../documents/streams/streamAddress';
-import { trailAddress, trailUri } from '../../documents/cluster/trailAddress';
+import { parseTrailUri, trailUri } from '../../documents/cluster/trailAddress';
 import { openTrailStreamCommand, type TrailStreamLink } from '../../editor/decoded/trailLens';
-import { type ClusterNode, type ConnectionNode, connectionOf } from '../../sidebar/nodes';
+import { type ClusterNode, type ConnectionNode, connectionNodeOf } from '../../sidebar/nodes';
 import { defaultLogGroupPrefix } from '../../../sources/connections/connection';
 import { HumanError } from '../../../sources/humanError';
 import type { CommandFactory } from '../context';
@@ -22,7 +22,7 @@ export const openTrail: CommandFactory =
     if (node === undefined) return;
     const uri = trailUri({
       kind: 'connection',
-      connection: connectionOf(node).name,
+      connection: connectionNodeOf(node).name,
       logGroup: node.kind === 'cluster' ? node.cluster.logGroup : undefined,
     });
     const name = node.kind === 'cluster' ? node.cluster.name : node.name;
@@ -34,7 +34,7 @@ export const openTrail: CommandFactory =
   };
 
 /** How many characters of a file to search for the first record. */
-const maxHead = 20_000;
+const maxHeadLength = 20_000;
 
 /** Decodes a CloudTrail file: the clicked one, the active one, or one that the user picks. */
 export const openTrailFile: CommandFactory =
@@ -50,7 +50,7 @@ export const openTrailFile: CommandFactory =
 function trailInEditor(): vscode.Uri | undefined {
   const document = vscode.window.activeTextEditor?.document;
   if (document?.uri.scheme !== 'file') return undefined;
-  const head = document.getText(new vscode.Range(0, 0, 100, 0)).slice(0, maxHead);
+  const head = document.getText(new vscode.Range(0, 0, 100, 0)).slice(0, maxHeadLength);
   return looksLikeTrail(head) ? document.uri : undefined;
 }
 
@@ -74,8 +74,8 @@ const dayMs = 24 * 60 * 60 * 1000;
  */
 export const openTrailStream: CommandFactory = (context) => async (link?: TrailStreamLink) => {
   const { streams, connections } = context;
-  const { document, cluster, hsm, end, time } = link ?? (await linkAtCursor());
-  const address = trailAddress(vscode.Uri.parse(document, true));
+  const { document, cluster, hsm, end, time } = link ?? (await findLinkAtCursor());
+  const address = parseTrailUri(vscode.Uri.parse(document, true));
   // A file does not name its cluster's connection.
   const title = vscode.l10n.t('Open log stream {0} of which connection?', hsm);
   const { connection, logGroup } =
@@ -97,7 +97,7 @@ export const openTrailStream: CommandFactory = (context) => async (link?: TrailS
       const begin = await readToStart(
         stream,
         day && (() => streams.open(day, signal)),
-        () => streams.announce(uri),
+        () => streams.notifyChanged(uri),
         signal,
       );
       if (begin === 'firstDay' && day !== undefined) uri = day;
@@ -118,7 +118,7 @@ export const openTrailStream: CommandFactory = (context) => async (link?: TrailS
 };
 
 /** The argument of the code lens on the cursor's line. */
-async function linkAtCursor(): Promise<TrailStreamLink> {
+async function findLinkAtCursor(): Promise<TrailStreamLink> {
   const editor = vscode.window.activeTextEditor;
   const lenses =
     editor === undefined

@@ -2,20 +2,20 @@ import * as vscode from 'vscode';
 import { searchOfTime } from '../../../log/search/searchText';
 import { clusterUri } from '../../documents/explorerAddress';
 import { AuditLog } from '../../../log/table/auditLog';
-import { trailPlace, type TrailText } from '../../../log/trail/trailText';
+import { trailEventOffset, type TrailText } from '../../../log/trail/trailText';
 import { baseName } from '../../documents/files/tabName';
-import { eventGone } from '../../documents/streams/fetchedLog';
+import { eventGoneError } from '../../documents/streams/fetchedLog';
 import { streamUri } from '../../documents/streams/streamAddress';
 import { trailUri } from '../../documents/cluster/trailAddress';
 import { writeFileAtomically } from '../../documents/files/atomicFiles';
-import type { HealthExport, ViewActions, ViewedCluster } from '../../health/healthView';
-import type { EventPlace, EventSources } from '../../health/timelineEvents';
+import type { HealthExport, HealthActions, ViewedCluster } from '../../health/healthView';
+import type { TimelineEventLocation, EventSources } from '../../health/timelineEvents';
 import { clusterId } from '../../../sources/clusterHealth/healthSource';
 import { HumanError } from '../../../sources/humanError';
-import { rangeAround, type TimeRange, inUsecs } from '../../../sources/timeRange';
-import { connectionOf, type ClusterNode, type HealthNode } from '../../sidebar/nodes';
-import type { CommandFactory, Context } from '../context';
-import { askForTarget, folderOf, offerToOpen } from '../export/exportTarget';
+import { rangeAround, type MsRange, toSearchedTime } from '../../../sources/timeRange';
+import { connectionNodeOf, type ClusterNode, type HealthNode } from '../../sidebar/nodes';
+import type { CommandFactory, CommandContext } from '../context';
+import { askForTarget, proposeFolder, offerToOpen } from '../export/exportTarget';
 import { withCancellableProgress } from '../progress';
 import { withErrorReporting } from '../errorReporting';
 import { showInText } from '../goTo/showAt';
@@ -30,30 +30,32 @@ export const showHealth: CommandFactory =
     const node = chosen ?? (await pickClusterRow(context, title, true));
     if (node === undefined) return;
     const { cluster } = node.kind === 'cluster' ? node : node.parent;
-    const connection = connectionOf(node)?.name ?? '';
+    const connection = connectionNodeOf(node)?.name ?? '';
     (await context.healthViews()).show({ connection, cluster }, viewActions(context));
   };
 
-function viewActions(context: Context): ViewActions {
-  const reported = <Args extends unknown[]>(act: (...args: Args) => Promise<void>) =>
+function viewActions(context: CommandContext): HealthActions {
+  const withReporting = <Args extends unknown[]>(act: (...args: Args) => Promise<void>) =>
     withErrorReporting(act, (error) => context.log.error(error as Error));
   return {
-    event: reported((of, place) =>
-      place.kind === 'audit'
-        ? openAuditEvent(context, of, place)
-        : openTrailEvent(context, of, place),
+    openEvent: withReporting((viewed, location) =>
+      location.kind === 'audit'
+        ? openAuditEvent(context, viewed, location)
+        : openTrailEvent(context, viewed, location),
     ),
-    range: reported((of, range, sources) => openEvents(context, of, range, sources)),
-    save: reported(saveExport),
-    globalState: context.memory,
+    openRange: withReporting((viewed, range, sources) =>
+      openEvents(context, viewed, range, sources),
+    ),
+    save: withReporting(saveExport),
+    globalState: context.globalState,
   };
 }
 
 /** Opens a time range beside the health view: CloudTrail first, then the explorer on top. */
 async function openEvents(
-  context: Context,
+  context: CommandContext,
   { connection, cluster }: ViewedCluster,
-  range: TimeRange,
+  range: MsRange,
   { streams, hasTrail }: EventSources,
 ): Promise<void> {
   const { logGroup } = cluster;
@@ -69,15 +71,15 @@ async function openEvents(
     ({ viewColumn } = await vscode.window.showTextDocument(trail, { viewColumn, preview: false }));
   }
   if (streams.length === 0) return;
-  const search = searchOfTime(inUsecs(range));
+  const search = searchOfTime(toSearchedTime(range));
   await (await context.explorers()).show(clusterUri(connection, logGroup), { search }, viewColumn);
 }
 
 /** Opens a stream at an event. Tries the newest events first, then the time around the event. */
 async function openAuditEvent(
-  context: Context,
+  context: CommandContext,
   { connection, cluster }: ViewedCluster,
-  { stream, time, sequence }: EventPlace & { readonly kind: 'audit' },
+  { stream, time, sequence }: TimelineEventLocation & { readonly kind: 'audit' },
 ): Promise<void> {
   const address = { connection, logGroup: cluster.logGroup, stream };
   const range = rangeAround(Math.floor(time / 1000));
@@ -94,38 +96,39 @@ async function openAuditEvent(
     }
     if (missing !== undefined) throw new HumanError(missing);
   }
-  throw eventGone();
+  throw eventGoneError();
 }
 
 /** Shows a CloudTrail event in the open document if it is there, or else fetches its hour. */
 async function openTrailEvent(
-  context: Context,
+  context: CommandContext,
   { connection, cluster }: ViewedCluster,
-  { id, time }: EventPlace & { readonly kind: 'trail' },
+  { id, time }: TimelineEventLocation & { readonly kind: 'trail' },
 ): Promise<void> {
   const address = { kind: 'connection', connection, logGroup: cluster.logGroup } as const;
   const whole = trailUri(address);
   const from = Math.floor(time / hourMs) * hourMs;
   const hour = trailUri({ ...address, range: { from, to: from + hourMs } });
   const open = context.trail.get(whole);
-  const isOpen = open !== undefined && trailPlace(open, id) !== undefined;
+  const isOpen = open !== undefined && trailEventOffset(open, id) !== undefined;
   const uri = isOpen ? whole : hour;
-  let shown = await fetchTrail(context, cluster, uri);
+  let trailText = await fetchTrail(context, cluster, uri);
   // The cached text may predate the event's delivery.
-  if (trailPlace(shown, id) === undefined) shown = await fetchTrail(context, cluster, uri, true);
-  const place = trailPlace(shown, id);
-  if (place === undefined) {
+  if (trailEventOffset(trailText, id) === undefined)
+    trailText = await fetchTrail(context, cluster, uri, true);
+  const offset = trailEventOffset(trailText, id);
+  if (offset === undefined) {
     throw new HumanError(
       vscode.l10n.t(
         'CloudTrail no longer returns this event. Its event history goes back 90 days.',
       ),
     );
   }
-  await showInText(uri, shown.text, place);
+  await showInText(uri, trailText.text, offset);
 }
 
 function fetchTrail(
-  { trail }: Context,
+  { trail }: CommandContext,
   { name }: ViewedCluster['cluster'],
   uri: vscode.Uri,
   reload = false,
@@ -143,7 +146,7 @@ async function saveExport(
   const name = `${clusterId(cluster)}-health.${extension}`;
   const target = await askForTarget(
     vscode.l10n.t('Save the health of {0}', cluster.name),
-    folderOf(undefined),
+    proposeFolder(undefined),
     name,
     { [extension.toUpperCase()]: [extension] },
   );

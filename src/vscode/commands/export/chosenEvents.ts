@@ -1,23 +1,23 @@
 import { setTimeout } from 'node:timers/promises';
 import * as vscode from 'vscode';
-import { type ShownEvent } from '../../../answers/namedLog';
+import { type LogRow } from '../../../answers/namedLog';
 import { type EventOrder } from '../../../answers/timeline';
 import { hostSlicing, inSlices } from '../../../log/slices';
-import { wantedEvents } from '../../documents/asText/decodedAddress';
+import { timelineOptionsOf } from '../../documents/asText/decodedAddress';
 import type { EventList } from '../../documents/export/exportedEvents';
 import { HumanError } from '../../../sources/humanError';
-import { activeLog, type ActiveLog, type ChosenEvents, type LogContext } from '../activeLog';
+import { getActiveLog, type ActiveLog, type ChosenEvents, type LogContext } from '../activeLog';
 import { LogSet } from '../../../answers/logSet';
 import type { ExplorerTab } from '../../explorer/explorerTab';
 import { withCancellableProgress } from '../progress';
 import { pickItem } from '../../prompts';
 
 /** @throws HumanError if the active editor shows no log, or only client logs without `takesClients` */
-export async function chosenEvents(
+export async function getChosenEvents(
   context: LogContext,
   { takesClients = false } = {},
 ): Promise<ActiveLog> {
-  const chosen = await activeLog(
+  const chosen = await getActiveLog(
     context,
     vscode.l10n.t('Open an audit log or the explorer first.'),
   );
@@ -46,7 +46,7 @@ export async function waitForEvents(
   needed: 'matches' | 'senders',
 ): Promise<ChosenEvents> {
   const take = () =>
-    chosenEvents({ ...context, activeExplorer: () => tab }, { takesClients: true });
+    getChosenEvents({ ...context, activeExplorer: () => tab }, { takesClients: true });
   if (tab === undefined) return take();
   const title =
     needed === 'matches'
@@ -55,7 +55,7 @@ export async function waitForEvents(
   return withCancellableProgress(title, async (signal) => {
     while (!tab.isClosed) {
       if (needed === 'matches' && tab.hasAllMatches) return take();
-      const chosen = tab.document.explored.reading.isReading ? undefined : await take();
+      const chosen = tab.document.source.loading.isReading ? undefined : await take();
       if (chosen?.isReading === false) return chosen;
       await setTimeout(pollMs);
       signal.throwIfAborted();
@@ -70,8 +70,8 @@ export async function waitForEvents(
  * Narrows logs to a contiguous part: in evidence and reports, unread events would look lost.
  * @throws HumanError while the logs are still loading
  */
-export async function contiguousEvents(context: LogContext): Promise<ChosenEvents> {
-  const chosen = await chosenEvents(context);
+export async function getContiguousEvents(context: LogContext): Promise<ChosenEvents> {
+  const chosen = await getChosenEvents(context);
   if (chosen.isReading === true)
     throw new HumanError(
       vscode.l10n.t(
@@ -79,10 +79,10 @@ export async function contiguousEvents(context: LogContext): Promise<ChosenEvent
       ),
       'retry',
     );
-  if (chosen.logs.every(({ unbroken }) => unbroken === undefined)) return chosen;
+  if (chosen.logs.every(({ contiguousPart }) => contiguousPart === undefined)) return chosen;
   return {
     ...chosen,
-    logs: chosen.logs.map((log) => log.unbroken?.() ?? log),
+    logs: chosen.logs.map((log) => log.contiguousPart?.() ?? log),
     event: undefined,
     selected: [],
   };
@@ -99,17 +99,17 @@ export interface ExportChoice {
  * @param clientLines how many will be exported with the events
  * @returns undefined on Escape
  */
-export async function exportChoice(
+export async function askForExportChoice(
   { address, logs, selected, withIncidents }: ChosenEvents,
   now: number,
   clientLines = 0,
 ): Promise<ExportChoice | undefined> {
   const sources = logs.map(({ source }) => source);
   // Includes events that did not fit in the tab.
-  const wanted = wantedEvents(address, now, withIncidents);
+  const wanted = timelineOptionsOf(address, now, withIncidents);
   const order = await inSlices(new LogSet(logs).timeline(wanted), hostSlicing);
   const all = (): ExportChoice => ({
-    list: { sources, logs, events: allEvents(order, order.length + clientLines) },
+    list: { sources, logs, events: listAllEvents(order, order.length + clientLines) },
     isSelection: false,
   });
   if (selected.length === 0) return all();
@@ -135,7 +135,7 @@ export async function exportChoice(
 /** Exports are built in memory. */
 const maxEvents = 1_500_000;
 
-function allEvents(order: EventOrder, total: number): readonly ShownEvent[] {
+function listAllEvents(order: EventOrder, total: number): readonly LogRow[] {
   if (total === 0) throw new HumanError(vscode.l10n.t('There is no event to export here.'));
   if (total > maxEvents) {
     throw new HumanError(

@@ -1,14 +1,14 @@
 import * as vscode from 'vscode';
 import { hostSlicing, inSlices } from '../../../log/slices';
-import { markdownText, oneLine } from '../../../log/export/markdown';
-import { jsonText } from '../../../log/export/ndjson';
-import { originOf } from '../../documents/export/exportedEvents';
+import { formatEventMarkdown, formatEventLine } from '../../../log/export/markdown';
+import { formatEventJson } from '../../../log/export/ndjson';
+import { exportOriginOf } from '../../documents/export/exportedEvents';
 import { HumanError } from '../../../sources/humanError';
 import { requireSelection } from '../activeLog';
-import { chosenEvents } from './chosenEvents';
+import { getChosenEvents } from './chosenEvents';
 import type { CommandFactory } from '../context';
 import { LogSet } from '../../../answers/logSet';
-import type { EventContext } from '../../../log/export/decodedCell';
+import type { CellContext } from '../../../log/export/decodedCell';
 import type { EventOrigin } from '../../../log/export/exportedEvent';
 import type { LogEvent } from '../../../log/event/auditEvent';
 
@@ -16,10 +16,10 @@ import type { LogEvent } from '../../../log/event/auditEvent';
 const maxCopiedEvents = 1000;
 
 /** Creates a command that copies the selected events, or the one at the cursor. */
-function copying(text: (events: readonly CopiedEvent[]) => string): CommandFactory {
+function createCopyCommand(text: (events: readonly CopiedEvent[]) => string): CommandFactory {
   return (context) => async () => {
     requireSelection(context);
-    const { logs, event, selected } = await chosenEvents(context);
+    const { logs, event, selected } = await getChosenEvents(context);
     const events = selected.length > 0 || event === undefined ? selected : [event];
     if (events.length === 0) {
       throw new HumanError(vscode.l10n.t('There is no event here. Put the cursor on one.'));
@@ -36,8 +36,8 @@ function copying(text: (events: readonly CopiedEvent[]) => string): CommandFacto
     const list = { sources: logs.map(({ source }) => source), logs };
     const copied = events.flatMap(({ log: number, row }) => {
       const log = logs[number]?.log;
-      const origin = originOf(list, { log: number, row });
-      const known = { origin, stream: origin.stream, who: who.of(number, row) };
+      const origin = exportOriginOf(list, { log: number, row });
+      const known = { origin, stream: origin.stream, who: who.find(number, row) };
       return log ? { ...known, event: log.eventAlone(row), text: log.eventText(row) } : [];
     });
     await vscode.env.clipboard.writeText(text(copied));
@@ -49,22 +49,22 @@ function copying(text: (events: readonly CopiedEvent[]) => string): CommandFacto
   };
 }
 
-interface CopiedEvent extends EventContext {
+interface CopiedEvent extends CellContext {
   readonly event: LogEvent;
   readonly text: string;
   readonly origin: EventOrigin;
 }
 
 /** Copies an object, or an array for several events. */
-export const copyEventAsJson = copying((events) => {
-  const objects = events.map(({ event, text, origin }) => jsonText(event, text, origin));
+export const copyEventAsJson = createCopyCommand((events) => {
+  const objects = events.map(({ event, text, origin }) => formatEventJson(event, text, origin));
   return `${objects.length === 1 ? objects.join('') : `[\n${objects.join(',\n')}\n]`}\n`;
 });
 
-export const copyEventAsMarkdown = copying((events) =>
-  events.map((one) => markdownText(one.event, one)).join('\n'),
+export const copyEventAsMarkdown = createCopyCommand((events) =>
+  events.map((one) => formatEventMarkdown(one.event, one)).join('\n'),
 );
 
-export const copyEventAsLine = copying((events) =>
-  events.map((one) => `${oneLine(one.event, one)}\n`).join(''),
+export const copyEventAsLine = createCopyCommand((events) =>
+  events.map((one) => `${formatEventLine(one.event, one)}\n`).join(''),
 );

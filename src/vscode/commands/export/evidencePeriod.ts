@@ -1,14 +1,19 @@
 /** Remembers the period of the last report, so that evidence can be exported for the same period. */
 import * as vscode from 'vscode';
 import { searchOfTime } from '../../../log/search/searchText';
-import type { SearchedTime } from '../../../log/search/searchTimes';
+import type { UsecsRange } from '../../../log/search/searchTimes';
 import { clusterUri } from '../../documents/explorerAddress';
 import { pickItem } from '../../prompts';
 import type { ChosenEvents } from '../activeLog';
-import type { Context } from '../context';
-import { wholeCluster } from '../record/shownRecord';
-import { memoryKey, shownUri, storedOrigin, type VerifiedLogs } from '../record/verifiedLogs';
-import { chosenEvents, contiguousEvents } from './chosenEvents';
+import type { CommandContext } from '../context';
+import { loadWholeCluster } from '../record/shownRecord';
+import {
+  stateKeyFor,
+  activeLogUri,
+  findStoredOrigins,
+  type LogOrigins,
+} from '../record/verifiedLogs';
+import { getChosenEvents, getContiguousEvents } from './chosenEvents';
 
 interface LastPeriod {
   readonly name: string;
@@ -16,45 +21,47 @@ interface LastPeriod {
   readonly search: string;
 }
 
-const lastPeriod = 'reportPeriod';
+const lastPeriodKey = 'reportPeriod';
 
 export async function rememberPeriod(
-  { memory }: Context,
-  logs: VerifiedLogs,
+  { globalState }: CommandContext,
+  logs: LogOrigins,
   name: string,
-  period: SearchedTime,
+  period: UsecsRange,
 ): Promise<void> {
   const last: LastPeriod = { name, search: searchOfTime(period) };
-  await memory.update(memoryKey(logs, lastPeriod), last);
+  await globalState.update(stateKeyFor(logs, lastPeriodKey), last);
 }
 
 /**
  * Asks whether to export the displayed events or the period of the last report, if the two differ.
  * @returns undefined on Escape
  */
-export async function evidenceEvents(context: Context): Promise<ChosenEvents | undefined> {
-  const [shown, uri] = [await chosenEvents(context), shownUri(context)];
-  const stored = uri && storedOrigin(uri);
-  const last = stored && context.memory.get<LastPeriod>(memoryKey(stored, lastPeriod));
-  const isPart = shown.logs.some(({ unbroken }) => unbroken !== undefined);
-  if (last === undefined || (last.search === shown.address.search && !isPart))
-    return contiguousEvents(context);
-  const ofReport = {
+export async function askForEvidenceEvents(
+  context: CommandContext,
+): Promise<ChosenEvents | undefined> {
+  const [displayed, uri] = [await getChosenEvents(context), activeLogUri(context)];
+  const stored = uri && findStoredOrigins(uri);
+  const last = stored && context.globalState.get<LastPeriod>(stateKeyFor(stored, lastPeriodKey));
+  const isPart = displayed.logs.some(({ contiguousPart }) => contiguousPart !== undefined);
+  if (last === undefined || (last.search === displayed.address.search && !isPart))
+    return getContiguousEvents(context);
+  const reportItem = {
     label: last.search === '' ? vscode.l10n.t('The whole log') : last.name,
     description: vscode.l10n.t('as in the last report'),
   };
-  const items = [ofReport, { label: vscode.l10n.t('What is shown') }];
+  const items = [reportItem, { label: vscode.l10n.t('What is shown') }];
   const explored = context.activeExplorer()?.document.address;
   const choice = await pickItem(items, {
     title: vscode.l10n.t('Export evidence of which period?'),
   });
-  if (choice !== ofReport) return choice && contiguousEvents(context);
+  if (choice !== reportItem) return choice && getContiguousEvents(context);
   const logs =
     explored?.kind === 'cluster'
-      ? await wholeCluster(context, clusterUri(explored.connection, explored.logGroup))
-      : (await contiguousEvents(context)).logs;
+      ? await loadWholeCluster(context, clusterUri(explored.connection, explored.logGroup))
+      : (await getContiguousEvents(context)).logs;
   return {
-    address: { ...shown.address, search: last.search },
+    address: { ...displayed.address, search: last.search },
     logs,
     event: undefined,
     selected: [],

@@ -3,8 +3,8 @@ import { inBatches } from '../../../log/batches';
 import { withoutLinks } from '../../../log/text/withoutLinks';
 import {
   exportSteps,
-  fileOf,
-  namesSenders,
+  exportFileName,
+  includesSenders,
   type EventList,
   type ExportedRow,
   type ExportFormat,
@@ -12,10 +12,10 @@ import {
 import { hostSlicing, inSlices, type Steps } from '../../../log/slices';
 import { baseName, bareName } from '../../documents/files/tabName';
 import { writeFileAtomically } from '../../documents/files/atomicFiles';
-import type { ShownClients } from '../../../answers/explorerModel/client/clientSelection';
+import type { VisibleClientRows } from '../../../answers/explorerModel/client/clientSelection';
 import type { CommandFactory } from '../context';
-import { exportChoice, waitForEvents } from './chosenEvents';
-import { askForTarget, folderOf, offerToOpen } from './exportTarget';
+import { askForExportChoice, waitForEvents } from './chosenEvents';
+import { askForTarget, proposeFolder, offerToOpen } from './exportTarget';
 import { withCancellableProgress } from '../progress';
 import { pickItem } from '../../prompts';
 
@@ -23,24 +23,24 @@ import { pickItem } from '../../prompts';
 export const exportEvents: CommandFactory = (context) => async () => {
   const tab = context.activeExplorer();
   const chosen = await waitForEvents(context, tab, 'matches');
-  const clients = await tab?.shownClients();
-  let choice = await exportChoice(chosen, context.clock(), clients?.count);
+  const clients = await tab?.findClientRows();
+  let choice = await askForExportChoice(chosen, context.clock(), clients?.count);
   if (choice === undefined) return;
-  if (!choice.isSelection && !(await acceptsPart(choice.list))) return;
+  if (!choice.isSelection && !(await confirmPartialExport(choice.list))) return;
   const format = await askForFormat();
   if (format === undefined) return;
-  if (chosen.isReading === true && namesSenders(format.format)) {
+  if (chosen.isReading === true && includesSenders(format.format)) {
     const { logs } = await waitForEvents(context, tab, 'senders');
-    choice = await exportChoice({ ...chosen, logs }, context.clock(), clients?.count);
+    choice = await askForExportChoice({ ...chosen, logs }, context.clock(), clients?.count);
     if (choice === undefined) return;
   }
-  const list = await inSlices(withClientRows(choice.list, clients), hostSlicing);
+  const list = await inSlices(mergeClientRows(choice.list, clients), hostSlicing);
   const [source, second] = chosen.address.sources;
   // The tab of a stream reads its whole cluster, but has the stream's name.
   const named = tab?.document.address.kind === 'cluster' ? tab.document.uri : source;
   const stem = `${named ? bareName(named) : 'events'}${second ? '-merged' : ''}`;
   const file = `${stem}-events${format.description}`;
-  const target = await askForTarget(vscode.l10n.t('Export events'), folderOf(source), file);
+  const target = await askForTarget(vscode.l10n.t('Export events'), proposeFolder(source), file);
   if (target === undefined) return;
   await withCancellableProgress(
     vscode.l10n.t('Exporting {0} events', list.events.length.toLocaleString(vscode.env.language)),
@@ -62,26 +62,28 @@ export const exportEvents: CommandFactory = (context) => async () => {
 };
 
 /** Merges client rows into the events by time. */
-function* withClientRows(
+function* mergeClientRows(
   list: EventList,
-  clients: ShownClients | undefined,
+  clients: VisibleClientRows | undefined,
 ): Steps<EventList<ExportedRow>> {
   if (clients === undefined) return list;
   const { rows, found } = clients;
   const files = rows.logs.map(({ origin, name }) =>
-    origin === undefined ? name : fileOf(vscode.Uri.parse(origin)),
+    origin === undefined ? name : exportFileName(vscode.Uri.parse(origin)),
   );
   const merged: ExportedRow[] = [];
   let next = 0;
   yield* inBatches(0, rows.length, (from, to) => {
-    for (let place = from; place < to; place++) {
-      if (found[place] === 0) continue;
+    for (let clientIndex = from; clientIndex < to; clientIndex++) {
+      if (found[clientIndex] === 0) continue;
       for (let event = list.events[next]; event !== undefined; event = list.events[++next]) {
-        if ((list.logs[event.log]?.log.table.time(event.row) ?? NaN) > (rows.times[place] ?? 0))
+        if (
+          (list.logs[event.log]?.log.table.time(event.row) ?? NaN) > (rows.times[clientIndex] ?? 0)
+        )
           break;
         merged.push(event);
       }
-      const { log, index, row } = rows.at(place);
+      const { log, index, row } = rows.at(clientIndex);
       merged.push({ client: log, row, file: files[index] ?? '' });
     }
   });
@@ -89,7 +91,7 @@ function* withClientRows(
 }
 
 /** Asks for confirmation if events are known to be missing, since the file cannot record that. */
-async function acceptsPart({ logs }: EventList): Promise<boolean> {
+async function confirmPartialExport({ logs }: EventList): Promise<boolean> {
   const missing = new Set(logs.flatMap((log) => log.missing ?? []));
   if (missing.size === 0) return true;
   const accept = vscode.l10n.t('Export What Is Shown');

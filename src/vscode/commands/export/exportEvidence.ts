@@ -1,25 +1,25 @@
 import * as vscode from 'vscode';
 import { LogSet } from '../../../answers/logSet';
-import { evidenceFiles } from '../../documents/export/evidenceFiles';
+import { buildEvidenceFiles } from '../../documents/export/evidenceFiles';
 import { hostSlicing } from '../../../log/slices';
 import { baseName } from '../../documents/files/tabName';
 import { writeFolderAtomically } from '../../documents/files/atomicFiles';
 import { HumanError } from '../../../sources/humanError';
 import type { CommandFactory } from '../context';
-import { exportChoice } from './chosenEvents';
-import { evidenceEvents } from './evidencePeriod';
-import { folderOf, offerToOpen } from './exportTarget';
+import { askForExportChoice } from './chosenEvents';
+import { askForEvidenceEvents } from './evidencePeriod';
+import { proposeFolder, offerToOpen } from './exportTarget';
 import { withCancellableProgress } from '../progress';
-import { shownSafety } from '../record/shownSafety';
-import { rawSources } from './rawSource';
-import { openDocument } from '../../openTexts';
+import { readSourceSafety } from '../record/shownSafety';
+import { readRawSources } from './rawSource';
+import { findOpenDocument } from '../../openTexts';
 import { pickFiles } from '../../prompts';
 
 /** Writes the raw logs, their decoded events, a manifest and checksums to a new folder. */
 export const exportEvidence: CommandFactory = (context) => async () => {
-  const chosen = await evidenceEvents(context);
+  const chosen = await askForEvidenceEvents(context);
   if (chosen === undefined) return;
-  if (chosen.logs.some(({ source }) => openDocument(source)?.isDirty === true)) {
+  if (chosen.logs.some(({ source }) => findOpenDocument(source)?.isDirty === true)) {
     throw new HumanError(
       vscode.l10n.t(
         'This log has changes that are not saved. Save or undo them first: evidence is taken from the saved file.',
@@ -27,16 +27,16 @@ export const exportEvidence: CommandFactory = (context) => async () => {
     );
   }
   const rules = await context.teamRules.read();
-  const choice = await exportChoice(chosen, context.clock());
+  const choice = await askForExportChoice(chosen, context.clock());
   if (choice === undefined) return;
   const { sources } = choice.list;
-  const folder = await askForFolder(folderOf(chosen.address.sources[0]));
+  const folder = await askForFolder(proposeFolder(chosen.address.sources[0]));
   if (folder === undefined) return;
   const now = context.clock();
   const target = vscode.Uri.joinPath(folder, folderName(now));
   await withCancellableProgress(vscode.l10n.t('Exporting evidence'), async (signal, progress) => {
-    const raw = await rawSources(context, chosen.logs, signal);
-    const files = await evidenceFiles(
+    const raw = await readRawSources(context, chosen.logs, signal);
+    const files = await buildEvidenceFiles(
       {
         list: choice.list,
         raw,
@@ -45,7 +45,7 @@ export const exportEvidence: CommandFactory = (context) => async () => {
         now,
         version: context.version,
         rules,
-        safety: await shownSafety(context, sources, new LogSet(choice.list.logs), signal),
+        safety: await readSourceSafety(context, sources, new LogSet(choice.list.logs), signal),
       },
       { slicing: hostSlicing, signal, progress },
     );

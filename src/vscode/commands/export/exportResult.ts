@@ -6,7 +6,7 @@ import { HumanError } from '../../../sources/humanError';
 import type { InsightsTable } from '../../../sources/insights/insightsTable';
 import { resultCsv, resultNdjson } from '../../../sources/insights/tableText';
 import type { CommandFactory } from '../context';
-import { askForTarget, folderOf, offerToOpen } from './exportTarget';
+import { askForTarget, proposeFolder, offerToOpen } from './exportTarget';
 import { pickItem } from '../../prompts';
 
 /** Writes the whole result of a query into a file, as CSV or JSON lines. */
@@ -38,7 +38,7 @@ export const exportResult: CommandFactory =
     if (format === undefined) return;
     const target = await askForTarget(
       vscode.l10n.t('Export the result'),
-      folderOf(undefined),
+      proposeFolder(undefined),
       `${bareName(uri)}${format.description}`,
     );
     if (target === undefined) return;

@@ -2,16 +2,16 @@ import { homedir } from 'node:os';
 import * as vscode from 'vscode';
 import { safeFileName } from '../../../log/text/printable';
 import { withoutLinks } from '../../../log/text/withoutLinks';
-import { isStoredFile, unusedFile } from '../../documents/files/atomicFiles';
+import { isStoredFile, findUnusedFile } from '../../documents/files/atomicFiles';
 import { originsOf } from '../record/verifiedLogs';
-import { withKeyboard } from '../../prompts';
+import { withFocus } from '../../prompts';
 
 /**
  * Proposes a folder for an export: the parent of the tab's file or folder, or else the workspace or home folder. A
  * file saved inside a folder of logs would later be read as one of them.
  */
-export function folderOf(shown: vscode.Uri | undefined): vscode.Uri {
-  const source = shown && originsOf(shown).find((origin) => origin instanceof vscode.Uri);
+export function proposeFolder(tabUri: vscode.Uri | undefined): vscode.Uri {
+  const source = tabUri && originsOf(tabUri).find((origin) => origin instanceof vscode.Uri);
   if (isStoredFile(source)) return vscode.Uri.joinPath(source, '..');
   return vscode.workspace.workspaceFolders?.[0]?.uri ?? vscode.Uri.file(homedir());
 }
@@ -26,8 +26,8 @@ export async function askForTarget(
   name: string,
   filters?: Record<string, string[]>,
 ): Promise<vscode.Uri | undefined> {
-  const defaultUri = await unusedFile(vscode.Uri.joinPath(folder, safeFileName(name)));
-  return withKeyboard(() =>
+  const defaultUri = await findUnusedFile(vscode.Uri.joinPath(folder, safeFileName(name)));
+  return withFocus(() =>
     vscode.window.showSaveDialog({ title, defaultUri, ...(filters && { filters }) }),
   );
 }

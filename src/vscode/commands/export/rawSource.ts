@@ -1,35 +1,35 @@
 import { buffer } from 'node:stream/consumers';
 import * as vscode from 'vscode';
-import { nodeDisk } from '../../../answers/input/disk';
+import { createNodeDisk } from '../../../answers/input/disk';
 import type { NamedLog } from '../../../answers/namedLog';
 import { formatSearchQuery } from '../../../log/cloudwatchSearch/searchQuery';
 import { isoMicroseconds } from '../../../log/time/moments';
 import {
-  searchAddress,
-  rangeAddress,
-  type FoundAddress,
+  parseSearchUri,
+  parseRangeUri,
+  type SearchResultAddress,
 } from '../../documents/asText/legacyAddresses';
 import type { SourceLog } from '../../documents/asText/sourceLogs';
 import type { RawSource } from '../../documents/export/evidenceFiles';
 import type { SourceRange } from '../../documents/export/manifest';
-import { streamAddress, type StreamAddress } from '../../documents/streams/streamAddress';
-import { archiveAround } from '../../../sources/files/archives/archives';
+import { parseStreamUri, type StreamAddress } from '../../documents/streams/streamAddress';
+import { findEnclosingArchive } from '../../../sources/files/archives/archives';
 import { HumanError } from '../../../sources/humanError';
-import { endOfTime, type TimeRange } from '../../../sources/timeRange';
-import type { Context } from '../context';
+import { endOfTime, type MsRange } from '../../../sources/timeRange';
+import type { CommandContext } from '../context';
 import { getOrAdd } from '../../../log/maps';
-import { groupName } from '../../../sources/cloudwatch/arn';
+import { logGroupNameOf } from '../../../sources/cloudwatch/arn';
 
-type Sources = Pick<Context, 'arnOf'> & {
-  readonly streams: Pick<Context['streams'], 'open'>;
-  readonly released: Pick<Context['released'], 'read'>;
+type Sources = Pick<CommandContext, 'arnOf'> & {
+  readonly streams: Pick<CommandContext['streams'], 'open'>;
+  readonly legacyDocuments: Pick<CommandContext['legacyDocuments'], 'read'>;
 };
 
 /** Evidence is built in memory and compared with its log as a single string. */
 const maxBytes = 500_000_000;
 
 /** One source per log. Logs from the same file share an object. */
-export async function rawSources(
+export async function readRawSources(
   context: Sources,
   logs: readonly SourceLog[],
   signal: AbortSignal,
@@ -42,33 +42,34 @@ export async function rawSources(
     );
   }
   const read = new Map<string, Promise<RawSource>>();
-  const disk = nodeDisk({ signal });
+  const disk = createNodeDisk({ signal });
   return Promise.all(
     logs.map((log) =>
       getOrAdd(read, log.source.toString(), () =>
-        rawSource(context, log.source, signal, log.isExplored === true ? log : undefined, disk),
+        readRawSource(context, log.source, signal, log.isExplored === true ? log : undefined, disk),
       ),
     ),
   ).finally(() => disk.close());
 }
 
 /** A log's bytes as stored or fetched, with their origin and how much of it they cover. */
-export async function rawSource(
+export async function readRawSource(
   context: Sources,
   uri: vscode.Uri,
   signal: AbortSignal,
   explored?: NamedLog,
-  disk = nodeDisk({ signal }),
+  disk = createNodeDisk({ signal }),
 ): Promise<RawSource> {
-  const stream = streamAddress(uri);
-  if (stream !== undefined) return rawStream(context, uri, stream, signal, explored);
-  const isMember = uri.scheme === 'file' && archiveAround(uri.fsPath) !== undefined;
+  const stream = parseStreamUri(uri);
+  if (stream !== undefined) return readRawStream(context, uri, stream, signal, explored);
+  const isMember = uri.scheme === 'file' && findEnclosingArchive(uri.fsPath) !== undefined;
   const bytes = await (isMember
     ? buffer(disk.read(uri.fsPath))
     : vscode.workspace.fs.readFile(uri));
-  const found = searchAddress(uri);
-  if (found !== undefined) return rawFound(context, uri, { address: found, bytes }, signal);
-  const span = rangeAddress(uri)?.span;
+  const found = parseSearchUri(uri);
+  if (found !== undefined)
+    return readRawSearchResult(context, uri, { address: found, bytes }, signal);
+  const span = parseRangeUri(uri)?.span;
   if (span === undefined) return { uri, bytes, complete: true };
   const [from, to] = [span.from, span.to].map((usecs) => isoMicroseconds(usecs));
   return {
@@ -82,7 +83,7 @@ export async function rawSource(
 }
 
 /** @param explored the stream as the explorer read it */
-async function rawStream(
+async function readRawStream(
   { streams, arnOf }: Sources,
   uri: vscode.Uri,
   address: StreamAddress,
@@ -100,7 +101,7 @@ async function rawStream(
     uri,
     bytes: new TextEncoder().encode(text),
     stream,
-    logGroup: groupName(logGroup),
+    logGroup: logGroupNameOf(logGroup),
     whole: missing === undefined && !hasOlder && isToItsEnd,
     complete: missing === undefined && (range !== undefined || !hasOlder),
     ...(range && { range: sourceRange(range) }),
@@ -109,20 +110,20 @@ async function rawStream(
   };
 }
 
-async function rawFound(
-  { arnOf, released }: Sources,
+async function readRawSearchResult(
+  { arnOf, legacyDocuments }: Sources,
   uri: vscode.Uri,
-  { address, bytes }: { readonly address: FoundAddress; readonly bytes: Uint8Array },
+  { address, bytes }: { readonly address: SearchResultAddress; readonly bytes: Uint8Array },
   signal: AbortSignal,
 ): Promise<RawSource> {
   const { connection, logGroup, query, range, stream } = address;
   const arn = await arnOf({ connection, logGroup, stream }, signal);
-  const missing = (await released.read(uri))?.missing;
+  const missing = (await legacyDocuments.read(uri))?.missing;
   return {
     uri,
     bytes,
     stream,
-    logGroup: groupName(logGroup),
+    logGroup: logGroupNameOf(logGroup),
     whole: false,
     complete: missing === undefined,
     excerpt: `search: ${formatSearchQuery(query)}`,
@@ -133,7 +134,7 @@ async function rawFound(
 }
 
 /** Omits open ends. */
-function sourceRange({ from, to }: TimeRange): SourceRange {
+function sourceRange({ from, to }: MsRange): SourceRange {
   return {
     ...(from > 0 && { from: new Date(from).toISOString() }),
     ...(to < endOfTime && { to: new Date(to).toISOString() }),

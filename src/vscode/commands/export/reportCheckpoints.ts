@@ -1,30 +1,30 @@
 /** The checkpoint that a report is verified against, and the one that is written with it. */
 import * as vscode from 'vscode';
 import { readCheckpoint } from '../../../answers/questions/references';
-import { type Renewal, renewalOf } from '../../../answers/questions/renewal';
+import { type Renewal, renewCheckpoint } from '../../../answers/questions/renewal';
 import type { Checkpoint } from '../../../cluster/checkpoints/checkpoint';
-import { checkpointText } from '../../../cluster/checkpoints/checkpointFile';
-import { unusedFile, writeFileAtomically } from '../../documents/files/atomicFiles';
-import type { Context } from '../context';
-import { checkpointIn, rememberReference } from '../record/references';
+import { formatCheckpoint } from '../../../cluster/checkpoints/checkpointFile';
+import { findUnusedFile, writeFileAtomically } from '../../documents/files/atomicFiles';
+import type { CommandContext } from '../context';
+import { findCheckpointFile, rememberReference } from '../record/references';
 import { compareStored } from '../record/storedLogs';
-import type { VerifiedLogs } from '../record/verifiedLogs';
+import type { LogOrigins } from '../record/verifiedLogs';
 
 /**
  * @param reference a checkpoint or an evidence folder
  * @throws HumanError if there is no checkpoint of these logs in it
  */
 export async function verifyForReport(
-  context: Context,
-  logs: VerifiedLogs,
+  context: CommandContext,
+  logs: LogOrigins,
   reference: vscode.Uri,
 ): Promise<Renewal> {
-  const file = await checkpointIn(reference);
+  const file = await findCheckpointFile(reference);
   const [name, now] = [vscode.workspace.asRelativePath(file), context.clock()];
   const [renewal, notes] = await compareStored(context, logs, {
     open: (disk) => readCheckpoint(file.fsPath, disk),
     compare: (files, own, { against, run }) =>
-      renewalOf(files, own, { name, saved: against, now, run }),
+      renewCheckpoint(files, own, { name, saved: against, now, run }),
   });
   for (const note of notes) context.log.warn(note);
   await rememberReference(context, logs, 'used', reference);
@@ -37,7 +37,7 @@ export async function writeCheckpoint(
   report: vscode.Uri,
 ): Promise<vscode.Uri> {
   const stem = report.path.replace(/(?:-report(?:-\d+)?)?\.html?$/i, '');
-  const file = await unusedFile(report.with({ path: `${stem}-checkpoint.json` }));
-  await writeFileAtomically(file, new TextEncoder().encode(checkpointText(checkpoint)));
+  const file = await findUnusedFile(report.with({ path: `${stem}-checkpoint.json` }));
+  await writeFileAtomically(file, new TextEncoder().encode(formatCheckpoint(checkpoint)));
   return file;
 }

@@ -3,10 +3,10 @@ import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
 import { ambiguousTimeMessage } from '../../../log/time/ambiguousTimes';
 import { parsePeriod, periodAt, type PeriodUnit } from '../../../log/time/calendarPeriods';
 import { formatUtc, formatUtcDay } from '../../../log/time/moments';
-import { parseTimeRange, type TimeSpan } from '../../../log/time/timeRange';
+import { parseTimeRange, type InclusiveUsecsRange } from '../../../log/time/timeRange';
 import { askText, pickItem } from '../../prompts';
 
-export interface ReportPeriod extends TimeSpan {
+export interface ReportPeriod extends InclusiveUsecsRange {
   /** The period as it appears in the report's file name. */
   readonly name: string;
 }
@@ -22,8 +22,8 @@ const maxOffered = 4;
  * @returns undefined on Escape
  */
 export async function askForPeriod(log: LogTimes, now: number): Promise<ReportPeriod | undefined> {
-  const whole = byDays({ from: log.first, to: log.last });
-  const offered = (unit: PeriodUnit, previous: string) =>
+  const whole = nameByDays({ from: log.first, to: log.last });
+  const listPeriods = (unit: PeriodUnit, previous: string) =>
     Array.from({ length: maxOffered }, (_, back) => periodAt(log.last, unit, back))
       .filter(({ to }) => to >= log.first)
       .map((period) => ({
@@ -31,7 +31,7 @@ export async function askForPeriod(log: LogTimes, now: number): Promise<ReportPe
         description: period.name === periodAt(now, unit, 1).name ? previous : '',
         period,
       }));
-  const quarters = offered('quarter', vscode.l10n.t('last quarter'));
+  const quarters = listPeriods('quarter', vscode.l10n.t('last quarter'));
   const items = [
     ...quarters.filter(({ description }) => description !== ''),
     {
@@ -40,23 +40,23 @@ export async function askForPeriod(log: LogTimes, now: number): Promise<ReportPe
       period: whole,
     },
     ...quarters.filter(({ description }) => description === ''),
-    ...offered('month', vscode.l10n.t('last month')),
+    ...listPeriods('month', vscode.l10n.t('last month')),
     { label: vscode.l10n.t('Another period…'), alwaysShow: true, period: undefined },
   ];
   const chosen = await pickItem(items, {
     title: vscode.l10n.t('Write a report on which period?'),
     matchOnDescription: true,
   });
-  return chosen && (chosen.period ?? typedPeriod(log, now));
+  return chosen && (chosen.period ?? askForTypedPeriod(log, now));
 }
 
-async function typedPeriod(
+async function askForTypedPeriod(
   { first, last }: LogTimes,
   now: number,
 ): Promise<ReportPeriod | undefined> {
   const periodOf = (text: string): ReportPeriod | undefined => {
     const span = parseTimeRange(text, { near: last, first, last });
-    return parsePeriod(text, now) ?? (span && byDays(span));
+    return parsePeriod(text, now) ?? (span && nameByDays(span));
   };
   const typed = await askText({
     title: vscode.l10n.t('Write a report on which period?'),
@@ -81,6 +81,6 @@ async function typedPeriod(
   return typed === undefined ? undefined : periodOf(typed);
 }
 
-function byDays(span: TimeSpan): ReportPeriod {
+function nameByDays(span: InclusiveUsecsRange): ReportPeriod {
   return { ...span, name: [...new Set([span.from, span.to].map(formatUtcDay))].join('-to-') };
 }

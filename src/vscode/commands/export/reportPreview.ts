@@ -2,12 +2,12 @@ import * as vscode from 'vscode';
 import type { CheckpointTest } from '../../../cluster/checkpoints/checkpointTest';
 import type { Incident } from '../../../cluster/findings/words/incident';
 import type { Verdict } from '../../../cluster/findings/verdict';
-import { verification } from '../../../cluster/report/document/logSentence';
+import { claimVerification } from '../../../cluster/report/document/logSentence';
 import { Calendar } from '../../../cluster/report/document/wording';
 import { formatUtc } from '../../../log/time/moments';
 import { baseName } from '../../documents/files/tabName';
 import { plainLabel } from '../../editor/plainLabel';
-import { showResult } from '../record/verify';
+import { showVerificationResult } from '../record/verify';
 import { pickItem } from '../../prompts';
 import { executeCommand } from '../../commandIds';
 
@@ -28,7 +28,7 @@ export async function offerReport(
   const isLocal =
     vscode.env.uiKind === vscode.UIKind.Desktop && vscode.env.remoteName === undefined;
   const calendar = new Calendar(facts.first, facts.end);
-  const [lead, , isSound] = verification({ checkpoint: test, facts, calendar });
+  const [lead, , isSound] = claimVerification({ checkpoint: test, facts, calendar });
   const result = isSound ? 'unchanged' : test?.result === 'changed' ? 'changed' : 'incomplete';
   const sentences = [
     ...(test === undefined ? [] : [lead.replace(/:$/, '.')]),
@@ -46,7 +46,7 @@ export async function offerReport(
     ...(isLocal ? [print.title] : []),
     ...(unreviewed.length > 0 ? [mark] : []),
   ];
-  const chosen = await showResult(result, sentences.join(' '), ...buttons);
+  const chosen = await showVerificationResult(result, sentences.join(' '), ...buttons);
   if (chosen === print.title) await print.run();
   if (chosen === mark) await askForReviews(unreviewed);
   if (chosen !== open) return;

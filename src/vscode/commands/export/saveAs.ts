@@ -1,20 +1,20 @@
 import * as vscode from 'vscode';
 import { writeFileAtomically } from '../../documents/files/atomicFiles';
 import { baseName } from '../../documents/files/tabName';
-import { openDocument } from '../../openTexts';
+import { findOpenDocument } from '../../openTexts';
 import type { CommandFactory } from '../context';
 import { exportEvents } from './exportEvents';
-import { askForTarget, folderOf, offerToOpen } from './exportTarget';
+import { askForTarget, proposeFolder, offerToOpen } from './exportTarget';
 
 /** Exports the events of an explorer, or saves a copy of a virtual text. */
 export const saveAs: CommandFactory = (context) => async (uri: vscode.Uri) => {
   if (context.activeExplorer() !== undefined) return exportEvents(context)();
   // The folder of a scratch text is deleted with its tab.
-  const folder = folderOf(uri.scheme === 'file' ? undefined : uri);
+  const folder = proposeFolder(uri.scheme === 'file' ? undefined : uri);
   const target = await askForTarget(vscode.l10n.t('Save a copy'), folder, baseName(uri));
   if (target === undefined) return undefined;
   // A text over 50 MB has no document.
-  const text = openDocument(uri)?.getText();
+  const text = findOpenDocument(uri)?.getText();
   const bytes = text === undefined ? await vscode.workspace.fs.readFile(uri) : Buffer.from(text);
   await writeFileAtomically(target, bytes);
   const name = baseName(target);

@@ -1,44 +1,44 @@
 import * as vscode from 'vscode';
 import { clustersOf } from '../../../answers/namedLog';
-import { verdictOf } from '../../../answers/questions/audit';
-import { checkpointOfSet } from '../../../answers/questions/checkpoint';
-import { reportBytes, type ReportOptions } from '../../../answers/questions/report';
+import { auditLogs } from '../../../answers/questions/audit';
+import { checkpointLogSet } from '../../../answers/questions/checkpoint';
+import { generateReportBytes, type ReportOptions } from '../../../answers/questions/report';
 import { allTimes } from '../../../log/search/searchTimes';
 import { hostSlicing, inSlices, type StepRunner } from '../../../log/slices';
 import { clusterUri } from '../../documents/explorerAddress';
 import { isStoredFile, writeFileAtomically } from '../../documents/files/atomicFiles';
-import type { CommandFactory, Context } from '../context';
+import type { CommandFactory, CommandContext } from '../context';
 import { pickCluster } from '../pickers/clusterPick';
 import { withCancellableProgress } from '../progress';
 import { askForReference, rememberReference } from '../record/references';
-import { shownRecord } from '../record/shownRecord';
-import { shownSafety } from '../record/shownSafety';
-import { shownUri, storedOrigin } from '../record/verifiedLogs';
-import type { Chosen } from '../views/explorerTarget';
-import { askForTarget, folderOf } from './exportTarget';
+import { replayActiveLogs } from '../record/shownRecord';
+import { readSourceSafety } from '../record/shownSafety';
+import { activeLogUri, findStoredOrigins } from '../record/verifiedLogs';
+import type { LogArgument } from '../views/explorerTarget';
+import { askForTarget, proposeFolder } from './exportTarget';
 import { verifyForReport, writeCheckpoint } from './reportCheckpoints';
 import { rememberPeriod } from './evidencePeriod';
 import { askForPeriod } from './reportPeriod';
 import { offerReport } from './reportPreview';
 
 /** Asks for a period and an earlier checkpoint, then writes the report and the next checkpoint. */
-export const writeAuditReport: CommandFactory = (context) => async (chosen?: Chosen) => {
-  const subject = await subjectOf(context, chosen);
+export const writeAuditReport: CommandFactory = (context) => async (chosen?: LogArgument) => {
+  const subject = await chooseReportLogs(context, chosen);
   if (subject === undefined) return;
-  const { sources, set, record } = await shownRecord(
+  const { sources, set, record } = await replayActiveLogs(
     context,
     subject.isCluster ? subject.uri : undefined,
   );
   const { rules, rulesFile } = await context.teamRules.read();
   const span = await askForPeriod(record, context.clock() * 1000);
   if (span === undefined) return;
-  const stored = storedOrigin(subject.uri);
+  const stored = findStoredOrigins(subject.uri);
   const reference = stored && (await askForReference(context, stored, true));
   const renewal = stored && reference && (await verifyForReport(context, stored, reference));
   const ownName = stored?.files.length === 1 ? stored.name : 'cloudhsm';
   const target = await askForTarget(
     vscode.l10n.t('Save the report'),
-    folderOf(subject.uri),
+    proposeFolder(subject.uri),
     `${clustersOf(set.logs)[0] ?? ownName}-${span.name}-report.html`,
     { HTML: ['html'] },
   );
@@ -50,9 +50,9 @@ export const writeAuditReport: CommandFactory = (context) => async (chosen?: Cho
     vscode.l10n.t('Writing the report'),
     async (signal) => {
       const run: StepRunner = (steps) => inSlices(steps, hostSlicing, signal);
-      const safety = await shownSafety(context, sources, set, signal);
+      const safety = await readSourceSafety(context, sources, set, signal);
       const options: ReportOptions = {
-        verdict: await run(verdictOf(set, rules, { ...period, checkpoint, safety }), ''),
+        verdict: await run(auditLogs(set, rules, { ...period, checkpoint, safety }), ''),
         format: 'html',
         nameOf: (log) => fileNameOf(sources[log]),
         paths: sources.map((source) => fileNameOf(source) && source.fsPath),
@@ -60,10 +60,16 @@ export const writeAuditReport: CommandFactory = (context) => async (chosen?: Cho
         rulesFile,
         version: context.version,
       };
-      const hashes = renewal ? renewal.next : await run(checkpointOfSet(set, context.clock()), '');
-      const bytes = await reportBytes(set, options, run);
+      const nextCheckpoint = renewal
+        ? renewal.next
+        : await run(checkpointLogSet(set, context.clock()), '');
+      const bytes = await generateReportBytes(set, options, run);
       await writeFileAtomically(target, bytes);
-      return [bytes, hashes && (await writeCheckpoint(hashes, target)), options.verdict] as const;
+      return [
+        bytes,
+        nextCheckpoint && (await writeCheckpoint(nextCheckpoint, target)),
+        options.verdict,
+      ] as const;
     },
   );
   if (stored && next) await rememberReference(context, stored, 'written', next);
@@ -75,23 +81,23 @@ export const writeAuditReport: CommandFactory = (context) => async (chosen?: Cho
  * A clicked cluster, or else the logs that are shown, or else a cluster that the user picks. A
  * cluster's tab may hold only its last hour, so a cluster is always read whole.
  */
-async function subjectOf(
-  context: Context,
-  chosen: Chosen | undefined,
+async function chooseReportLogs(
+  context: CommandContext,
+  chosen: LogArgument | undefined,
 ): Promise<{ readonly uri: vscode.Uri; readonly isCluster: boolean } | undefined> {
   if (chosen !== undefined && 'kind' in chosen && chosen.kind === 'cluster')
     return { uri: clusterUri(chosen.connection.name, chosen.cluster.logGroup), isCluster: true };
   const address = context.activeExplorer()?.document.address;
   if (address?.kind === 'cluster')
     return { uri: clusterUri(address.connection, address.logGroup), isCluster: true };
-  const shown = shownUri(context);
-  if (shown !== undefined) return { uri: shown, isCluster: false };
+  const activeUri = activeLogUri(context);
+  if (activeUri !== undefined) return { uri: activeUri, isCluster: false };
   const { input } = vscode.window.tabGroups.activeTabGroup.activeTab ?? {};
   // An explorer that is still opening.
   if (input instanceof vscode.TabInputCustom && input.viewType.startsWith('cloudhsm.explorer'))
     return { uri: input.uri, isCluster: false };
   const title = vscode.l10n.t('Write a report on which cluster?');
-  const picked = await pickCluster(context, { title, withSample: context.sample.value });
+  const picked = await pickCluster(context, { title, withSample: context.showSample.value });
   return picked && { uri: clusterUri(picked.connection, picked.cluster.logGroup), isCluster: true };
 }
 

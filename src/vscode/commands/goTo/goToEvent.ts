@@ -1,37 +1,37 @@
 import * as vscode from 'vscode';
 import {
-  type AskedSequence,
+  type SequenceQuery,
   hasFailed,
-  type ShownEvents,
+  type VisibleEvents,
 } from '../../../answers/decoded/shownEvents';
 import { searchOfTime } from '../../../log/search/searchText';
-import { allOf, withoutTime } from '../../../log/search/search';
-import { type EventSubject, subjectAt } from '../../../cluster/subjects/eventSubject';
+import { joinSearches, withoutTime } from '../../../log/search/search';
+import { type EventSubject, findSubjectAt } from '../../../cluster/subjects/eventSubject';
 import type { AuditLog } from '../../../log/table/auditLog';
 import { isoMicroseconds } from '../../../log/time/moments';
 import { ambiguousTimeMessage } from '../../../log/time/ambiguousTimes';
 import { parsePastedTime, type TimeContext } from '../../../log/time/timeInput';
 import { HumanError } from '../../../sources/humanError';
-import { activeLog, requireSelection } from '../activeLog';
+import { getActiveLog, requireSelection } from '../activeLog';
 import type { CommandFactory } from '../context';
 import { formatHex } from '../../../log/text/exactNumber';
 import { askText } from '../../prompts';
 
 type Kind = EventSubject['kind'];
 
-export const goToNextFailure = failure('next');
-export const goToPreviousFailure = failure('previous');
-export const goToNextOfKey = related('key', 'next');
-export const goToPreviousOfKey = related('key', 'previous');
-export const goToNextOfUser = related('user', 'next');
-export const goToPreviousOfUser = related('user', 'previous');
-export const goToNextOfSession = related('session', 'next');
-export const goToPreviousOfSession = related('session', 'previous');
+export const goToNextFailure = createGoToFailure('next');
+export const goToPreviousFailure = createGoToFailure('previous');
+export const goToNextOfKey = createGoToRelated('key', 'next');
+export const goToPreviousOfKey = createGoToRelated('key', 'previous');
+export const goToNextOfUser = createGoToRelated('user', 'next');
+export const goToPreviousOfUser = createGoToRelated('user', 'previous');
+export const goToNextOfSession = createGoToRelated('session', 'next');
+export const goToPreviousOfSession = createGoToRelated('session', 'previous');
 
-function failure(direction: 'next' | 'previous'): CommandFactory {
+function createGoToFailure(direction: 'next' | 'previous'): CommandFactory {
   return (context) => async () => {
-    const { events, at, show } = await activeLog(context);
-    const target = events.neighbour(at, direction, hasFailed);
+    const { events, at, show } = await getActiveLog(context);
+    const target = events.findNeighbour(at, direction, hasFailed);
     if (target !== undefined) show(target);
     else if (direction === 'next') showStatus(vscode.l10n.t('No later failure.'));
     else showStatus(vscode.l10n.t('No earlier failure.'));
@@ -44,7 +44,7 @@ function showStatus(sentence: string): void {
 }
 
 /** Goes to the next or previous event shown for the key, user or session at the cursor. */
-function related(kind: Kind, direction: 'next' | 'previous'): CommandFactory {
+function createGoToRelated(kind: Kind, direction: 'next' | 'previous'): CommandFactory {
   return (context) => {
     // An event can name two keys. Keep following the same one unless the cursor picks another.
     let last:
@@ -52,14 +52,14 @@ function related(kind: Kind, direction: 'next' | 'previous'): CommandFactory {
       | undefined;
     return async () => {
       requireSelection(context);
-      const { events, at, offset, show } = await activeLog(context);
+      const { events, at, offset, show } = await getActiveLog(context);
       const event = events.at(at);
       if (event === undefined) {
         showStatus(vscode.l10n.t('Put the cursor on an event first.'));
         return;
       }
-      const { of: log, row } = event;
-      const here = offset === undefined ? undefined : subjectAt(log, offset)?.subject;
+      const { auditLog: log, row } = event;
+      const here = offset === undefined ? undefined : findSubjectAt(log, offset)?.subject;
       const subject =
         here?.kind === kind
           ? here
@@ -67,34 +67,34 @@ function related(kind: Kind, direction: 'next' | 'previous'): CommandFactory {
             ? last.subject
             : events.subject(event, kind);
       if (subject === undefined) {
-        showStatus(nameless[kind]());
+        showStatus(noSubjectMessages[kind]());
         return;
       }
-      const target = events.neighbour(at, direction, events.about(subject, event.log));
+      const target = events.findNeighbour(at, direction, events.matchSubject(subject, event.log));
       const reached = target === undefined ? undefined : events.at(target);
       if (target === undefined || reached === undefined) {
-        showStatus(direction === 'next' ? noneAfter[kind]() : noneBefore[kind]());
+        showStatus(direction === 'next' ? noLaterMessages[kind]() : noEarlierMessages[kind]());
         return;
       }
-      last = { log: reached.of, row: reached.row, subject };
+      last = { log: reached.auditLog, row: reached.row, subject };
       show(target);
     };
   };
 }
 
-const nameless: Readonly<Record<Kind, () => string>> = {
+const noSubjectMessages: Readonly<Record<Kind, () => string>> = {
   key: () => vscode.l10n.t('This event names no key.'),
   user: () => vscode.l10n.t('This event names no user.'),
   session: () => vscode.l10n.t('This event names no session.'),
 };
 
-const noneAfter: Readonly<Record<Kind, () => string>> = {
+const noLaterMessages: Readonly<Record<Kind, () => string>> = {
   key: () => vscode.l10n.t('No later event on this key.'),
   user: () => vscode.l10n.t('No later event names this user.'),
   session: () => vscode.l10n.t('No later event in this session (inferred).'),
 };
 
-const noneBefore: Readonly<Record<Kind, () => string>> = {
+const noEarlierMessages: Readonly<Record<Kind, () => string>> = {
   key: () => vscode.l10n.t('No earlier event on this key.'),
   user: () => vscode.l10n.t('No earlier event names this user.'),
   session: () => vscode.l10n.t('No earlier event in this session (inferred).'),
@@ -102,28 +102,28 @@ const noneBefore: Readonly<Record<Kind, () => string>> = {
 
 /** Asks for a sequence number: `0x1d`, `29`, or `0xe8:0x1d` with the reboot counter. */
 export const goToSequence: CommandFactory = (context) => async () => {
-  const { events, at, show } = await activeLog(context);
+  const { events, at, show } = await getActiveLog(context);
   const here = events.at(at);
   const typed = await askText({
     title: vscode.l10n.t('Go to Event by Sequence Number'),
     prompt: vscode.l10n.t(
       'Hexadecimal (0x1d) or decimal (29). You can prefix the reboot counter: 0xe8:0x1d',
     ),
-    value: formatHex(here?.of.table.sequence(here.row)) ?? '',
+    value: formatHex(here?.auditLog.table.sequence(here.row)) ?? '',
     validateInput: (text) => {
       const asked = parseSequence(text);
       if (asked === undefined) return vscode.l10n.t('Type a number such as 0x1d or 29.');
-      return events.ofSequence(asked, at) === undefined
+      return events.findBySequence(asked, at) === undefined
         ? vscode.l10n.t('No event that is shown here has this sequence number.')
         : undefined;
     },
   });
   const asked = typed === undefined ? undefined : parseSequence(typed);
-  const found = asked === undefined ? undefined : events.ofSequence(asked, at);
+  const found = asked === undefined ? undefined : events.findBySequence(asked, at);
   if (found !== undefined) show(found);
 };
 
-function parseSequence(text: string): AskedSequence | undefined {
+function parseSequence(text: string): SequenceQuery | undefined {
   const parts =
     /^\s*(?:(0x[0-9a-f]{1,16}|\d{1,20})\s*[:/ ]\s*)?(0x[0-9a-f]{1,16}|\d{1,20})\s*$/i.exec(text);
   if (parts?.[2] === undefined) return undefined;
@@ -135,8 +135,8 @@ function parseSequence(text: string): AskedSequence | undefined {
 
 /** Asks for a time and goes to the first event shown at or after it. */
 export const goToTime: CommandFactory = (context) => async () => {
-  const { events, at, show } = await activeLog(context);
-  const ends = events.ends();
+  const { events, at, show } = await getActiveLog(context);
+  const ends = events.findTimeEnds();
   if (ends === undefined) {
     throw new HumanError(vscode.l10n.t('No event here has a time. Choose one by its line.'));
   }
@@ -151,25 +151,28 @@ export const goToTime: CommandFactory = (context) => async () => {
   };
   const tab = context.activeExplorer();
   const isUnread = (usecs: number): boolean =>
-    tab?.document.explored.reading.soFar.unread?.some(
+    tab?.document.source.loading.loaded.unread?.some(
       ({ from, to }) => usecs >= from && usecs < to,
     ) === true;
   const typed = await askForTime(times, (usecs) =>
     isUnread(usecs)
       ? vscode.l10n.t('not read yet; Enter fetches ten minutes from this time')
-      : landing(events, usecs),
+      : describeDestination(events, usecs),
   );
   if (typed === undefined) return;
-  if (!isUnread(typed)) show(events.atTime(typed) ?? last);
+  if (!isUnread(typed)) show(events.findByTime(typed) ?? last);
   else
     tab?.request({
-      search: allOf(withoutTime(tab.search), searchOfTime({ from: typed, to: typed + 600e6 })),
+      search: joinSearches(
+        withoutTime(tab.search),
+        searchOfTime({ from: typed, to: typed + 600e6 }),
+      ),
     });
 };
 
 /** Previews where Enter would go. */
-function landing(events: ShownEvents, usecs: number): string {
-  const entry = events.atTime(usecs);
+function describeDestination(events: VisibleEvents, usecs: number): string {
+  const entry = events.findByTime(usecs);
   return entry === undefined
     ? vscode.l10n.t('after the last event that is shown here')
     : vscode.l10n.t('the next event is at {0}', isoTime(events.timeOf(entry)));

@@ -1,10 +1,10 @@
 import * as vscode from 'vscode';
 import type { AuditLog } from '../../../log/table/auditLog';
 import { printable } from '../../../log/text/printable';
-import { searchAddress } from '../../documents/asText/legacyAddresses';
-import { eventGone } from '../../documents/streams/fetchedLog';
+import { parseSearchUri } from '../../documents/asText/legacyAddresses';
+import { eventGoneError } from '../../documents/streams/fetchedLog';
 import {
-  streamAddress,
+  parseStreamUri,
   type StreamAddress,
   streamUri,
 } from '../../documents/streams/streamAddress';
@@ -13,11 +13,11 @@ import { resultId } from '../../queries/resultDocuments';
 import { HumanError } from '../../../sources/humanError';
 import { rangeAround } from '../../../sources/timeRange';
 import { requireSelection } from '../activeLog';
-import type { CommandFactory, Context } from '../context';
-import { chosenEvents } from '../export/chosenEvents';
+import type { CommandFactory, CommandContext } from '../context';
+import { getChosenEvents } from '../export/chosenEvents';
 import { withCancellableProgress } from '../progress';
 import { showAt, showInText } from './showAt';
-import { eventOfRow } from '../../queries/rowEvents';
+import { locateRowEvent } from '../../queries/rowEvents';
 
 /** Goes from an explorer row, decoded line, search result or query result to the raw event. */
 export const goToRawEvent: CommandFactory = (context) => async () => {
@@ -28,7 +28,7 @@ export const goToRawEvent: CommandFactory = (context) => async () => {
   if (tab !== undefined && text !== undefined) (await context.explorers()).noteOrigin(text, tab);
 };
 
-async function showRawEvent(context: Context): Promise<void> {
+async function showRawEvent(context: CommandContext): Promise<void> {
   const editor = vscode.window.activeTextEditor;
   if (editor !== undefined && resultId(editor.document.uri) !== undefined) {
     await goToRowEvent(context, editor);
@@ -48,23 +48,24 @@ async function showRawEvent(context: Context): Promise<void> {
     await showAt(vscode.Uri.parse(origin), new vscode.Position(log.lineNumber(row) - 1, 0));
     return;
   }
-  const { logs, event } = await chosenEvents(context);
+  const { logs, event } = await getChosenEvents(context);
   const named = logs[event?.log ?? 0];
   if (named === undefined) throw new HumanError(vscode.l10n.t('Select an event first.'));
-  const { source, log, isExplored, rawOffset, placeOf } = named;
-  const stream = searchAddress(source) ?? (isExplored === true ? streamAddress(source) : undefined);
+  const { source, log, isExplored, rawOffset, locationOf } = named;
+  const stream =
+    parseSearchUri(source) ?? (isExplored === true ? parseStreamUri(source) : undefined);
   if (event === undefined) await showAt(source);
   else if (stream !== undefined) await showInStream(context, stream, log, event.row);
   else if (rawOffset !== undefined) {
     const document = await vscode.workspace.openTextDocument(source);
     await showAt(source, document.positionAt(rawOffset(event.row) ?? 0));
-  } else if (placeOf === undefined) {
+  } else if (locationOf === undefined) {
     await showAt(
       source,
       new vscode.Position(log.table.line(event.row), log.table.column(event.row)),
     );
   } else {
-    const { line } = placeOf(event.row);
+    const { line } = locationOf(event.row);
     if (line === undefined) throw noLineError();
     await showAt(source, new vscode.Position(line - 1, 0));
   }
@@ -80,46 +81,46 @@ function noLineError(): HumanError {
 
 /** Shows an event in its stream, with the events around it. */
 async function showInStream(
-  { streams }: Pick<Context, 'streams'>,
+  { streams }: Pick<CommandContext, 'streams'>,
   address: StreamAddress,
   log: AuditLog,
   row: number,
 ): Promise<void> {
   const time = Math.floor(log.table.time(row) / 1000);
-  const own = log.eventText(row);
+  const eventText = log.eventText(row);
   const around = Number.isNaN(time) ? [] : [streamUri({ ...address, range: rangeAround(time) })];
   let unread: string | undefined;
   // An event's CloudWatch timestamp can be far from the time it prints.
   for (const uri of [...around, streamUri(address)]) {
     const { text, missing } = await withCancellableProgress(
       vscode.l10n.t('Fetching log stream {0}', address.stream),
-      (signal) => streams.openWith(uri, own, signal),
+      (signal) => streams.openWith(uri, eventText, signal),
     );
-    if (text.includes(own)) return showInText(uri, text, text.indexOf(own));
+    if (text.includes(eventText)) return showInText(uri, text, text.indexOf(eventText));
     unread ??= missing;
   }
-  throw eventGone(unread);
+  throw eventGoneError(unread);
 }
 
 /** Goes from the query result row at the cursor to the event in its stream. */
 async function goToRowEvent(
-  context: Context,
+  context: CommandContext,
   { document, selection }: vscode.TextEditor,
 ): Promise<void> {
   const row = await context.results.rowAt(document.uri, selection.active.line);
   if (row === undefined) {
     throw new HumanError(vscode.l10n.t('Put the cursor on a row of the result first.'));
   }
-  const place = await withCancellableProgress(
+  const location = await withCancellableProgress(
     vscode.l10n.t('Fetching the event and its context'),
-    (signal) => eventOfRow(context, row, signal),
+    (signal) => locateRowEvent(context, row, signal),
   );
-  if (place === undefined) {
+  if (location === undefined) {
     throw new HumanError(
       vscode.l10n.t(
         'This row stands for more than one event. Remove the stats command to get one row per event.',
       ),
     );
   }
-  await showAt(place.uri, place.range.start);
+  await showAt(location.uri, location.range.start);
 }

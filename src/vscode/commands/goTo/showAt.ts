@@ -1,19 +1,19 @@
 import * as vscode from 'vscode';
-import { archiveAround } from '../../../sources/files/archives/archives';
+import { findEnclosingArchive } from '../../../sources/files/archives/archives';
 import { HumanError } from '../../../sources/humanError';
 import { waitForLineCount } from '../../documents/readingPlaces';
 
 /**
  * Shows a document at a position, even a file that is too large for extensions (over 50 MB).
- * @param place omit to leave the cursor where it was
+ * @param position omit to leave the cursor where it was
  */
-export async function showAt(uri: vscode.Uri, place?: vscode.Position): Promise<void> {
-  const selection = place && new vscode.Range(place, place);
+export async function showAt(uri: vscode.Uri, position?: vscode.Position): Promise<void> {
+  const selection = position && new vscode.Range(position, position);
   let document: vscode.TextDocument;
   try {
     document = await vscode.workspace.openTextDocument(uri);
   } catch {
-    if (uri.scheme === 'file' && archiveAround(uri.fsPath) !== undefined)
+    if (uri.scheme === 'file' && findEnclosingArchive(uri.fsPath) !== undefined)
       throw new HumanError(
         vscode.l10n.t(
           'This log is inside an archive. The explorer shows each event’s raw text. To open the whole file, unpack the archive.',
@@ -24,14 +24,14 @@ export async function showAt(uri: vscode.Uri, place?: vscode.Position): Promise<
     return;
   }
   const editor = await vscode.window.showTextDocument(document);
-  if (place !== undefined) reveal(editor, place);
+  if (position !== undefined) revealPosition(editor, position);
 }
 
 /** Moves the cursor and scrolls to it. */
-export function reveal(editor: vscode.TextEditor, place: vscode.Position): void {
-  editor.selection = new vscode.Selection(place, place);
+export function revealPosition(editor: vscode.TextEditor, position: vscode.Position): void {
+  editor.selection = new vscode.Selection(position, position);
   editor.revealRange(
-    new vscode.Range(place, place),
+    new vscode.Range(position, position),
     vscode.TextEditorRevealType.InCenterIfOutsideViewport,
   );
 }
@@ -41,11 +41,11 @@ export function reveal(editor: vscode.TextEditor, place: vscode.Position): void 
  * to catch up with `text`, or the cursor would stop at its old end.
  */
 export async function showInText(uri: vscode.Uri, text: string, offset: number): Promise<void> {
-  await waitForLineCount(await vscode.workspace.openTextDocument(uri), lineEnds(text));
-  await showAt(uri, new vscode.Position(lineEnds(text.slice(0, offset)), 0));
+  await waitForLineCount(await vscode.workspace.openTextDocument(uri), countLineBreaks(text));
+  await showAt(uri, new vscode.Position(countLineBreaks(text.slice(0, offset)), 0));
 }
 
 /** Counts line breaks as the editor does. */
-function lineEnds(text: string): number {
+function countLineBreaks(text: string): number {
   return text.split(/\r\n|\r|\n/).length - 1;
 }

@@ -1,24 +1,24 @@
 import * as vscode from 'vscode';
-import { decodedAddress } from '../../documents/asText/decodedAddress';
-import { trailAddress } from '../../documents/cluster/trailAddress';
-import { explorerAddress } from '../../documents/explorerAddress';
-import { streamAddress } from '../../documents/streams/streamAddress';
-import type { Context } from '../context';
+import { parseDecodedUri } from '../../documents/asText/decodedAddress';
+import { parseTrailUri } from '../../documents/cluster/trailAddress';
+import { parseExplorerUri } from '../../documents/explorerAddress';
+import { parseStreamUri } from '../../documents/streams/streamAddress';
+import type { CommandContext } from '../context';
 
 /** Ranks a picker's rows: the active tab's cluster, the rest of its connection, then the others. */
-export async function activeRank(context: Pick<Context, 'healthViews'>) {
-  const active = await activeCluster(context);
+export async function createClusterRanker(context: Pick<CommandContext, 'healthViews'>) {
+  const active = await findActiveCluster(context);
   return (connection: string, logGroup?: string): number => {
     if (connection !== active?.connection) return 2;
     return logGroup !== undefined && logGroup === active.logGroup ? 0 : 1;
   };
 }
 
-async function activeCluster({ healthViews }: Pick<Context, 'healthViews'>) {
+async function findActiveCluster({ healthViews }: Pick<CommandContext, 'healthViews'>) {
   const tab = vscode.window.tabGroups.activeTabGroup.activeTab?.input;
   if (tab instanceof vscode.TabInputWebview) return (await healthViews()).activeCluster();
   if (!(tab instanceof vscode.TabInputText || tab instanceof vscode.TabInputCustom)) return;
-  const uri = decodedAddress(tab.uri)?.sources[0] ?? tab.uri;
-  const address = streamAddress(uri) ?? trailAddress(uri) ?? explorerAddress(uri);
+  const uri = parseDecodedUri(tab.uri)?.sources[0] ?? tab.uri;
+  const address = parseStreamUri(uri) ?? parseTrailUri(uri) ?? parseExplorerUri(uri);
   return address && 'connection' in address ? address : undefined;
 }

@@ -4,11 +4,11 @@ import type { ViewedCluster } from '../../health/healthView';
 import { unloggedAmong, unloggedCluster } from '../../sidebar/resourceState';
 import { sampleConnectionName } from '../../../sources/connections/connection';
 import { asHumanError, HumanError } from '../../../sources/humanError';
-import { allItems } from '../../../sources/listPage';
+import { collectPages } from '../../../sources/listPage';
 import { type Cluster, clusterLabel } from '../../../sources/logGroup';
-import type { Context } from '../context';
-import { createPick, withKeyboard } from '../../prompts';
-import { activeRank } from './activeCluster';
+import type { CommandContext } from '../context';
+import { createPick, withFocus } from '../../prompts';
+import { createClusterRanker } from './activeCluster';
 
 interface Item extends vscode.QuickPickItem {
   readonly connection: string;
@@ -16,9 +16,9 @@ interface Item extends vscode.QuickPickItem {
   readonly answer: ViewedCluster | HumanError;
 }
 
-export type PickContext = Pick<Context, 'healthViews' | 'sourceOf'> & {
-  readonly connections: Pick<Context['connections'], 'all'>;
-  readonly log: Pick<Context['log'], 'warn'>;
+export type PickContext = Pick<CommandContext, 'healthViews' | 'sourceOf'> & {
+  readonly connections: Pick<CommandContext['connections'], 'all'>;
+  readonly log: Pick<CommandContext['log'], 'warn'>;
 };
 
 interface ClusterPickOptions {
@@ -41,7 +41,7 @@ export async function pickCluster(
   const aws = connections.all().map(({ name }) => name);
   const names = withSample ? [...aws, sampleConnectionName] : aws;
   if (names.length === 0) throw noConnectionError();
-  const rank = await activeRank(context);
+  const rank = await createClusterRanker(context);
   const rankOf = ({ connection, answer }: Item) =>
     rank(connection, 'cluster' in answer ? answer.cluster.logGroup : undefined);
   const lists = names.map((connection) => ({ connection, items: [] as Item[] }));
@@ -62,7 +62,7 @@ export async function pickCluster(
         show();
       }
       if (!withUnlogged) return;
-      const unlogged = await clustersWithoutLogs(context, connection, listed, abort.signal);
+      const unlogged = await listClustersWithoutLogs(context, connection, listed, abort.signal);
       const note = vscode.l10n.t('{0}, no logs', plainLabel(connection));
       items.push(...unlogged.map((cluster) => clusterItem(connection, cluster, note)));
       show();
@@ -91,7 +91,7 @@ export async function pickCluster(
         if (active !== undefined) resolve(active.answer);
       });
       pick.onDidHide(() => resolve(undefined));
-      void withKeyboard(() => pick.show());
+      void withFocus(() => pick.show());
     });
     if (answer instanceof HumanError) throw answer;
     return answer;
@@ -111,7 +111,7 @@ function clusterItem(connection: string, cluster: Cluster, note = plainLabel(con
  * others can still be picked.
  * @param listed the clusters that have logs
  */
-export async function clustersWithoutLogs(
+export async function listClustersWithoutLogs(
   { connections, log, sourceOf }: PickContext,
   connection: string,
   listed: readonly Cluster[],
@@ -121,7 +121,7 @@ export async function clustersWithoutLogs(
   const logGroups = listed.map(({ logGroup }) => logGroup);
   try {
     const health = await sourceOf(connection).health?.();
-    const facts = health === undefined ? [] : await allItems(health.allFacts(signal));
+    const facts = health === undefined ? [] : await collectPages(health.allFacts(signal));
     return unloggedAmong(facts, logGroups, aws?.logGroupPrefix).map(unloggedCluster);
   } catch (error) {
     if (!signal.aborted) log.warn(asHumanError(error).message);

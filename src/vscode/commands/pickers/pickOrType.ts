@@ -1,24 +1,24 @@
 import type * as vscode from 'vscode';
 import { plainLabel } from '../../editor/plainLabel';
-import { createPick, withKeyboard } from '../../prompts';
+import { createPick, withFocus } from '../../prompts';
 
-export interface PickOrType {
+export interface PickOrTypeOptions {
   readonly title: string;
   readonly placeholder: string;
   readonly items: readonly vscode.QuickPickItem[];
   /** Converts typed text to an answer; undefined if it is invalid. */
-  readonly typed: (text: string) => string | undefined;
+  readonly parseTyped: (text: string) => string | undefined;
   /** Lists the typed text first, so that Enter accepts it instead of a similar item. */
   readonly typedFirst?: boolean;
   /** Explains why typed text is invalid. */
-  readonly refusal: (text: string) => string;
+  readonly describeInvalid: (text: string) => string;
 }
 
 /**
  * A quick pick that also accepts typed text. Invalid text keeps it open and shows the reason.
  * @returns the label chosen or typed; undefined on Escape
  */
-export function pickOrType(options: PickOrType): Promise<string | undefined> {
+export function pickOrType(options: PickOrTypeOptions): Promise<string | undefined> {
   const pick = createPick(options.title);
   pick.placeholder = options.placeholder;
   const { items } = options;
@@ -27,7 +27,7 @@ export function pickOrType(options: PickOrType): Promise<string | undefined> {
   return new Promise((resolve) => {
     pick.onDidChangeValue((text) => {
       refusal = undefined;
-      const typed = options.typed(text);
+      const typed = options.parseTyped(text);
       const isNew = typed !== undefined && !options.items.some(({ label }) => label === typed);
       if (!isNew) pick.items = items;
       else if (options.typedFirst === true)
@@ -37,10 +37,10 @@ export function pickOrType(options: PickOrType): Promise<string | undefined> {
     pick.onDidAccept(() => {
       const [active] = pick.activeItems;
       if (active !== undefined && active === refusal) return;
-      const answer = active?.label ?? options.typed(pick.value);
+      const answer = active?.label ?? options.parseTyped(pick.value);
       if (answer === undefined) {
         // Quick picks have no validation message, so use a row that is always shown.
-        refusal = { label: plainLabel(options.refusal(pick.value), 400), alwaysShow: true };
+        refusal = { label: plainLabel(options.describeInvalid(pick.value), 400), alwaysShow: true };
         pick.items = [...items, refusal];
         return;
       }
@@ -51,6 +51,6 @@ export function pickOrType(options: PickOrType): Promise<string | undefined> {
       resolve(undefined);
       pick.dispose();
     });
-    void withKeyboard(() => pick.show());
+    void withFocus(() => pick.show());
   });
 }

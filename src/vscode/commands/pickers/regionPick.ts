@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { printable } from '../../../log/text/printable';
-import { serviceConnection } from '../../../sources/cloudwatch/calls/serviceConnection';
-import { defaultRegion } from '../../../sources/cloudwatch/profiles';
+import { resolveEndpoint } from '../../../sources/cloudwatch/calls/serviceConnection';
+import { findDefaultRegion } from '../../../sources/cloudwatch/profiles';
 import { regions, regionsToSearch } from '../../../sources/cloudwatch/regions';
 import {
   openRegionSearch,
@@ -15,12 +15,12 @@ import {
 } from '../../../sources/connections/connection';
 import { asHumanError } from '../../../sources/humanError';
 import { plainLabel } from '../../editor/plainLabel';
-import { confirm, createPick, withKeyboard } from '../../prompts';
-import type { Context } from '../context';
+import { confirm, createPick, withFocus } from '../../prompts';
+import type { CommandContext } from '../context';
 import { withCancellableProgress } from '../progress';
 import { pickOrType } from './pickOrType';
 
-type RegionContext = Pick<Context, 'clientOptions' | 'connections' | 'log'>;
+type RegionContext = Pick<CommandContext, 'clientOptions' | 'connections' | 'log'>;
 
 /**
  * Asks for a region, and offers to look for clusters in all of them.
@@ -31,8 +31,8 @@ export async function pickRegions(
   title: string,
   connection: AwsConnection,
 ): Promise<readonly string[]> {
-  const preferred = await defaultRegion(connection.profile);
-  const items = regions.map(({ name, place }) => ({ label: name, description: place }));
+  const preferred = await findDefaultRegion(connection.profile);
+  const items = regions.map(({ name, location }) => ({ label: name, description: location }));
   const search = {
     label: `$(search) ${vscode.l10n.t('Look in all regions…')}`,
     description: vscode.l10n.t('finds your clusters'),
@@ -45,8 +45,8 @@ export async function pickRegions(
       ...(regionsToSearch(connection).length > 0 ? [search] : []),
       ...items.filter(({ label }) => label !== preferred),
     ],
-    typed: (text) => (regionName.test(text) ? text : undefined),
-    refusal: (text) =>
+    parseTyped: (text) => (regionName.test(text) ? text : undefined),
+    describeInvalid: (text) =>
       vscode.l10n.t('“{0}” is not a region. Use a name such as eu-central-1.', text),
   });
   if (chosen !== search.label) return chosen === undefined ? [] : [chosen];
@@ -59,7 +59,7 @@ export async function searchAndPickRegions(
   context: RegionContext,
   connection: AwsConnection,
 ): Promise<readonly string[]> {
-  const { endpoint } = await serviceConnection(connection, 'logs');
+  const { endpoint } = await resolveEndpoint(connection, 'logs');
   const { profile, logGroupPrefix = defaultLogGroupPrefix } = connection;
   const count = regionsToSearch(connection).length;
   const question = vscode.l10n.t('Look for clusters in {0} regions?', count);
@@ -72,7 +72,7 @@ export async function searchAndPickRegions(
       : vscode.l10n.t('profile "{0}"', printable(profile)),
   );
   const yes = vscode.l10n.t('Look in All Regions');
-  if (!(await withKeyboard(() => confirm(question, detail, yes)))) return [];
+  if (!(await withFocus(() => confirm(question, detail, yes)))) return [];
   // Sign in before the list opens, because a prompt for an MFA code would close it.
   const search = await withCancellableProgress(vscode.l10n.t('Signing in'), async (signal) => {
     const opened = await openRegionSearch(connection, context.clientOptions);
@@ -97,7 +97,7 @@ async function pickFromResults(
   pick.busy = true;
   const closing = new AbortController();
   const picked = awaitSelection(pick).finally(() => closing.abort());
-  await withKeyboard(() => pick.show());
+  await withFocus(() => pick.show());
   const show = (result: RegionResult): void => {
     if (closing.signal.aborted) return;
     const { region, outcome, error, clusters } = result;
@@ -140,7 +140,7 @@ function awaitSelection(pick: vscode.QuickPick<vscode.QuickPickItem>): Promise<r
 }
 
 function regionItem({ region, clusters }: RegionResult, isAdded: boolean): vscode.QuickPickItem {
-  const place = regions.find(({ name }) => name === region)?.place ?? region;
+  const place = regions.find(({ name }) => name === region)?.location ?? region;
   return {
     label: region,
     description: isAdded ? vscode.l10n.t('{0} · already in the sidebar', place) : place,
@@ -185,5 +185,5 @@ async function showNothingFound(results: readonly RegionResult[], connection: Aw
           : asHumanError(error).message,
       ];
   const detail = `${formatTally(results, results.length)}\n\n${advice}`;
-  await withKeyboard(() => vscode.window.showInformationMessage(message, { modal: true, detail }));
+  await withFocus(() => vscode.window.showInformationMessage(message, { modal: true, detail }));
 }

@@ -1,12 +1,12 @@
 import * as vscode from 'vscode';
 import { plainLabel } from '../../editor/plainLabel';
 import type { ClusterNode, ConnectionNode, StreamNode } from '../../sidebar/nodes';
-import { connectionOf, parentOf } from '../../sidebar/nodes';
-import { allItems } from '../../../sources/listPage';
-import type { Context } from '../context';
+import { connectionNodeOf, parentNodeOf } from '../../sidebar/nodes';
+import { collectPages } from '../../../sources/listPage';
+import type { CommandContext } from '../context';
 import { withCancellableProgress } from '../progress';
-import { activeRank } from './activeCluster';
-import { clustersWithoutLogs, noConnectionError, pickCluster } from './clusterPick';
+import { createClusterRanker } from './activeCluster';
+import { listClustersWithoutLogs, noConnectionError, pickCluster } from './clusterPick';
 import { pickItem } from '../../prompts';
 import { clusterLabel } from '../../../sources/logGroup';
 
@@ -15,7 +15,10 @@ import { clusterLabel } from '../../../sources/logGroup';
  * on Escape.
  */
 
-type RowPickContext = Pick<Context, 'connections' | 'healthViews' | 'log' | 'sourceOf' | 'tree'>;
+type RowPickContext = Pick<
+  CommandContext,
+  'connections' | 'healthViews' | 'log' | 'sourceOf' | 'tree'
+>;
 type Row = ConnectionNode | ClusterNode | StreamNode;
 
 /** @param withUnlogged includes clusters without logs */
@@ -34,7 +37,7 @@ export async function pickStreamRow(
   title: string,
 ): Promise<StreamNode | undefined> {
   const cluster = await pickClusterRow(context, title);
-  return cluster && pickOne(context, title, await streamsOf(context, cluster));
+  return cluster && pickOne(context, title, await listStreamNodes(context, cluster));
 }
 
 /** Asks for a cluster, then for the cluster itself or one of its streams. */
@@ -44,7 +47,7 @@ export async function pickLogRow(
 ): Promise<ClusterNode | StreamNode | undefined> {
   const cluster = await pickClusterRow(context, title);
   if (cluster === undefined) return undefined;
-  return pickOne(context, title, [cluster, ...(await streamsOf(context, cluster))]);
+  return pickOne(context, title, [cluster, ...(await listStreamNodes(context, cluster))]);
 }
 
 /**
@@ -76,11 +79,11 @@ export async function pickListRow(
   const { clusters, unlogged } = await withCancellableProgress(
     vscode.l10n.t('Listing the clusters of {0}', connection.name),
     async (signal) => {
-      const logged = await allItems(sourceOf(connection.name).clusters(signal));
+      const logged = await collectPages(sourceOf(connection.name).clusters(signal));
       return {
         clusters: logged,
         unlogged: withUnlogged
-          ? await clustersWithoutLogs(context, connection.name, logged, signal)
+          ? await listClustersWithoutLogs(context, connection.name, logged, signal)
           : [],
       };
     },
@@ -100,7 +103,7 @@ export async function pickAmong<One extends Row>(
 ): Promise<One | undefined> {
   if (rows.length === 1) return rows[0];
   return pickOne(context, title, rows, (row) => {
-    const parent = parentOf(row);
+    const parent = parentNodeOf(row);
     if (parent?.kind === 'cluster') return plainLabel(clusterLabel(parent.cluster));
     return parent === undefined ? '' : plainText(context.tree.getTreeItem(parent).label);
   });
@@ -111,14 +114,14 @@ function plainText(text: unknown): string {
   return plainLabel(typeof text === 'string' ? text : '');
 }
 
-async function streamsOf(
+async function listStreamNodes(
   { sourceOf }: RowPickContext,
   parent: ClusterNode,
 ): Promise<readonly StreamNode[]> {
   const { cluster, connection } = parent;
   const streams = await withCancellableProgress(
     vscode.l10n.t('Listing the log streams of {0}', cluster.name),
-    (signal) => allItems(sourceOf(connection.name).streams(cluster, signal)),
+    (signal) => collectPages(sourceOf(connection.name).streams(cluster, signal)),
   );
   return streams.map((stream) => ({ kind: 'stream', parent, stream }));
 }
@@ -130,13 +133,13 @@ async function pickOne<One extends Row>(
   rows: readonly One[],
   describe?: (row: One, at: number) => string | undefined,
 ): Promise<One | undefined> {
-  const rankOf = await activeRank(context);
+  const rankOf = await createClusterRanker(context);
   const items = rows.map((row, at) => {
     const item = context.tree.getTreeItem(row);
     const description = describe?.(row, at) ?? plainText(item.description);
     const cluster = row.kind === 'cluster' ? row.cluster : undefined;
     const label = plainText(cluster ? clusterLabel(cluster) : item.label);
-    return { label, description, row, rank: rankOf(connectionOf(row).name, cluster?.logGroup) };
+    return { label, description, row, rank: rankOf(connectionNodeOf(row).name, cluster?.logGroup) };
   });
   items.sort((one, other) => one.rank - other.rank);
   return (await pickItem(items, { title, matchOnDescription: true }))?.row;

@@ -11,17 +11,17 @@ import { isUrgent } from '../../../cluster/findings/rules/rule';
 import type { ExceptionOffer } from '../../../cluster/findings/widerExceptions';
 import type { DescribedFinding } from '../../../cluster/findings/words/describedFinding';
 import type { Incident } from '../../../cluster/findings/words/incident';
-import { proposalFor } from '../../../cluster/findings/words/proposedExceptions';
+import { proposeException } from '../../../cluster/findings/words/proposedExceptions';
 import { formatUtcDay } from '../../../log/time/moments';
-import { escapedJson } from '../../../sources/files/editedJson';
+import { escapeNonAscii } from '../../../sources/files/editedJson';
 import { HumanError } from '../../../sources/humanError';
 import { withoutLinks } from '../../../log/text/withoutLinks';
-import { openDocument } from '../../openTexts';
-import type { CommandFactory, Context } from '../context';
+import { findOpenDocument } from '../../openTexts';
+import type { CommandFactory, CommandContext } from '../context';
 import { withErrorReporting } from '../errorReporting';
-import { folderOf } from '../export/exportTarget';
-import { defaultRulesFile, unusableRules, unwrittenRules, type TeamRules } from './teamRules';
-import { askForAnswer, confirm, withKeyboard } from '../../prompts';
+import { proposeFolder } from '../export/exportTarget';
+import { defaultRulesFile, rulesReadError, rulesWriteError, type TeamRules } from './teamRules';
+import { askForAnswer, confirm, withFocus } from '../../prompts';
 import { askForExceptions } from './exceptionQuestions';
 
 type RulesEdit = (text: string) => string;
@@ -59,13 +59,13 @@ export const addException: CommandFactory = (context) => async (request?: RulesE
   const offerUndo = async (): Promise<void> => {
     const undo = vscode.l10n.t('Undo');
     if ((await vscode.window.showInformationMessage(withoutLinks(summary), undo)) === undo)
-      await editRules(teamRules, (text) => exceptions.reduce(undone, text));
+      await editRules(teamRules, (text) => exceptions.reduce(removeException, text));
   };
   void withErrorReporting(offerUndo, (error) => context.log.warn(String(error)))();
   return true;
 };
 
-function undone(text: string, exception: WrittenException): string {
+function removeException(text: string, exception: WrittenException): string {
   const rest = withoutException(text, exception);
   if (rest !== text) return rest;
   throw new HumanError(
@@ -78,23 +78,23 @@ async function editRules(teamRules: TeamRules, edit: RulesEdit, isShown = false)
   const uri = teamRules.uri ?? (await askForFile(teamRules));
   if (uri === undefined) return false;
   try {
-    const document = openDocument(uri);
+    const document = findOpenDocument(uri);
     const isDirty = document?.isDirty === true;
     await (isDirty ? editDocument(document, edit) : teamRules.edit(uri, edit));
     const beside = { viewColumn: vscode.ViewColumn.Beside, preserveFocus: true };
     if (isShown || isDirty) await vscode.window.showTextDocument(uri, beside);
     return true;
   } catch (error) {
-    throw error instanceof RulesError ? unusableRules(uri, error) : error;
+    throw error instanceof RulesError ? rulesReadError(uri, error) : error;
   }
 }
 
 function offerOf(finding: DescribedFinding): ExceptionOffer {
-  return { findings: [{ headline: finding.headline, narrow: proposalFor(finding) }] };
+  return { findings: [{ headline: finding.headline, narrow: proposeException(finding) }] };
 }
 
 async function askForReviews(
-  { memory, clock }: Context,
+  { globalState, clock }: CommandContext,
   incidents: readonly Incident[],
 ): Promise<RulesEdit | undefined> {
   const [first, second] = incidents;
@@ -111,11 +111,11 @@ async function askForReviews(
   const reason = await askForAnswer(title, withoutLinks(`${what}. ${question}`));
   if (reason === undefined) return undefined;
   const who = vscode.l10n.t('Who reviewed it? The report prints the name with today’s date.');
-  const name = await askForAnswer(title, who, memory.get<string>(reviewerKey));
+  const name = await askForAnswer(title, who, globalState.get<string>(reviewerKey));
   if (name === undefined) return undefined;
-  const signed = { by: name.trim(), date: formatUtcDay(clock() * 1000) };
-  await memory.update(reviewerKey, signed.by);
-  return (text) => incidents.reduce((all, one) => withReview(all, one, reason, signed), text);
+  const signature = { by: name.trim(), date: formatUtcDay(clock() * 1000) };
+  await globalState.update(reviewerKey, signature.by);
+  return (text) => incidents.reduce((all, one) => withReview(all, one, reason, signature), text);
 }
 
 async function askToReopen(incident: Incident): Promise<RulesEdit | undefined> {
@@ -127,8 +127,8 @@ async function askToReopen(incident: Incident): Promise<RulesEdit | undefined> {
 
 /** Asks where to keep the rules file, in a window that has no folder for the default one. */
 async function askForFile(teamRules: TeamRules): Promise<vscode.Uri | undefined> {
-  const folder = folderOf(vscode.window.activeTextEditor?.document.uri);
-  const uri = await withKeyboard(() =>
+  const folder = proposeFolder(vscode.window.activeTextEditor?.document.uri);
+  const uri = await withFocus(() =>
     vscode.window.showSaveDialog({
       title: vscode.l10n.t('Choose the rules file'),
       defaultUri: vscode.Uri.joinPath(folder, defaultRulesFile),
@@ -148,9 +148,9 @@ async function editDocument(document: vscode.TextDocument, change: RulesEdit): P
       'The rules file is open in the wrong encoding, so saving would damage it. Revert it, and try again.';
     throw new HumanError(vscode.l10n.t(sentence));
   }
-  const changed = encoding.startsWith('utf') ? change(text) : escapedJson(change(text), text);
+  const changed = encoding.startsWith('utf') ? change(text) : escapeNonAscii(change(text), text);
   const edit = new vscode.WorkspaceEdit();
   edit.replace(uri, new vscode.Range(0, 0, lineCount, 0), changed);
   if (!(await vscode.workspace.applyEdit(edit)) || !(await document.save()))
-    throw unwrittenRules(uri);
+    throw rulesWriteError(uri);
 }

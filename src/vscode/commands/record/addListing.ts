@@ -6,7 +6,7 @@ import { HumanError } from '../../../sources/humanError';
 import { readAddedFile } from '../../documents/addedListings';
 import { pickFiles } from '../../prompts';
 import type { CommandFactory } from '../context';
-import { showState } from '../views/explore';
+import { updateExplorer } from '../views/explore';
 
 /** Adds lists of keys or users to the active explorer's logs, and opens the Keys or Users view. */
 export const addListing: CommandFactory = (context) => async () => {
@@ -26,7 +26,7 @@ export const addListing: CommandFactory = (context) => async () => {
   const hasUsers = usable.some(({ users }) => users.length > 0);
   const hasKeys = usable.some(({ keys, pages }) => keys.length + pages.length > 0);
   if (hasKeys !== hasUsers)
-    await showState(context, () => ({ view: hasKeys ? 'keys' : 'users' }), logs);
+    await updateExplorer(context, () => ({ view: hasKeys ? 'keys' : 'users' }), logs);
   const refused = listings.filter(isEmptyListing).flatMap(listingProblems);
   if (refused.length > 0) throw new HumanError(withoutLinks(refused.join(' ')));
 };

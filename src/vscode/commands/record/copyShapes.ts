@@ -1,15 +1,15 @@
 import * as vscode from 'vscode';
-import { shapesOf } from '../../../answers/questions/shapes';
+import { describeShapes } from '../../../answers/questions/shapes';
 import { hostSlicing, inSlices } from '../../../log/slices';
 import type { CommandFactory } from '../context';
 import { withCancellableProgress } from '../progress';
-import { shownRecord } from './shownRecord';
+import { replayActiveLogs } from './shownRecord';
 
 /** Copies what `check --shapes` prints. */
 export const copyShapes: CommandFactory = (context) => async () => {
-  const { set } = await shownRecord(context);
+  const { set } = await replayActiveLogs(context);
   const text = await withCancellableProgress(vscode.l10n.t('Reading the logs'), (signal) =>
-    inSlices(shapesOf(set, context.version), hostSlicing, signal),
+    inSlices(describeShapes(set, context.version), hostSlicing, signal),
   );
   await vscode.env.clipboard.writeText(text);
   void vscode.window.showInformationMessage(

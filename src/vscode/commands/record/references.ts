@@ -2,17 +2,17 @@
 import * as vscode from 'vscode';
 import { isTooNew } from '../../../cluster/checkpoints/checkpointTest';
 import { withoutLinks } from '../../../log/text/withoutLinks';
-import { exists, statOf } from '../../documents/files/atomicFiles';
+import { uriExists, tryStat } from '../../documents/files/atomicFiles';
 import { baseName } from '../../documents/files/tabName';
 import { plainLabel } from '../../editor/plainLabel';
-import type { Context } from '../context';
-import { folderOf } from '../export/exportTarget';
-import { memoryKey, type VerifiedLogs } from './verifiedLogs';
+import type { CommandContext } from '../context';
+import { proposeFolder } from '../export/exportTarget';
+import { stateKeyFor, type LogOrigins } from './verifiedLogs';
 import { pickFiles, pickItem } from '../../prompts';
 
 /** Which reference is remembered: the one last `used`, or the checkpoint `written` with the last report. */
 type Role = 'used' | 'written';
-type Memory = Pick<Context, 'memory'>;
+type StateContext = Pick<CommandContext, 'globalState'>;
 
 interface Choice extends vscode.QuickPickItem {
   readonly reference?: vscode.Uri;
@@ -21,23 +21,23 @@ interface Choice extends vscode.QuickPickItem {
 }
 
 export async function rememberReference(
-  { memory }: Memory,
-  logs: VerifiedLogs,
+  { globalState }: StateContext,
+  logs: LogOrigins,
   role: Role,
   reference: vscode.Uri,
 ): Promise<void> {
-  await memory.update(memoryKey(logs, `reference.${role}`), reference.toString());
+  await globalState.update(stateKeyFor(logs, `reference.${role}`), reference.toString());
 }
 
 /** The checkpoint file of a reference. In a folder, it may not exist. */
-export async function checkpointIn(reference: vscode.Uri): Promise<vscode.Uri> {
-  const isFolder = (((await statOf(reference))?.type ?? 0) & vscode.FileType.Directory) !== 0;
+export async function findCheckpointFile(reference: vscode.Uri): Promise<vscode.Uri> {
+  const isFolder = (((await tryStat(reference))?.type ?? 0) & vscode.FileType.Directory) !== 0;
   return isFolder ? vscode.Uri.joinPath(reference, 'checkpoint.json') : reference;
 }
 
-async function remembered(
-  { memory }: Memory,
-  logs: VerifiedLogs,
+async function listRemembered(
+  { globalState }: StateContext,
+  logs: LogOrigins,
   isUsable: (reference: vscode.Uri) => Promise<boolean>,
 ): Promise<readonly Choice[]> {
   const choices = new Map<string, Choice>();
@@ -45,7 +45,7 @@ async function remembered(
     ['used', vscode.l10n.t('used last time')],
     ['written', vscode.l10n.t('written with the last report')],
   ] as const) {
-    const stored = memory.get(memoryKey(logs, `reference.${role}`));
+    const stored = globalState.get(stateKeyFor(logs, `reference.${role}`));
     if (typeof stored !== 'string' || choices.has(stored)) continue;
     const reference = vscode.Uri.parse(stored);
     const label = plainLabel(baseName(reference), 200);
@@ -60,19 +60,19 @@ async function remembered(
  * @returns undefined for no reference
  */
 export async function askForReference(
-  context: Pick<Context, 'memory' | 'clock'>,
-  logs: VerifiedLogs,
+  context: Pick<CommandContext, 'globalState' | 'clock'>,
+  logs: LogOrigins,
   isForReport = false,
 ): Promise<vscode.Uri | undefined> {
   const isUsable = async (reference: vscode.Uri): Promise<boolean> =>
-    exists(isForReport ? await checkpointIn(reference) : reference);
+    uriExists(isForReport ? await findCheckpointFile(reference) : reference);
   const none: Choice = {
     label: vscode.l10n.t('Do not verify'),
     detail: vscode.l10n.t('For the first report. It will say that the log was not verified.'),
   };
-  const known = await remembered(context, logs, isUsable);
+  const known = await listRemembered(context, logs, isUsable);
   // Default to no verification if the checkpoint is so new that the report would warn about it.
-  const file = known[0]?.reference && (await statOf(known[0].reference));
+  const file = known[0]?.reference && (await tryStat(known[0].reference));
   const isFresh = file !== undefined && isTooNew({ age: context.clock() - file.mtime });
   const items: readonly Choice[] = [
     ...(isForReport ? known.toSpliced(isFresh ? 0 : known.length, 0, none) : known),
@@ -99,7 +99,7 @@ export async function askForReference(
       openLabel: vscode.l10n.t('Verify'),
       canSelectFiles: !isFolder,
       canSelectFolders: isFolder,
-      defaultUri: folderOf(logs.files[0]),
+      defaultUri: proposeFolder(logs.files[0]),
     });
     if (!isForReport) return chosen;
     if (chosen === undefined) continue;

@@ -1,18 +1,18 @@
 import * as vscode from 'vscode';
-import { stateOf } from '../../../answers/questions/state';
-import type { Inventory } from '../../../cluster/names/inventory';
-import { stateDocument } from '../../../cluster/report/stateText';
+import { buildStateAnswer } from '../../../answers/questions/state';
+import type { ClusterInventory } from '../../../cluster/names/inventory';
+import { renderStateDocument } from '../../../cluster/report/stateText';
 import { formatUtc } from '../../../log/time/moments';
 import { ambiguousTimeMessage } from '../../../log/time/ambiguousTimes';
 import { type LogTimes, parseMoment } from '../../../log/time/timeInput';
 import { parseTimeRange } from '../../../log/time/timeRange';
-import { scratchText } from '../../documents/files/scratchTexts';
-import type { CommandFactory, Context } from '../context';
-import { shownRecord } from './shownRecord';
-import { allOf, withoutTime } from '../../../log/search/search';
+import { writeScratchFile } from '../../documents/files/scratchTexts';
+import type { CommandFactory, CommandContext } from '../context';
+import { replayActiveLogs } from './shownRecord';
+import { joinSearches, withoutTime } from '../../../log/search/search';
 import { searchOfTime } from '../../../log/search/searchText';
-import { showState } from '../views/explore';
-import { LogSet, unreadOf } from '../../../answers/logSet';
+import { updateExplorer } from '../views/explore';
+import { LogSet, listUnreadReasons } from '../../../answers/logSet';
 import { noteText } from '../../../answers/note';
 import { atOnce } from '../../../log/slices';
 import { askText } from '../../prompts';
@@ -23,7 +23,7 @@ interface Moments {
   readonly to: number;
 }
 
-interface Question {
+interface TimePrompt {
   /** The view of the explorer that shows one time; undefined for a text. */
   readonly view?: 'users' | 'keys' | undefined;
   readonly title: string;
@@ -44,7 +44,7 @@ export const showClusterAt: CommandFactory = (context) => (view?: unknown) =>
     ),
     parse: (text, log) => {
       const to = text === '' ? log.last : parseMoment(text, log.last / 1000, log);
-      return to === undefined ? twoMoments(text, log) : { to };
+      return to === undefined ? parseTwoMoments(text, log) : { to };
     },
   });
 
@@ -55,23 +55,23 @@ export const compareTwoTimes: CommandFactory = (context) => () =>
     hint: vscode.l10n.t(
       'Type two times with “to” between them, a day or a month. Leave empty for the whole log.',
     ),
-    parse: twoMoments,
+    parse: parseTwoMoments,
   });
 
-function twoMoments(text: string, { first, last }: LogTimes): Moments | undefined {
+function parseTwoMoments(text: string, { first, last }: LogTimes): Moments | undefined {
   if (text === '') return { from: first, to: last };
   const span = parseTimeRange(text, { near: last, first, last });
   return span && { from: Math.max(span.from, first), to: span.to };
 }
 
-async function showStates(context: Context, question: Question): Promise<void> {
+async function showStates(context: CommandContext, question: TimePrompt): Promise<void> {
   const tab = context.activeExplorer();
   // An explorer has replayed its logs already, and may still be reading.
   const times = tab && new LogSet(tab.logs).times;
-  const shown = Number.isFinite(times?.first) ? undefined : await shownRecord(context);
-  const log = shown?.record ?? times;
+  const replayed = Number.isFinite(times?.first) ? undefined : await replayActiveLogs(context);
+  const log = replayed?.record ?? times;
   const moments =
-    log && (await askForMoments(question, log, tab?.document.explored.reading.soFar.unread));
+    log && (await askForMoments(question, log, tab?.document.source.loading.loaded.unread));
   if (log === undefined || moments === undefined) return;
   const { view } = question;
   if (view !== undefined && moments.from === undefined) {
@@ -80,27 +80,27 @@ async function showStates(context: Context, question: Question): Promise<void> {
       to: moments.to === log.last ? Infinity : moments.to + 1,
     });
     const terms = tab === undefined ? '' : withoutTime(tab.search);
-    await showState(context, () => ({ view, search: allOf(terms, until) }));
-  } else await showAsText(context, shown ?? (await shownRecord(context)), moments);
+    await updateExplorer(context, () => ({ view, search: joinSearches(terms, until) }));
+  } else await showAsText(context, replayed ?? (await replayActiveLogs(context)), moments);
 }
 
 async function showAsText(
-  context: Context,
-  { set, record }: Awaited<ReturnType<typeof shownRecord>>,
+  context: CommandContext,
+  { set, record }: Awaited<ReturnType<typeof replayActiveLogs>>,
   moments: Moments,
 ): Promise<void> {
-  const warnings = warningsOf(set);
-  const write = (state: Inventory, other?: Inventory): Promise<vscode.Uri> =>
-    scratchText(
+  const warnings = formatWarnings(set);
+  const write = (state: ClusterInventory, other?: ClusterInventory): Promise<vscode.Uri> =>
+    writeScratchFile(
       `${vscode.l10n.t('Cluster at {0}', formatUtc(state.at).replaceAll(':', '.'))}.txt`,
-      warnings + stateDocument(state, record, other),
+      warnings + renderStateDocument(state, record, other),
       (error) => context.log.error(error),
     );
-  const after = atOnce(stateOf(set, { at: moments.to })).state;
+  const after = atOnce(buildStateAnswer(set, { at: moments.to })).state;
   if (moments.from === undefined) {
     await vscode.window.showTextDocument(await write(after), { preview: false });
   } else {
-    const before = atOnce(stateOf(set, { at: moments.from })).state;
+    const before = atOnce(buildStateAnswer(set, { at: moments.from })).state;
     const sides = await Promise.all([write(before, after), write(after, before)]);
     const title = `${formatUtc(before.at)} ↔ ${formatUtc(after.at)}`;
     await vscode.commands.executeCommand('vscode.diff', ...sides, title, { preview: false });
@@ -110,16 +110,18 @@ async function showAsText(
 }
 
 /** Formats warnings about unread input and about the listings, as lines that begin with `!`. */
-function warningsOf(set: LogSet): string {
+function formatWarnings(set: LogSet): string {
   const unread = set.logs.flatMap((log) =>
-    unreadOf(log).map((sentence) => noteText({ file: log.fileName ?? log.name, sentence })),
+    listUnreadReasons(log).map((sentence) =>
+      noteText({ file: log.fileName ?? log.name, sentence }),
+    ),
   );
   const notes = atOnce(set.recordNotes()).map(noteText);
   return Array.from(new Set([...unread, ...notes]), (text) => `! ${text}\n`).join('');
 }
 
 async function askForMoments(
-  { title, hint, parse }: Question,
+  { title, hint, parse }: TimePrompt,
   log: LogTimes,
   unread: readonly unknown[] = [],
 ): Promise<Moments | undefined> {

@@ -3,18 +3,18 @@ import * as vscode from 'vscode';
 import { LogSet } from '../../../answers/logSet';
 import { whyNoRecord } from '../../../answers/questions/audit';
 import { readLogs } from '../../../answers/reading/fileReading';
-import { withAdded } from '../../../answers/reading/listedLogs';
+import { withAddedListings } from '../../../answers/reading/listedLogs';
 import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
 import { hostSlicing, inSlices } from '../../../log/slices';
 import { HumanError } from '../../../sources/humanError';
-import { searchAddress } from '../../documents/asText/legacyAddresses';
+import { parseSearchUri } from '../../documents/asText/legacyAddresses';
 import type { SourceLog } from '../../documents/asText/sourceLogs';
-import { inputOf } from '../../explorer/explorerSource';
-import type { Context } from '../context';
-import { contiguousEvents } from '../export/chosenEvents';
+import { fileInputOf } from '../../explorer/explorerSource';
+import type { CommandContext } from '../context';
+import { getContiguousEvents } from '../export/chosenEvents';
 import { withCancellableProgress } from '../progress';
 
-interface ShownRecord {
+interface ReplayedLogs {
   /** The URI of each log in the set. */
   readonly sources: readonly vscode.Uri[];
   readonly set: LogSet;
@@ -25,11 +25,14 @@ interface ShownRecord {
  * Replays the logs that are shown, or else all of a cluster, which need not be open.
  * @throws HumanError for search results, several clusters, or logs without times
  */
-export async function shownRecord(context: Context, cluster?: vscode.Uri): Promise<ShownRecord> {
-  const shown = cluster
-    ? await wholeCluster(context, cluster)
-    : (await contiguousEvents(context)).logs;
-  if (shown.some(({ source }) => searchAddress(source) !== undefined)) {
+export async function replayActiveLogs(
+  context: CommandContext,
+  cluster?: vscode.Uri,
+): Promise<ReplayedLogs> {
+  const activeLogs = cluster
+    ? await loadWholeCluster(context, cluster)
+    : (await getContiguousEvents(context)).logs;
+  if (activeLogs.some(({ source }) => parseSearchUri(source) !== undefined)) {
     throw new HumanError(
       vscode.l10n.t(
         'This needs the whole logs of one cluster. Explore those, not the results of a search.',
@@ -37,7 +40,7 @@ export async function shownRecord(context: Context, cluster?: vscode.Uri): Promi
     );
   }
   return withCancellableProgress(vscode.l10n.t('Reading the logs'), async (signal) => {
-    const logs = await asExplored(shown, context, signal);
+    const logs = await rereadDocuments(activeLogs, context, signal);
     const set = new LogSet(logs);
     const record = await inSlices(set.record(), hostSlicing, signal);
     if (!Number.isFinite(record.first)) throw new HumanError(whyNoRecord(set.logs));
@@ -46,8 +49,8 @@ export async function shownRecord(context: Context, cluster?: vscode.Uri): Promi
 }
 
 /** Reads all of a cluster, whatever part of it its tab holds. */
-export function wholeCluster(
-  { explorers }: Context,
+export function loadWholeCluster(
+  { explorers }: CommandContext,
   source: vscode.Uri,
 ): Promise<readonly SourceLog[]> {
   return withCancellableProgress(vscode.l10n.t('Reading the cluster’s logs'), async (signal) => {
@@ -57,7 +60,7 @@ export function wholeCluster(
       signal.throwIfAborted();
       const logs = await Promise.race([held.logs(), once(signal, 'abort').then(() => [])]);
       signal.throwIfAborted();
-      return logs.map((log) => log.unbroken?.() ?? log);
+      return logs.map((log) => log.contiguousPart?.() ?? log);
     } finally {
       held.dispose();
     }
@@ -65,16 +68,16 @@ export function wholeCluster(
 }
 
 /** Rereads open documents as the explorer would. Saved ones come from disk, because a report prints their checksums. */
-async function asExplored(
+async function rereadDocuments(
   logs: readonly SourceLog[],
-  { logs: documents, streams, listings }: Context,
+  { logs: documents, streams, listings }: CommandContext,
   signal: AbortSignal,
 ): Promise<readonly SourceLog[]> {
   if (logs.some(({ isExplored }) => isExplored === true)) return logs;
-  const inputs = logs.map(({ source }) => inputOf(source, { documents, streams }));
+  const inputs = logs.map(({ source }) => fileInputOf(source, { documents, streams }));
   const added = listings.of(...logs.map(({ source }) => source));
   return (await readLogs(inputs, signal)).map((log) => ({
-    ...withAdded(log, added),
+    ...withAddedListings(log, added),
     source: vscode.Uri.parse(log.origin),
   }));
 }

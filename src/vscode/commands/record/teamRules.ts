@@ -1,9 +1,9 @@
 import * as vscode from 'vscode';
-import { editedJson } from '../../../sources/files/editedJson';
-import { textOf } from '../../../sources/files/textEncoding';
+import { editJsonBytes } from '../../../sources/files/editedJson';
+import { decodeFileText } from '../../../sources/files/textEncoding';
 import { type LoadedRules, type RuleSet, defaultRules } from '../../../cluster/findings/rules/rule';
 import { RulesError } from '../../../cluster/findings/rules/ruleReader';
-import { exists, sha256 } from '../../documents/files/atomicFiles';
+import { uriExists, sha256 } from '../../documents/files/atomicFiles';
 import { findingSource } from '../../editor/problems/problemSource';
 import { HumanError } from '../../../sources/humanError';
 import type { ConfigValue } from '../../configValue';
@@ -56,13 +56,13 @@ export class TeamRules implements vscode.Disposable {
         /* webpackMode: "eager" */ '../../../cluster/findings/rules/readRules.js'
       );
       return {
-        rules: readRules(textOf(bytes)),
+        rules: readRules(decodeFileText(bytes)),
         rulesFile: { name: vscode.workspace.asRelativePath(uri), sha256: await sha256(bytes) },
       };
     } catch (error) {
       const isMissing = error instanceof vscode.FileSystemError && error.code === 'FileNotFound';
       if (isMissing && mayBeMissing) return defaultRules;
-      const fault = unusableRules(uri, error);
+      const fault = rulesReadError(uri, error);
       this.showFault(uri, fault);
       throw fault;
     }
@@ -73,11 +73,11 @@ export class TeamRules implements vscode.Disposable {
    * @throws RulesError, or HumanError if the file cannot be written
    */
   async edit(uri: vscode.Uri, change: (text: string) => string): Promise<void> {
-    const bytes = editedJson(await rulesBytes(uri), change);
+    const bytes = editJsonBytes(await readRulesBytes(uri), change);
     try {
       await vscode.workspace.fs.writeFile(uri, bytes);
     } catch (cause) {
-      throw unwrittenRules(uri, cause);
+      throw rulesWriteError(uri, cause);
     }
     this.changes.fire();
   }
@@ -121,14 +121,14 @@ export class TeamRules implements vscode.Disposable {
       this.watch = this.watchFor(this.uri);
       changed();
     };
-    const place = vscode.Disposable.from(
+    const pathWatch = vscode.Disposable.from(
       this.setting.onDidChange(moved),
       workspace.onDidGrantWorkspaceTrust(moved),
       workspace.onDidChangeWorkspaceFolders(moved),
     );
-    if (uri === undefined) return place;
+    if (uri === undefined) return pathWatch;
     return vscode.Disposable.from(
-      place,
+      pathWatch,
       watchFile(uri, changed, { orDeleted: true }),
       workspace.onDidSaveTextDocument((document) => sameUri(document.uri, uri) && changed()),
     );
@@ -136,15 +136,15 @@ export class TeamRules implements vscode.Disposable {
 }
 
 /** Empty for a missing file. */
-export async function rulesText(uri: vscode.Uri | undefined): Promise<string> {
-  return textOf(await rulesBytes(uri));
+export async function readRulesText(uri: vscode.Uri | undefined): Promise<string> {
+  return decodeFileText(await readRulesBytes(uri));
 }
 
-async function rulesBytes(uri: vscode.Uri | undefined): Promise<Uint8Array> {
-  return uri && (await exists(uri)) ? vscode.workspace.fs.readFile(uri) : new Uint8Array(0);
+async function readRulesBytes(uri: vscode.Uri | undefined): Promise<Uint8Array> {
+  return uri && (await uriExists(uri)) ? vscode.workspace.fs.readFile(uri) : new Uint8Array(0);
 }
 
-export function unwrittenRules(uri: vscode.Uri, cause?: unknown): HumanError {
+export function rulesWriteError(uri: vscode.Uri, cause?: unknown): HumanError {
   return new HumanError(
     vscode.l10n.t('The rules file {0} could not be saved. Check that it is writable.', uri.fsPath),
     undefined,
@@ -152,7 +152,7 @@ export function unwrittenRules(uri: vscode.Uri, cause?: unknown): HumanError {
   );
 }
 
-export function unusableRules(uri: vscode.Uri, cause: unknown): HumanError {
+export function rulesReadError(uri: vscode.Uri, cause: unknown): HumanError {
   const name = vscode.workspace.asRelativePath(uri);
   const message =
     cause instanceof RulesError

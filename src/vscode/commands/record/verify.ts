@@ -1,45 +1,55 @@
 import * as vscode from 'vscode';
-import { namedLogs } from '../../../answers/input/logFile';
-import { referenceOf } from '../../../answers/questions/references';
-import { resultSentence, verificationText } from '../../../answers/questions/verificationReports';
-import { verificationOf } from '../../../answers/questions/verify';
+import { resolveLogFiles } from '../../../answers/input/logFile';
+import { openReference } from '../../../answers/questions/references';
+import {
+  formatVerifyResult,
+  formatVerificationText,
+} from '../../../answers/questions/verificationReports';
+import { verifyLogs } from '../../../answers/questions/verify';
 import { withoutLinks } from '../../../log/text/withoutLinks';
-import { scratchText } from '../../documents/files/scratchTexts';
+import { writeScratchFile } from '../../documents/files/scratchTexts';
 import { baseName } from '../../documents/files/tabName';
 import type { ClusterNode } from '../../sidebar/nodes';
 import type { CommandFactory } from '../context';
 import { askForReference, rememberReference } from './references';
 import { compareStored } from './storedLogs';
-import { verifiedLogs } from './verifiedLogs';
+import { chooseLogsToVerify } from './verifiedLogs';
 
 /** Compares the open logs, or a cluster, with an evidence folder or a checkpoint. */
-export const verify: CommandFactory = (context) => async (clicked?: ClusterNode | vscode.Uri) => {
-  const logs = await verifiedLogs(context, clicked instanceof vscode.Uri ? undefined : clicked);
-  const reference = logs && (await askForReference(context, logs));
-  if (logs === undefined || reference === undefined) return;
-  const path = reference.fsPath;
-  const [verification, notes] = await compareStored(context, logs, {
-    open: (disk, own) =>
-      referenceOf(path, disk, own, () => namedLogs([path], disk, undefined, own)),
-    compare: verificationOf,
-  });
-  await rememberReference(context, logs, 'used', reference);
-  const name = baseName(reference);
-  const text = [...notes.map((note) => `! ${note}\n`), ...verificationText(verification, name)];
-  const uri = await scratchText(
-    `${vscode.l10n.t('Verification of {0}', logs.name)}.txt`,
-    text.join(''),
-    (error) => context.log.error(error),
-  );
-  await vscode.window.showTextDocument(uri, { preview: false });
-  // Anything typed into the scratch file would be deleted with it.
-  await vscode.commands.executeCommand('workbench.action.files.setActiveEditorReadonlyInSession');
-  // The conclusion may be below the visible lines.
-  void showResult(verification.result, resultSentence(verification, name));
-};
+export const verifyChosenLogs: CommandFactory =
+  (context) => async (clicked?: ClusterNode | vscode.Uri) => {
+    const logs = await chooseLogsToVerify(
+      context,
+      clicked instanceof vscode.Uri ? undefined : clicked,
+    );
+    const reference = logs && (await askForReference(context, logs));
+    if (logs === undefined || reference === undefined) return;
+    const path = reference.fsPath;
+    const [verification, notes] = await compareStored(context, logs, {
+      open: (disk, own) =>
+        openReference(path, disk, own, () => resolveLogFiles([path], disk, undefined, own)),
+      compare: verifyLogs,
+    });
+    await rememberReference(context, logs, 'used', reference);
+    const name = baseName(reference);
+    const text = [
+      ...notes.map((note) => `! ${note}\n`),
+      ...formatVerificationText(verification, name),
+    ];
+    const uri = await writeScratchFile(
+      `${vscode.l10n.t('Verification of {0}', logs.name)}.txt`,
+      text.join(''),
+      (error) => context.log.error(error),
+    );
+    await vscode.window.showTextDocument(uri, { preview: false });
+    // Anything typed into the scratch file would be deleted with it.
+    await vscode.commands.executeCommand('workbench.action.files.setActiveEditorReadonlyInSession');
+    // The conclusion may be below the visible lines.
+    void showVerificationResult(verification.result, formatVerifyResult(verification, name));
+  };
 
 /** Shows a message in the colour of a verification's result. */
-export function showResult(
+export function showVerificationResult(
   result: 'unchanged' | 'changed' | 'incomplete',
   message: string,
   ...buttons: readonly string[]

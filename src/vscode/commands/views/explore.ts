@@ -11,62 +11,66 @@ import { withoutLinks } from '../../../log/text/withoutLinks';
 import type { DecodedAddress } from '../../documents/asText/decodedAddress';
 import { clusterUri } from '../../documents/explorerAddress';
 import { baseName } from '../../documents/files/tabName';
-import { pieceWithClue } from '../../editor/documentPieces';
+import { findEventPiece } from '../../editor/documentPieces';
 import { clientLanguage, isAudit, mayHoldEvents } from '../../editor/languages';
 import type { TabRequest } from '../../explorer/tabRequest';
 import { ReadAction } from '../../../answers/reading/readableLogs';
 import { clientLineId } from '../../../answers/explorerModel/client/clientTimeline';
-import { idOfRow } from '../../../answers/explorerModel/columns/eventIds';
-import type { Node } from '../../sidebar/nodes';
+import { eventIdOfRow } from '../../../answers/explorerModel/columns/eventIds';
+import type { TreeNode } from '../../sidebar/nodes';
 import { sampleConnectionName } from '../../../sources/connections/connection';
 import type { FileHead } from '../../../sources/files/fileHead';
-import { cursorEvent } from '../activeLog';
-import type { CommandFactory, Context } from '../context';
+import { findCursorEvent } from '../activeLog';
+import type { CommandFactory, CommandContext } from '../context';
 import { pickClusterRow, pickStreamRow } from '../pickers/rowPick';
 import {
-  activeText,
-  addressOf,
+  activeLogTextUri,
+  decodedAddressOf,
   askForLogs,
-  type Chosen,
-  explorerTarget,
+  type LogArgument,
+  resolveExplorerTarget,
   isTrailFile,
 } from './explorerTarget';
-import { openText } from './openAsText';
-import { sameUri, textUris } from '../../openTexts';
-import { firstItem } from '../../../sources/listPage';
+import { openDecodedText } from './openAsText';
+import { sameUri, textTabUris } from '../../openTexts';
+import { findInPages } from '../../../sources/listPage';
 import { executeCommand } from '../../commandIds';
 
 // Searches, filters, ranges, merges and tails are explorer states. Each command here sets one.
 
 /** Builds a request to an explorer from its current search. */
-type State = (search: string, context: Context) => TabRequest;
+type BuildRequest = (search: string, context: CommandContext) => TabRequest;
 
 /**
  * Applies a state to the explorer for `chosen`. Defaults to the active explorer, then the active
  * text, then asks.
  */
-export async function showState(context: Context, state: State, chosen?: Chosen): Promise<void> {
+export async function updateExplorer(
+  context: CommandContext,
+  buildRequest: BuildRequest,
+  chosen?: LogArgument,
+): Promise<void> {
   const tab = context.activeExplorer();
   if (tab !== undefined && (chosen === undefined || isSame(chosen, tab.document.uri))) {
-    tab.request(state(tab.search.text, context));
+    tab.request(buildRequest(tab.search.text, context));
     return;
   }
-  const one = chosen ?? activeText();
-  await showExplorer(context, one === undefined ? await askForLogs(context) : [one], state);
+  const one = chosen ?? activeLogTextUri();
+  await showExplorer(context, one === undefined ? await askForLogs(context) : [one], buildRequest);
 }
 
 /** Opens the explorer, at the cursor's event when coming from text. */
 async function showExplorer(
-  context: Context,
-  chosen: readonly Chosen[],
-  state: State = () => ({}),
+  context: CommandContext,
+  chosen: readonly LogArgument[],
+  buildRequest: BuildRequest = () => ({}),
 ): Promise<void> {
   const [first] = chosen;
   if (first === undefined) return;
-  const { uri, search } = await explorerTarget(mergedAddress(chosen));
-  const event = await cursorId(context, first, (line) => clientLineId(0, line));
-  const wanted = state(search, context);
-  const mayKeepSearch = addressOf(first).search === '' && wanted.search === undefined;
+  const { uri, search } = await resolveExplorerTarget(mergedAddress(chosen));
+  const event = await findCursorEventId(context, first, (line) => clientLineId(0, line));
+  const wanted = buildRequest(search, context);
+  const mayKeepSearch = decodedAddressOf(first).search === '' && wanted.search === undefined;
   const isStream = !(first instanceof vscode.Uri) && first.kind === 'stream';
   const request = { search, mayKeepSearch, event, ...(isStream && { view: 'events' as const }) };
   await (await context.explorers()).show(uri, { ...request, ...wanted });
@@ -76,29 +80,29 @@ async function showExplorer(
  * The id of the event or client line at the cursor.
  * @param clientId the id of a client log's line, counted from 1
  */
-async function cursorId(
-  context: Context,
-  chosen: Chosen,
+async function findCursorEventId(
+  context: CommandContext,
+  chosen: LogArgument,
   clientId: (line: number) => string,
 ): Promise<string | undefined> {
-  const cursor = await cursorEvent(context, chosen);
-  if (cursor !== undefined) return idOfRow(cursor.of.table, cursor.row);
+  const cursor = await findCursorEvent(context, chosen);
+  if (cursor !== undefined) return eventIdOfRow(cursor.auditLog.table, cursor.row);
   const editor = vscode.window.activeTextEditor;
   if (editor === undefined || !isSame(chosen, editor.document.uri)) return undefined;
   const { document, selection } = editor;
   const { line } = selection.active;
   if (document.languageId === clientLanguage) return line === 0 ? undefined : clientId(line + 1);
-  const piece = mayHoldEvents(document) ? pieceWithClue(document, selection.active) : undefined;
+  const piece = mayHoldEvents(document) ? findEventPiece(document, selection.active) : undefined;
   const found = piece && findFieldAt(piece.text, piece.start);
-  return found && idOfRow(AuditLog.of(found.eventText).table, 0);
+  return found && eventIdOfRow(AuditLog.of(found.eventText).table, 0);
 }
 
 /** Returns to the explorer from which a raw text was opened. Keeps its search if that matches the cursor's event. */
-async function returnToOrigin(context: Context, text: vscode.Uri): Promise<boolean> {
+async function returnToOrigin(context: CommandContext, text: vscode.Uri): Promise<boolean> {
   const explorers = await context.explorers();
   const tab = explorers.originOf(text);
   if (tab === undefined) return false;
-  const event = await cursorId(context, text, (line) => tab.clientLineId(text, line));
+  const event = await findCursorEventId(context, text, (line) => tab.clientLineId(text, line));
   await explorers.show(
     tab.document.uri,
     event === undefined ? {} : { search: '', mayKeepSearch: true, event },
@@ -107,56 +111,57 @@ async function returnToOrigin(context: Context, text: vscode.Uri): Promise<boole
 }
 
 /** Opens the explorer, or decoded text if the user prefers that. */
-async function showLogs(context: Context, chosen: readonly Chosen[]): Promise<void> {
+async function showLogs(context: CommandContext, chosen: readonly LogArgument[]): Promise<void> {
   const [first] = chosen;
   if (first === undefined || !context.prefersText()) await showExplorer(context, chosen);
-  else await openText(context, mergedAddress(chosen), await cursorEvent(context, first));
+  else await openDecodedText(context, mergedAddress(chosen), await findCursorEvent(context, first));
 }
 
-function mergedAddress(chosen: readonly Chosen[]): DecodedAddress {
-  const [first, ...others] = chosen.map(addressOf);
+function mergedAddress(chosen: readonly LogArgument[]): DecodedAddress {
+  const [first, ...others] = chosen.map(decodedAddressOf);
   if (first !== undefined && others.length === 0) return first;
-  const sources = chosen.flatMap((one) => addressOf(one).sources);
+  const sources = chosen.flatMap((one) => decodedAddressOf(one).sources);
   return {
     sources: [...new Map(sources.map((uri) => [uri.toString(), uri])).values()],
     search: '',
   };
 }
 
-function isSame(chosen: Chosen, uri: vscode.Uri): boolean {
+function isSame(chosen: LogArgument, uri: vscode.Uri): boolean {
   return chosen instanceof vscode.Uri && sameUri(chosen, uri);
 }
 
-function leadingTo(state: State): CommandFactory {
-  return (context) => (chosen?: Chosen) => showState(context, state, chosen);
+function createExplorerCommand(buildRequest: BuildRequest): CommandFactory {
+  return (context) => (chosen?: LogArgument) => updateExplorer(context, buildRequest, chosen);
 }
 
 /** Opens the rows, files or folders that are selected, or asks for some. */
-export const explore = (context: Context) => async (one?: Chosen, selected?: unknown) => {
-  const all =
-    Array.isArray(selected) && selected.length > 0
-      ? (selected as (vscode.Uri | Node)[])
-      : [one ?? []].flat();
-  const logs = all.filter(
-    (item): item is Chosen =>
-      item instanceof vscode.Uri || item.kind === 'cluster' || item.kind === 'stream',
-  );
-  const chosen = logs.length > 0 ? logs : await askForLogs(context);
-  // The explorer shows CloudTrail's calls only beside audit events.
-  if (!chosen.every(isTrailFile)) await showLogs(context, chosen);
-  else for (const file of chosen) await executeCommand('cloudhsm.openTrailFile', file);
-};
+export const explore =
+  (context: CommandContext) => async (one?: LogArgument, selected?: unknown) => {
+    const all =
+      Array.isArray(selected) && selected.length > 0
+        ? (selected as (vscode.Uri | TreeNode)[])
+        : [one ?? []].flat();
+    const logs = all.filter(
+      (item): item is LogArgument =>
+        item instanceof vscode.Uri || item.kind === 'cluster' || item.kind === 'stream',
+    );
+    const chosen = logs.length > 0 ? logs : await askForLogs(context);
+    // The explorer shows CloudTrail's calls only beside audit events.
+    if (!chosen.every(isTrailFile)) await showLogs(context, chosen);
+    else for (const file of chosen) await executeCommand('cloudhsm.openTrailFile', file);
+  };
 
 /** Fetches and decodes the selected streams, or asks for one. */
 export const openStreamDecoded: CommandFactory =
-  (context) => async (one?: Chosen, selected?: unknown) => {
+  (context) => async (one?: LogArgument, selected?: unknown) => {
     const stream = one ?? (await pickStreamRow(context, vscode.l10n.t('Decode which log stream?')));
     if (stream !== undefined) await explore(context)(stream, selected);
   };
 
 /** Adds logs to those of the active explorer, or shows a line of a client log beside them. */
 export const mergeLogs: CommandFactory =
-  (context) => async (one?: Chosen | vscode.Location, selected?: unknown) => {
+  (context) => async (one?: LogArgument | vscode.Location, selected?: unknown) => {
     if (one instanceof vscode.Location) {
       const event = clientLineId(0, one.range.start.line + 1);
       const logs = await askForLogs(context, { offersActive: false });
@@ -173,8 +178,8 @@ export const mergeLogs: CommandFactory =
   };
 
 /** Explores the log in the active tab, or asks for one. */
-export const exploreActive: CommandFactory = (context) => async (chosen?: Chosen) => {
-  const one = chosen ?? activeText();
+export const exploreActive: CommandFactory = (context) => async (chosen?: LogArgument) => {
+  const one = chosen ?? activeLogTextUri();
   if (one instanceof vscode.Uri && (await returnToOrigin(context, one))) return;
   await showLogs(context, one === undefined ? await askForLogs(context) : [one]);
 };
@@ -187,7 +192,7 @@ export const mergeOpenLogs: CommandFactory = (context) => async () => {
       .map(({ uri }) => uri.toString()),
   );
   const { sources } = mergedAddress(
-    textUris().filter(
+    textTabUris().filter(
       (uri) => /\.hsm(?:audit|decoded)$/.test(uri.path) || audit.has(uri.toString()),
     ),
   );
@@ -197,50 +202,54 @@ export const mergeOpenLogs: CommandFactory = (context) => async () => {
 
 /** Creates a command that opens a view. The walkthrough passes `sample`, since its links cannot hold a URI. */
 export function showView(view: NonNullable<TabRequest['view']>): CommandFactory {
-  return (context) => async (chosen?: Chosen | 'sample') =>
-    showState(context, () => ({ view }), chosen === 'sample' ? await sampleUri(context) : chosen);
+  return (context) => async (chosen?: LogArgument | 'sample') =>
+    updateExplorer(
+      context,
+      () => ({ view }),
+      chosen === 'sample' ? await findSampleUri(context) : chosen,
+    );
 }
 
 /** The sample has one cluster. */
-export async function sampleUri({ sourceOf }: Context): Promise<vscode.Uri | undefined> {
-  const cluster = await firstItem(sourceOf(sampleConnectionName).clusters());
+export async function findSampleUri({ sourceOf }: CommandContext): Promise<vscode.Uri | undefined> {
+  const cluster = await findInPages(sourceOf(sampleConnectionName).clusters());
   return cluster && clusterUri(sampleConnectionName, cluster.logGroup);
 }
 
-export const searchEvents = leadingTo(() => ({ focus: 'focusSearch' }));
-export const searchAgain = leadingTo(() => ({ readAction: ReadAction.reload }));
-export const openTimeRange = leadingTo(() => ({ focus: 'focusTime' }));
-export const resumeTail = leadingTo(() => ({ live: 'on' }));
-export const pauseTail = leadingTo(() => ({ live: 'paused' }));
-export const stopTail = leadingTo(() => ({ live: 'off' }));
+export const searchEvents = createExplorerCommand(() => ({ focus: 'focusSearch' }));
+export const searchAgain = createExplorerCommand(() => ({ readAction: ReadAction.reload }));
+export const openTimeRange = createExplorerCommand(() => ({ focus: 'focusTime' }));
+export const resumeTail = createExplorerCommand(() => ({ live: 'on' }));
+export const pauseTail = createExplorerCommand(() => ({ live: 'paused' }));
+export const stopTail = createExplorerCommand(() => ({ live: 'off' }));
 
 /** Shows only events from now on. */
-export const clearTail = leadingTo((search, { activeExplorer, clock }) => {
-  const now = activeExplorer()?.document.explored.now() ?? clock();
+export const clearTail = createExplorerCommand((search, { activeExplorer, clock }) => {
+  const now = activeExplorer()?.document.source.now() ?? clock();
   return { search: withTerm(search, searchOfTime({ from: now * 1000, to: Infinity }), 'only') };
 });
 
 /** Removes the time limit, so earlier events show too. */
-export const openTailed = leadingTo((search, { clock }) => ({
+export const openTailed = createExplorerCommand((search, { clock }) => ({
   search: withoutTime(parseSearch(search, clockOfNow(clock() * 1000))),
 }));
 
 /** Shows the events of a cluster or stream as they arrive. */
-export const tail: CommandFactory = (context) => async (chosen?: Chosen) => {
+export const showLiveEvents: CommandFactory = (context) => async (chosen?: LogArgument) => {
   const one =
     chosen ??
     (await pickClusterRow(context, vscode.l10n.t('Show the live events of which cluster?')));
-  if (one !== undefined) await showState(context, () => ({ live: 'on' }), one);
+  if (one !== undefined) await updateExplorer(context, () => ({ live: 'on' }), one);
 };
 
 /** Runs `onStream` in a text editor; in an explorer, sends the request to its tab instead. */
-export function orInExplorer(wish: string, onStream: CommandFactory): CommandFactory {
+export function orInExplorer(readAction: string, onStream: CommandFactory): CommandFactory {
   return (context) => {
     const command = onStream(context);
     return async (...args) => {
       const tab = args.length === 0 ? context.activeExplorer() : undefined;
       if (tab === undefined) await command(...args);
-      else tab.request({ readAction: wish });
+      else tab.request({ readAction });
     };
   };
 }

@@ -1,34 +1,34 @@
 import * as vscode from 'vscode';
-import { wrappingContainer } from '../../../log/containers/containers';
+import { detectWrappingContainer } from '../../../log/containers/containers';
 import { holdsEvents } from '../../../answers/input/textKind';
-import { anyOf, searchOfTime } from '../../../log/search/searchText';
-import { allOf } from '../../../log/search/search';
-import { termOf } from '../../../log/search/searchTerms';
-import { type DecodedAddress, decodedAddress } from '../../documents/asText/decodedAddress';
-import { rangeAddress, searchAddress } from '../../documents/asText/legacyAddresses';
+import { formatAnyOfTerm, searchOfTime } from '../../../log/search/searchText';
+import { joinSearches } from '../../../log/search/search';
+import { formatTerm } from '../../../log/search/searchTerms';
+import { type DecodedAddress, parseDecodedUri } from '../../documents/asText/decodedAddress';
+import { parseRangeUri, parseSearchUri } from '../../documents/asText/legacyAddresses';
 import {
   clusterUri,
   logsUri,
-  explorerAddress,
+  parseExplorerUri,
   exploredSources,
   streamsTabUri,
 } from '../../documents/explorerAddress';
 import { explorerScheme } from '../../documents/schemes';
-import { streamUri, streamAddress } from '../../documents/streams/streamAddress';
+import { streamUri, parseStreamUri } from '../../documents/streams/streamAddress';
 import { auditLanguage, decodedLanguage, clientLanguage } from '../../editor/languages';
-import { type ClusterNode, type StreamNode, connectionOf } from '../../sidebar/nodes';
+import { type ClusterNode, type StreamNode, connectionNodeOf } from '../../sidebar/nodes';
 import { readListingFile } from '../../../sources/files/listingFile';
 import { HumanError } from '../../../sources/humanError';
-import { inUsecs, allTime } from '../../../sources/timeRange';
+import { toSearchedTime, allTime } from '../../../sources/timeRange';
 import { activeFile } from '../activeLog';
-import type { Context } from '../context';
+import type { CommandContext } from '../context';
 import { pickClusterRow } from '../pickers/rowPick';
-import { statOf } from '../../documents/files/atomicFiles';
+import { tryStat } from '../../documents/files/atomicFiles';
 import { pickFiles, pickItem } from '../../prompts';
 import { sameUri } from '../../openTexts';
 
 /** The argument that a menu passes to a command. */
-export type Chosen = vscode.Uri | ClusterNode | StreamNode;
+export type LogArgument = vscode.Uri | ClusterNode | StreamNode;
 
 /** An explorer, and the search that narrows it to the chosen logs. */
 export interface ExplorerTarget {
@@ -37,21 +37,24 @@ export interface ExplorerTarget {
 }
 
 /** The logs behind a row of the tree, a file or a tab. */
-export function addressOf(chosen: Chosen): DecodedAddress {
+export function decodedAddressOf(chosen: LogArgument): DecodedAddress {
   const uri = chosen instanceof vscode.Uri ? chosen : rowUri(chosen);
-  return decodedAddress(uri) ?? { sources: [uri], search: '' };
+  return parseDecodedUri(uri) ?? { sources: [uri], search: '' };
 }
 
 export function rowUri(row: ClusterNode | StreamNode): vscode.Uri {
-  const connection = connectionOf(row).name;
+  const connection = connectionNodeOf(row).name;
   return row.kind === 'cluster'
     ? clusterUri(connection, row.cluster.logGroup)
     : streamUri({ connection, logGroup: row.parent.cluster.logGroup, stream: row.stream.name });
 }
 
 /** Chooses the explorer for some logs. Streams get their own tab, which loads their whole cluster for the findings. */
-export async function explorerTarget({ sources, search }: DecodedAddress): Promise<ExplorerTarget> {
-  const parts = sources.map(partOfWhole);
+export async function resolveExplorerTarget({
+  sources,
+  search,
+}: DecodedAddress): Promise<ExplorerTarget> {
+  const parts = sources.map(toExplorerTarget);
   const [first] = parts;
   if (first === undefined || parts.some(({ uri }) => !sameUri(uri, first.uri))) {
     return { uri: logsUri(mergedSources(sources)), search };
@@ -59,26 +62,26 @@ export async function explorerTarget({ sources, search }: DecodedAddress): Promi
   const streams = [...new Set(parts.flatMap(({ stream }) => stream ?? []))];
   const areStreams = parts.every(({ stream }) => stream !== undefined);
   return {
-    uri: areStreams ? streamsTabUri(first.uri, streams) : await editorUri(first.uri),
-    search: allOf(
+    uri: areStreams ? streamsTabUri(first.uri, streams) : await resolveEditorUri(first.uri),
+    search: joinSearches(
       search,
-      areStreams ? anyOf('hsm', streams) : '',
+      areStreams ? formatAnyOfTerm('hsm', streams) : '',
       parts.every((part) => part.search === first.search) ? first.search : '',
     ),
   };
 }
 
-function partOfWhole(
+function toExplorerTarget(
   source: vscode.Uri,
 ): ExplorerTarget & { readonly stream?: string | undefined } {
-  const file = rangeAddress(source);
+  const file = parseRangeUri(source);
   if (file !== undefined)
     return {
       uri: file.source,
       search: searchOfTime({ from: file.span.from, to: file.span.to + 1 }),
     };
-  const found = searchAddress(source);
-  const stream = found ?? streamAddress(source);
+  const found = parseSearchUri(source);
+  const stream = found ?? parseStreamUri(source);
   // Only CloudWatch evaluates filter patterns, so explore the results as they are.
   if (stream === undefined || found?.query.pattern !== undefined)
     return { uri: source, search: '' };
@@ -86,16 +89,16 @@ function partOfWhole(
   return {
     uri: clusterUri(stream.connection, stream.logGroup),
     stream: found === undefined ? stream.stream : found.searched,
-    search: allOf(
+    search: joinSearches(
       filter?.text ?? '',
-      text === undefined ? '' : termOf('text', text),
-      searchOfTime(inUsecs(stream.range ?? allTime)),
+      text === undefined ? '' : formatTerm('text', text),
+      searchOfTime(toSearchedTime(stream.range ?? allTime)),
     ),
   };
 }
 
 function mergedSources(chosen: readonly vscode.Uri[]): readonly vscode.Uri[] {
-  const all = chosen.flatMap((uri) => explorerAddress(uri) ?? []).flatMap(exploredSources);
+  const all = chosen.flatMap((uri) => parseExplorerUri(uri) ?? []).flatMap(exploredSources);
   const sources = [...new Map(all.map((uri) => [uri.toString(), uri])).values()];
   if (sources.filter(({ scheme }) => scheme === explorerScheme).length < 2) return sources;
   throw new HumanError(
@@ -106,17 +109,17 @@ function mergedSources(chosen: readonly vscode.Uri[]): readonly vscode.Uri[] {
 }
 
 /** A single file keeps its own URI, so that VS Code treats the tab as that file. */
-async function editorUri(uri: vscode.Uri): Promise<vscode.Uri> {
-  const address = explorerAddress(uri);
+async function resolveEditorUri(uri: vscode.Uri): Promise<vscode.Uri> {
+  const address = parseExplorerUri(uri);
   if (address?.kind !== 'logs') return uri;
   const [only, ...others] = address.sources;
   if (only?.scheme !== 'file' || others.length > 0) return logsUri(address.sources);
-  const stat = await statOf(only); // the explorer reports a missing file
+  const stat = await tryStat(only); // the explorer reports a missing file
   return stat && (stat.type & vscode.FileType.Directory) !== 0 ? logsUri([only]) : only;
 }
 
 /** The active text tab's URI, if it holds a log. */
-export function activeText(): vscode.Uri | undefined {
+export function activeLogTextUri(): vscode.Uri | undefined {
   const document = vscode.window.activeTextEditor?.document;
   // A file that is too large for extensions has a tab but no editor.
   if (document === undefined) return activeFile();
@@ -124,11 +127,13 @@ export function activeText(): vscode.Uri | undefined {
   if (isLog) return document.uri;
   // A document that wraps or quotes events keeps its own language.
   const text = document.getText();
-  return wrappingContainer(text) !== undefined || holdsEvents(text) ? document.uri : undefined;
+  return detectWrappingContainer(text) !== undefined || holdsEvents(text)
+    ? document.uri
+    : undefined;
 }
 
 /** Whether a file holds CloudTrail events, and no audit log or client log. */
-export function isTrailFile(chosen: Chosen): boolean {
+export function isTrailFile(chosen: LogArgument): boolean {
   if (!(chosen instanceof vscode.Uri) || chosen.scheme !== 'file') return false;
   const isArchive = /\.(?:zip|tar|tgz|tar\.gz)$/i.test(chosen.path);
   const listing = isArchive ? undefined : readListingFile(chosen.fsPath);
@@ -152,10 +157,10 @@ export const logExtensions = [
 
 /** Asks what to explore; empty on Escape. */
 export async function askForLogs(
-  context: Context,
+  context: CommandContext,
   { offersActive = true, title = vscode.l10n.t('Open which logs?') } = {},
-): Promise<readonly Chosen[]> {
-  const open = offersActive ? activeText() : undefined;
+): Promise<readonly LogArgument[]> {
+  const open = offersActive ? activeLogTextUri() : undefined;
   const filters = {
     [vscode.l10n.t('Logs')]: logExtensions,
     [vscode.l10n.t('All files')]: ['*'],

@@ -1,23 +1,23 @@
 import * as vscode from 'vscode';
-import { ownRecordSteps } from '../../../cluster/subjects/ownRecord';
+import { prepareSingleLogRecord } from '../../../cluster/subjects/ownRecord';
 import { streamOfRow } from '../../../answers/namedLog';
-import { idOfRow } from '../../../answers/explorerModel/columns/eventIds';
-import { anyOf, timeTerm } from '../../../log/search/searchText';
-import { allOf } from '../../../log/search/search';
-import { termOf } from '../../../log/search/searchTerms';
+import { eventIdOfRow } from '../../../answers/explorerModel/columns/eventIds';
+import { formatAnyOfTerm, timeTerm } from '../../../log/search/searchText';
+import { joinSearches } from '../../../log/search/search';
+import { formatTerm } from '../../../log/search/searchTerms';
 import { formatHex } from '../../../log/text/exactNumber';
 import { unknownSessionMessage } from '../../../cluster/describe/describeHandle';
-import { sessionOf } from '../../../cluster/subjects/relations';
+import { findSession } from '../../../cluster/subjects/relations';
 import { hostSlicing, inSlices } from '../../../log/slices';
 import type { AuditLog } from '../../../log/table/auditLog';
 import type { EventTable } from '../../../log/table/eventTable';
 import { sessionBits } from '../../../log/event/sessionHandle';
 import { HumanError } from '../../../sources/humanError';
 import { requireSelection } from '../activeLog';
-import { chosenEvents } from '../export/chosenEvents';
+import { getChosenEvents } from '../export/chosenEvents';
 import type { CommandFactory } from '../context';
-import { showState } from './explore';
-import { openText } from './openAsText';
+import { updateExplorer } from './explore';
+import { openDecodedText } from './openAsText';
 import { pickName } from '../pickers/namePick';
 
 /**
@@ -25,7 +25,7 @@ import { pickName } from '../pickers/namePick';
  * @param filterAt returns the terms to add; undefined if the event lacks the field
  * @param nothing the error message for that case
  */
-function filteringBy(
+function createFilterCommand(
   filterAt: (
     log: AuditLog,
     row: number,
@@ -35,7 +35,7 @@ function filteringBy(
 ): CommandFactory {
   return (context) => async () => {
     requireSelection(context);
-    const { address, logs, event, events } = await chosenEvents(context);
+    const { address, logs, event, events } = await getChosenEvents(context);
     const named = event && logs[event.log];
     if (event === undefined || named === undefined) throw new HumanError(nothing());
     const user = events.subject(event, 'user');
@@ -47,38 +47,40 @@ function filteringBy(
           : streamOfRow({ ...named, name: undefined }, event.row),
     });
     if (filter === undefined) throw new HumanError(nothing());
-    const narrowed = (search: string): string => allOf(search, filter);
+    const narrowed = (search: string): string => joinSearches(search, filter);
     if (context.prefersText())
-      await openText(context, { ...address, search: narrowed(address.search) }, event);
+      await openDecodedText(context, { ...address, search: narrowed(address.search) }, event);
     else
-      await showState(context, (search) => ({
+      await updateExplorer(context, (search) => ({
         search: narrowed(search),
-        event: idOfRow(named.log.table, event.row),
+        event: eventIdOfRow(named.log.table, event.row),
       }));
   };
 }
 
 /** Every event on the keys of the event at the cursor. */
-export const filterByKey = filteringBy(
+export const filterByKey = createFilterCommand(
   ({ table }, row) => {
     const handles = [table.privateKey(row), table.publicKey(row), table.key(row)];
     const keys = [...new Set(handles.filter((key) => key !== undefined))].filter(
       (key) => key !== 0n,
     );
-    return Promise.resolve(keys.length === 0 ? undefined : anyOf('key', keys.map(String)));
+    return Promise.resolve(
+      keys.length === 0 ? undefined : formatAnyOfTerm('key', keys.map(String)),
+    );
   },
   () => vscode.l10n.t('This event names no key. Put the cursor on one that does.'),
 );
 
 /** Every event by or about the user at the cursor. */
-export const filterByUser = filteringBy(
+export const filterByUser = createFilterCommand(
   async ({ table }, row, { user }) => {
     const names = [table.user(row), table.targetUser(row)].filter((name) => name !== undefined);
     const [first = user] = names;
-    if (names.length < 2) return first === undefined ? undefined : termOf('user', first);
+    if (names.length < 2) return first === undefined ? undefined : formatTerm('user', first);
     const chosen = await pickName(names, { title: vscode.l10n.t('Filter by which user?') });
     if (chosen === undefined) throw new vscode.CancellationError();
-    return termOf('user', chosen);
+    return formatTerm('user', chosen);
   },
   () => vscode.l10n.t('This event names no user. Put the cursor on one that does.'),
 );
@@ -95,20 +97,20 @@ function timesOf(table: EventTable, rows: readonly number[]): readonly bigint[] 
 }
 
 /** Every event of the session at the cursor, as Find References lists them. */
-export const filterBySession = filteringBy(
+export const filterBySession = createFilterCommand(
   async (log, row, { hsm: stream }) => {
     const { table } = log;
     const handle = table.sessionHandle(row);
     if (handle === undefined) return undefined;
-    await inSlices(ownRecordSteps(log), hostSlicing);
-    const session = sessionOf(log, row);
+    await inSlices(prepareSingleLogRecord(log), hostSlicing);
+    const session = findSession(log, row);
     if (session === undefined) throw new HumanError(unknownSessionMessage());
     const [first, last] = timesOf(table, session.rows);
     const reboot = table.rebootCounter(row);
-    return allOf(
-      termOf('connection', formatHex((handle >> sessionBits) << sessionBits)),
-      reboot === undefined ? '' : termOf('start', formatHex(reboot)),
-      stream === undefined ? '' : termOf('hsm', stream),
+    return joinSearches(
+      formatTerm('connection', formatHex((handle >> sessionBits) << sessionBits)),
+      reboot === undefined ? '' : formatTerm('start', formatHex(reboot)),
+      stream === undefined ? '' : formatTerm('hsm', stream),
       // Exclude earlier and later sessions on the same connection.
       first === undefined ? '' : (timeTerm('since', first) ?? ''),
       session.isOver && last !== undefined ? (timeTerm('until', last + 1n) ?? '') : '',

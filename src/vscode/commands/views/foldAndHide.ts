@@ -6,21 +6,21 @@ import { HumanError } from '../../../sources/humanError';
 import type { CommandFactory } from '../context';
 import { pickItem } from '../../prompts';
 
-export const foldSuccessfulEvents = onSuccessfulEvents('editor.fold');
-export const unfoldSuccessfulEvents = onSuccessfulEvents('editor.unfold');
+export const foldSuccessfulEvents = createFoldCommand('editor.fold');
+export const unfoldSuccessfulEvents = createFoldCommand('editor.unfold');
 
 /** Folds or unfolds all successful events. Folding them makes failures stand out. */
-function onSuccessfulEvents(command: 'editor.fold' | 'editor.unfold'): CommandFactory {
+function createFoldCommand(command: 'editor.fold' | 'editor.unfold'): CommandFactory {
   return ({ audit }) =>
     async () => {
       const document = vscode.window.activeTextEditor?.document;
       if (document?.languageId !== auditLanguage) {
         throw new HumanError(vscode.l10n.t('Open an audit log first: this folds its events.'));
       }
-      const { table } = audit.log(document);
+      const { table } = audit.readSync(document);
       const selectionLines: number[] = [];
       for (let row = 0; row < table.length; row++) {
-        if (table.ended(row) === OutcomeCode.success) selectionLines.push(table.line(row));
+        if (table.outcome(row) === OutcomeCode.success) selectionLines.push(table.line(row));
       }
       await vscode.commands.executeCommand(command, { selectionLines, levels: 1 });
     };

@@ -1,11 +1,11 @@
 import * as vscode from 'vscode';
-import type { ShownEvent } from '../../../answers/namedLog';
-import { type DecodedAddress, viewUri } from '../../documents/asText/decodedAddress';
+import type { LogRow } from '../../../answers/namedLog';
+import { type DecodedAddress, decodedViewUri } from '../../documents/asText/decodedAddress';
 import { explorerUri } from '../../documents/explorerAddress';
 import { HumanError } from '../../../sources/humanError';
-import { cursorEvent } from '../activeLog';
-import type { Context, CommandFactory } from '../context';
-import { activeText, addressOf } from './explorerTarget';
+import { findCursorEvent } from '../activeLog';
+import type { CommandContext, CommandFactory } from '../context';
+import { activeLogTextUri, decodedAddressOf } from './explorerTarget';
 
 /** Opens the explorer's events, or the active log, as decoded text with one line per event. */
 export const openAsText: CommandFactory = (context) => async (chosen?: vscode.Uri) => {
@@ -19,25 +19,25 @@ export const openAsText: CommandFactory = (context) => async (chosen?: vscode.Ur
   if (tab !== undefined) {
     const { events, at } = tab.events();
     const sources = [explorerUri(tab.document.address)];
-    await openText(context, { sources, search: tab.fixedSearch }, events.at(at));
+    await openDecodedText(context, { sources, search: tab.fixedSearch }, events.at(at));
     return;
   }
-  const uri = chosen ?? activeText();
+  const uri = chosen ?? activeLogTextUri();
   if (uri === undefined)
     throw new HumanError(vscode.l10n.t('Open an audit log or the explorer first.'));
-  await openText(context, addressOf(uri), await cursorEvent(context, uri));
+  await openDecodedText(context, decodedAddressOf(uri), await findCursorEvent(context, uri));
 };
 
 /** Opens a decoded view, at `event` if the view shows it. */
-export async function openText(
-  { decoded }: Pick<Context, 'decoded'>,
+export async function openDecodedText(
+  { decoded }: Pick<CommandContext, 'decoded'>,
   address: DecodedAddress,
-  event?: ShownEvent,
+  event?: LogRow,
 ): Promise<void> {
-  const uri = viewUri(address);
+  const uri = decodedViewUri(address);
   const view = await vscode.window.withProgress(
     { location: vscode.ProgressLocation.Window, title: vscode.l10n.t('Decoding') },
-    () => decoded.current(uri),
+    () => decoded.syncView(uri),
   );
   const line = event === undefined ? undefined : view?.lineOf(event);
   await vscode.window.showTextDocument(uri, {

@@ -7,8 +7,8 @@ import { HumanError } from '../../../sources/humanError';
 import { clusterUri } from '../../documents/explorerAddress';
 import { type ClusterLink, connectionsFor, readLink } from '../../explorer/explorerLink';
 import { plainLabel } from '../../editor/plainLabel';
-import type { CommandFactory, Context } from '../context';
-import { addressOf, askForLogs, explorerTarget } from './explorerTarget';
+import type { CommandFactory, CommandContext } from '../context';
+import { decodedAddressOf, askForLogs, resolveExplorerTarget } from './explorerTarget';
 import { pickName } from '../pickers/namePick';
 
 /**
@@ -19,8 +19,8 @@ export const openLink: CommandFactory = (context) => async (uri: vscode.Uri) => 
   const link = readLink(uri);
   const { search, event } = link;
   const logs = await ('files' in link
-    ? linkedFiles(context, link.files)
-    : linkedCluster(context, link));
+    ? resolveLinkedFiles(context, link.files)
+    : resolveLinkedCluster(context, link));
   if (logs === undefined) return;
   const isOfIncident = searchedIncident(parseSearch(search, clockOfNow(0))) !== undefined;
   const request = {
@@ -32,17 +32,25 @@ export const openLink: CommandFactory = (context) => async (uri: vscode.Uri) => 
 };
 
 /** The open tab of that name, or else what the user chooses. Undefined on Escape. */
-async function linkedFiles(context: Context, name: string): Promise<vscode.Uri | undefined> {
-  const open = (await context.explorers()).ofFiles(name);
+async function resolveLinkedFiles(
+  context: CommandContext,
+  name: string,
+): Promise<vscode.Uri | undefined> {
+  const open = (await context.explorers()).findByFilesName(name);
   if (open !== undefined) return open;
   const title = vscode.l10n.t('The link is to “{0}”. Where are these logs?', plainLabel(name, 64));
   const chosen = await askForLogs(context, { title });
-  const sources = chosen.flatMap((one) => addressOf(one).sources);
-  return sources.length === 0 ? undefined : (await explorerTarget({ sources, search: '' })).uri;
+  const sources = chosen.flatMap((one) => decodedAddressOf(one).sources);
+  return sources.length === 0
+    ? undefined
+    : (await resolveExplorerTarget({ sources, search: '' })).uri;
 }
 
 /** Undefined on Escape. */
-async function linkedCluster(context: Context, link: ClusterLink): Promise<vscode.Uri | undefined> {
+async function resolveLinkedCluster(
+  context: CommandContext,
+  link: ClusterLink,
+): Promise<vscode.Uri | undefined> {
   const { logGroup, region } = link;
   const names = connectionsFor(link, context.connections.all());
   const [named, group] = [printable(link.connection, 64), printable(logGroup, 128)];

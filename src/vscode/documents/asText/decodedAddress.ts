@@ -3,11 +3,11 @@ import type { TimelineOptions } from '../../../answers/timeline';
 import type { Search } from '../../../log/search/search';
 import { parseSearch } from '../../../log/search/parseSearch';
 import { clockOfNow } from '../../../log/search/searchTimes';
-import { parsedUris } from '../explorerAddress';
+import { parseUris } from '../explorerAddress';
 import { tabName, logPath, mergedName, maxNameLength } from '../files/tabName';
 import { decodedScheme, tailScheme, explorerScheme } from '../schemes';
-import { tailAddress } from './legacyAddresses';
-import { searchOfStoredFilter } from '../../../log/search/storedFilter';
+import { parseTailUri } from './legacyAddresses';
+import { convertStoredFilter } from '../../../log/search/storedFilter';
 
 const extension = '.hsmdecoded';
 
@@ -23,27 +23,28 @@ export interface DecodedAddress {
  * The URI holds everything needed to rebuild the view, so its tab survives a reload. The path is
  * only the tab's title.
  */
-export function viewUri({ sources, search }: DecodedAddress): vscode.Uri {
+export function decodedViewUri({ sources, search }: DecodedAddress): vscode.Uri {
   const [first] = sources;
   const name = sources.length === 1 && first !== undefined ? logPath(first) : mergedName(sources);
-  const words = search === '' ? '' : ` (${tabName(search, maxNameLength)})`;
+  const suffix = search === '' ? '' : ` (${tabName(search, maxNameLength)})`;
   const parts = sources.map((source) => source.toString());
   if (search !== '') parts.push(`?${new URLSearchParams({ search }).toString()}`);
   return vscode.Uri.from({
     scheme: decodedScheme,
-    path: `${name.startsWith('/') ? '' : '/'}${name}${words}${extension}`,
+    path: `${name.startsWith('/') ? '' : '/'}${name}${suffix}${extension}`,
     query: parts.join(' '), // an encoded URI contains no space
   });
 }
 
 /** Parses the URI of a decoded view; undefined for any other URI. */
-export function decodedAddress(uri: vscode.Uri): DecodedAddress | undefined {
-  if (uri.scheme === tailScheme) return uri.path.endsWith(extension) ? tailAddress(uri) : undefined;
+export function parseDecodedUri(uri: vscode.Uri): DecodedAddress | undefined {
+  if (uri.scheme === tailScheme)
+    return uri.path.endsWith(extension) ? parseTailUri(uri) : undefined;
   if (uri.scheme !== decodedScheme || uri.query === '') return undefined;
   const parts = uri.query.split(' ');
   const query = parts.at(-1)?.startsWith('?') === true ? (parts.pop()?.slice(1) ?? '') : '';
-  const search = new URLSearchParams(query).get('search') ?? searchOfStoredFilter(query);
-  const sources = parsedUris(parts);
+  const search = new URLSearchParams(query).get('search') ?? convertStoredFilter(query);
+  const sources = parseUris(parts);
   return search === undefined || sources === undefined || sources.length === 0
     ? undefined
     : { sources, search };
@@ -51,14 +52,14 @@ export function decodedAddress(uri: vscode.Uri): DecodedAddress | undefined {
 
 /** The URIs of the logs in a tab: the sources of a decoded view, or else its own. */
 export function sourceUrisOf(tab: vscode.Uri): readonly vscode.Uri[] {
-  return decodedAddress(tab)?.sources ?? [tab];
+  return parseDecodedUri(tab)?.sources ?? [tab];
 }
 
 /**
  * The events that an address selects from its logs.
  * @param now Unix ms
  */
-export function wantedEvents(
+export function timelineOptionsOf(
   { sources, search }: DecodedAddress,
   now: number,
   withIncidents?: IncidentLookup,

@@ -1,37 +1,37 @@
 import * as vscode from 'vscode';
 import type { AuditLog } from '../../../log/table/auditLog';
 import type { EventColumn } from '../../../log/export/decodedColumns';
-import { decodedSteps } from '../../../answers/decoded/decodedSteps';
+import { buildDecodedView } from '../../../answers/decoded/decodedSteps';
 import type { DecodedView } from '../../../answers/decoded/decodedView';
 import { distinctNames } from '../files/tabName';
 import { explorerScheme, tailScheme, decodedScheme } from '../schemes';
 import {
-  decodedAddress,
+  parseDecodedUri,
   sourceUrisOf,
-  wantedEvents,
+  timelineOptionsOf,
   type DecodedAddress,
   type IncidentLookup,
 } from './decodedAddress';
-import { MergedPlaces } from './mergedPlaces';
+import { MergedViewCursors } from './mergedPlaces';
 import { waitForLineCount } from '../readingPlaces';
-import { maxCharacters, type FileContent, type FileContents } from '../files/readonlyFiles';
+import { maxCharacters, type VirtualFile, type VirtualFileSource } from '../files/readonlyFiles';
 import { hostSlicing, inSlices } from '../../../log/slices';
-import { reloadDelay, minReloadDelayMs, type BuildTime } from './reloadDelay';
+import { reloadDelayMs, minReloadDelayMs, type BuildTime } from './reloadDelay';
 import type { SourceLogs, SourceLog } from './sourceLogs';
 import { SourceWatch } from './sourceWatch';
-import { streamAddress } from '../streams/streamAddress';
+import { parseStreamUri } from '../streams/streamAddress';
 import type { StreamDocuments } from '../streams/streamDocuments';
-import { openDocument, sameUri, textUris } from '../../openTexts';
+import { findOpenDocument, sameUri, textTabUris } from '../../openTexts';
 import { withListings } from '../../../answers/namedLog';
 import { isSameList } from '../../../log/listings/listing';
 import type { LogListings } from '../logListings';
 
-interface DecodedDocument extends FileContent {
+interface DecodedDocument extends VirtualFile {
   readonly view: DecodedView;
   readonly logs: readonly SourceLog[];
   /** The configured columns. A merged view adds one. */
   readonly columns: readonly EventColumn[];
-  readonly making: BuildTime;
+  readonly buildTime: BuildTime;
 }
 
 /** Logs that the explorer's reader holds for a view until disposed. */
@@ -61,7 +61,7 @@ export interface ExploredSources {
 }
 
 /** A view that is being built. */
-interface PendingView {
+interface PendingBuild {
   readonly logs: readonly SourceLog[];
   readonly columns: readonly EventColumn[];
   readonly abort: AbortController;
@@ -78,17 +78,17 @@ export interface ColumnSetting {
  * Serves decoded views (one event per line) as `cloudhsm-decoded` files and updates them when their
  * logs change.
  */
-export class DecodedDocuments implements FileContents, vscode.Disposable {
+export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
   private readonly documents = new Map<string, DecodedDocument>();
-  private readonly making = new Map<string, PendingView>();
+  private readonly pendingBuilds = new Map<string, PendingBuild>();
   /** By view, then by source. */
   private readonly held = new Map<string, Map<string, Promise<HeldLogs>>>();
   private readonly subscriptions: vscode.Disposable[] = [];
   /** Debounce timers, by log URI. */
   private readonly refreshTimers = new Map<string, NodeJS.Timeout>();
   /** When each log was last refreshed, in Unix ms. */
-  private readonly refreshed = new Map<string, number>();
-  private readonly places = new MergedPlaces();
+  private readonly refreshedAt = new Map<string, number>();
+  private readonly cursors = new MergedViewCursors();
   private readonly watch = new SourceWatch((source) => this.refreshGrown(source));
   private readonly logChanges = new vscode.EventEmitter<vscode.Uri>();
   /** Fires with a log's URI when it changes in a view, or when a view of it opens or closes. */
@@ -103,7 +103,7 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
     private readonly explored: ExploredSources,
     private readonly columns: ColumnSetting,
     private readonly clock: () => number,
-    private readonly report: (error: unknown) => void,
+    private readonly logError: (error: unknown) => void,
     private readonly listings?: Pick<LogListings, 'of' | 'onDidChange'>,
   ) {
     const refreshAll = (): void => {
@@ -118,17 +118,18 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
       }),
       vscode.workspace.onDidCloseTextDocument((document) => {
         // A language change also fires close and open, although the document stays open.
-        if (document.isClosed) this.closed(document.uri);
+        if (document.isClosed) this.onClosed(document.uri);
       }),
       vscode.window.tabGroups.onDidChangeTabs(({ opened, closed }) => {
         // A restored tab that was never shown has no document, so no close event comes.
-        for (const uri of textUris(closed)) if (openDocument(uri) === undefined) this.closed(uri);
-        for (const uri of textUris([...opened, ...closed])) {
+        for (const uri of textTabUris(closed))
+          if (findOpenDocument(uri) === undefined) this.onClosed(uri);
+        for (const uri of textTabUris([...opened, ...closed])) {
           // VS Code may keep a document for minutes after its tab closes, and a tail would keep
           // polling.
-          if (!textUris().some((tab) => sameUri(tab, uri))) this.release(uri.toString());
+          if (!textTabUris().some((tab) => sameUri(tab, uri))) this.release(uri.toString());
           else if (this.documents.has(uri.toString())) this.changes.fire(uri);
-          for (const source of decodedAddress(uri)?.sources ?? []) this.logChanges.fire(source);
+          for (const source of parseDecodedUri(uri)?.sources ?? []) this.logChanges.fire(source);
         }
       }),
     );
@@ -148,7 +149,7 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
    */
   logs(): readonly { readonly uri: vscode.Uri; readonly log: AuditLog }[] {
     const logs = new Map<string, { uri: vscode.Uri; log: AuditLog }>();
-    for (const { source, log, rawOffset, isExplored } of textUris().flatMap((tab) =>
+    for (const { source, log, rawOffset, isExplored } of textTabUris().flatMap((tab) =>
       this.logsOf(tab),
     )) {
       if (rawOffset === undefined && isExplored !== true)
@@ -164,11 +165,11 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
   readonly sourcesOf = sourceUrisOf;
 
   /** Updates a view and waits for its document to catch up, so that their line numbers agree. */
-  async current(uri: vscode.Uri): Promise<DecodedView | undefined> {
+  async syncView(uri: vscode.Uri): Promise<DecodedView | undefined> {
     const before = this.documents.get(uri.toString());
     const now = await this.read(uri);
     if (now === undefined) return undefined;
-    const document = openDocument(uri);
+    const document = findOpenDocument(uri);
     if (document === undefined) return now.view;
     if (now !== before) this.changes.fire(uri);
     await waitForLineCount(document, now.view.lineCount);
@@ -177,36 +178,36 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
 
   /** The open views of this log alone. `MergedViewCursors` keeps the position in merged views. */
   ownViewsOf(source: vscode.Uri): readonly vscode.Uri[] {
-    return this.viewsOf(source).filter((uri) => decodedAddress(uri)?.sources.length === 1);
+    return this.viewsOf(source).filter((uri) => parseDecodedUri(uri)?.sources.length === 1);
   }
 
   /** The open views that include a log. */
   private viewsOf(source: vscode.Uri): readonly vscode.Uri[] {
     return [...this.documents.keys()]
       .map((key) => vscode.Uri.parse(key, true))
-      .filter((uri) => decodedAddress(uri)?.sources.some((one) => sameUri(one, source)));
+      .filter((uri) => parseDecodedUri(uri)?.sources.some((one) => sameUri(one, source)));
   }
 
   async read(uri: vscode.Uri): Promise<DecodedDocument | undefined> {
-    const address = decodedAddress(uri);
+    const address = parseDecodedUri(uri);
     if (address === undefined) return undefined;
     const key = uri.toString();
     const since = this.clock();
-    const logs = await this.named(uri, address);
+    const logs = await this.openSources(uri, address);
     const columns = this.columns.value;
     const known = this.documents.get(key);
     if (known !== undefined && isBuiltFrom(known, logs, columns)) return known;
-    const making = this.making.get(key);
-    if (making !== undefined && isBuiltFrom(making, logs, columns)) return making.document;
+    const pending = this.pendingBuilds.get(key);
+    if (pending !== undefined && isBuiltFrom(pending, logs, columns)) return pending.document;
     // The running build is stale. Its callers get the new result.
-    making?.abort.abort();
-    const made = this.make(uri, address, logs, columns, since);
-    this.making.set(key, made);
-    return made.document;
+    pending?.abort.abort();
+    const build = this.startBuild(uri, address, logs, columns, since);
+    this.pendingBuilds.set(key, build);
+    return build.document;
   }
 
   /** Opens the logs of a view. If there are several, adds file names to distinguish logs whose HSMs are unknown. */
-  private async named(
+  private async openSources(
     uri: vscode.Uri,
     { sources, search }: DecodedAddress,
   ): Promise<readonly SourceLog[]> {
@@ -246,59 +247,65 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
 
   private release(view: string): void {
     for (const held of this.held.get(view)?.values() ?? []) {
-      held.then((logs) => logs.dispose()).catch(this.report);
+      held.then((logs) => logs.dispose()).catch(this.logError);
     }
     this.held.delete(view);
   }
 
-  private make(
+  private startBuild(
     uri: vscode.Uri,
     address: DecodedAddress,
     logs: readonly SourceLog[],
     columns: readonly EventColumn[],
     since: number,
-  ): PendingView {
+  ): PendingBuild {
     const key = uri.toString();
     const abort = new AbortController();
     const known = this.documents.get(key);
     const newest = uri.scheme === tailScheme ? this.explored.tailLimit() : Infinity;
-    const steps = decodedSteps(
-      { ...wantedEvents(address, since, this.withIncidents), logs, newest, columns, maxCharacters },
+    const steps = buildDecodedView(
+      {
+        ...timelineOptionsOf(address, since, this.withIncidents),
+        logs,
+        newest,
+        columns,
+        maxCharacters,
+      },
       known?.view,
     );
-    const make = async (): Promise<DecodedDocument> => {
+    const build = async (): Promise<DecodedDocument> => {
       try {
         const view = await inSlices(steps, hostSlicing, abort.signal);
-        const making = { since, until: this.clock() };
-        const changed = Math.max(making.until, (known?.changed ?? 0) + 1);
-        const document = { view, logs, columns, text: view.text, changed, making };
+        const buildTime = { since, until: this.clock() };
+        const changed = Math.max(buildTime.until, (known?.changed ?? 0) + 1);
+        const document = { view, logs, columns, text: view.text, changed, buildTime };
         this.documents.set(key, document);
-        if (known !== undefined) this.places.replace(uri, known.view, view);
+        if (known !== undefined) this.cursors.replace(uri, known.view, view);
         this.watchSources();
         for (const [index, { source, log }] of logs.entries()) {
           if (known?.logs[index]?.log !== log) this.logChanges.fire(source);
         }
         return document;
       } catch (error) {
-        const newer = abort.signal.aborted ? this.making.get(key)?.document : undefined;
+        const newer = abort.signal.aborted ? this.pendingBuilds.get(key)?.document : undefined;
         if (newer === undefined) throw error;
         return await newer;
       } finally {
-        if (this.making.get(key)?.abort === abort) this.making.delete(key);
+        if (this.pendingBuilds.get(key)?.abort === abort) this.pendingBuilds.delete(key);
       }
     };
-    return { logs, columns, abort, document: make() };
+    return { logs, columns, abort, document: build() };
   }
 
   dispose(): void {
     for (const timer of this.refreshTimers.values()) clearTimeout(timer);
     this.refreshTimers.clear();
     for (const view of this.held.keys()) this.release(view);
-    for (const { abort } of this.making.values()) abort.abort();
+    for (const { abort } of this.pendingBuilds.values()) abort.abort();
     vscode.Disposable.from(
       ...this.subscriptions,
       this.watch,
-      this.places,
+      this.cursors,
       this.changes,
       this.logChanges,
     ).dispose();
@@ -316,15 +323,15 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
     const key = source.toString();
     const views = this.viewsOf(source);
     if (views.length === 0 || this.refreshTimers.has(key)) return;
-    const making = views.flatMap((uri) => this.documents.get(uri.toString())?.making ?? []);
-    this.refreshIn(source, reloadDelay(making, this.refreshed.get(key), this.clock()));
+    const buildTimes = views.flatMap((uri) => this.documents.get(uri.toString())?.buildTime ?? []);
+    this.refreshIn(source, reloadDelayMs(buildTimes, this.refreshedAt.get(key), this.clock()));
   }
 
   private refreshIn(source: vscode.Uri, ms: number): void {
     const key = source.toString();
     const onTimeout = (): void => {
       this.refreshTimers.delete(key);
-      this.refreshed.set(key, this.clock());
+      this.refreshedAt.set(key, this.clock());
       this.refresh(source);
     };
     this.refreshTimers.set(key, setTimeout(onTimeout, ms));
@@ -341,36 +348,36 @@ export class DecodedDocuments implements FileContents, vscode.Disposable {
   }
 
   /** Releases logs that no tab shows. The raw and decoded tabs of a stream share one fetch. */
-  private closed(uri: vscode.Uri): void {
-    this.places.forget(uri);
+  private onClosed(uri: vscode.Uri): void {
+    this.cursors.forget(uri);
     this.release(uri.toString());
     if (this.documents.delete(uri.toString())) this.watchSources();
     const documents = vscode.workspace.textDocuments.filter(({ isClosed }) => !isClosed);
-    const open = [...documents.map((document) => document.uri), ...textUris()];
-    const shown = new Set(open.flatMap((one) => sourceUrisOf(one).map(String)));
+    const open = [...documents.map((document) => document.uri), ...textTabUris()];
+    const inUse = new Set(open.flatMap((one) => sourceUrisOf(one).map(String)));
     for (const source of sourceUrisOf(uri)) {
-      if (shown.has(source.toString())) continue;
+      if (inUse.has(source.toString())) continue;
       this.sources.forget(source);
-      this.refreshed.delete(source.toString());
-      if (streamAddress(source) !== undefined) this.streams.forget(source);
+      this.refreshedAt.delete(source.toString());
+      if (parseStreamUri(source) !== undefined) this.streams.forget(source);
     }
   }
 }
 
 /** Whether a view was built from these logs and columns. */
 function isBuiltFrom(
-  shown: Pick<PendingView, 'logs' | 'columns'>,
+  built: Pick<PendingBuild, 'logs' | 'columns'>,
   logs: readonly SourceLog[],
   columns: readonly EventColumn[],
 ): boolean {
   return (
-    shown.logs.length === logs.length &&
-    shown.logs.every(
+    built.logs.length === logs.length &&
+    built.logs.every(
       ({ log, missing, listings }, index) =>
         log === logs[index]?.log &&
         missing === logs[index].missing &&
         isSameList(listings, logs[index].listings),
     ) &&
-    shown.columns.join() === columns.join()
+    built.columns.join() === columns.join()
   );
 }

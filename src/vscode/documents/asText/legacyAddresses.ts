@@ -1,11 +1,11 @@
 import type * as vscode from 'vscode';
 import { searchOfTime } from '../../../log/search/searchText';
-import { allOf } from '../../../log/search/search';
-import { termOf } from '../../../log/search/searchTerms';
-import { searchOfStoredFilter } from '../../../log/search/storedFilter';
-import { type SearchQuery, withFilter } from '../../../log/cloudwatchSearch/searchQuery';
-import type { TimeSpan } from '../../../log/time/timeRange';
-import { clusterUri, parsedUris } from '../explorerAddress';
+import { joinSearches } from '../../../log/search/search';
+import { formatTerm } from '../../../log/search/searchTerms';
+import { convertStoredFilter } from '../../../log/search/storedFilter';
+import { type SearchQuery, toQueryFilter } from '../../../log/cloudwatchSearch/searchQuery';
+import type { InclusiveUsecsRange } from '../../../log/time/timeRange';
+import { clusterUri, parseUris } from '../explorerAddress';
 import { rangeScheme, searchScheme } from '../schemes';
 import type { StreamAddress } from '../streams/streamAddress';
 
@@ -15,18 +15,18 @@ import type { StreamAddress } from '../streams/streamAddress';
 const tailLookbackMs = 600_000;
 
 /** A tail is restored as the text view of its cluster's explorer. */
-export function tailAddress({
+export function parseTailUri({
   query,
 }: vscode.Uri): { readonly sources: readonly vscode.Uri[]; readonly search: string } | undefined {
-  const { connection, logGroup, stream, filter = '' } = membersOf(query);
-  const search = searchOfStoredFilter(filter);
+  const { connection, logGroup, stream, filter = '' } = parseQuery(query);
+  const search = convertStoredFilter(filter);
   if (connection === undefined || logGroup === undefined || search === undefined) return undefined;
   const from = Math.floor((performance.timeOrigin - tailLookbackMs) / 1000) * 1e6;
   return {
     sources: [clusterUri(connection, logGroup)],
-    search: allOf(
+    search: joinSearches(
       search,
-      stream === undefined ? '' : termOf('hsm', stream),
+      stream === undefined ? '' : formatTerm('hsm', stream),
       searchOfTime({ from, to: Infinity }),
     ),
   };
@@ -35,18 +35,18 @@ export function tailAddress({
 /** A time range of a file on disk. */
 export interface RangeAddress {
   readonly source: vscode.Uri;
-  readonly span: TimeSpan;
+  readonly span: InclusiveUsecsRange;
 }
 
-export function rangeAddress({ scheme, query }: vscode.Uri): RangeAddress | undefined {
+export function parseRangeUri({ scheme, query }: vscode.Uri): RangeAddress | undefined {
   if (scheme !== rangeScheme) return undefined;
   const [, from, to, file = ''] = /^(\d{1,16}) (\d{1,16}) (\S+)$/.exec(query) ?? [];
-  const [source] = parsedUris([file]) ?? [];
+  const [source] = parseUris([file]) ?? [];
   return source && { source, span: { from: Number(from), to: Number(to) } };
 }
 
 /** The results of a search in one stream. */
-export interface FoundAddress extends Required<StreamAddress> {
+export interface SearchResultAddress extends Required<StreamAddress> {
   /** The stream that was searched; undefined for the whole cluster. */
   readonly searched: string | undefined;
   readonly query: SearchQuery;
@@ -54,10 +54,14 @@ export interface FoundAddress extends Required<StreamAddress> {
   readonly key: string;
 }
 
-export function searchAddress({ scheme, path, query }: vscode.Uri): FoundAddress | undefined {
+export function parseSearchUri({
+  scheme,
+  path,
+  query,
+}: vscode.Uri): SearchResultAddress | undefined {
   if (scheme !== searchScheme || !path.endsWith('.hsmaudit')) return undefined;
-  const { connection, logGroup, stream, searched, text, pattern, ...rest } = membersOf(query);
-  const filter = searchOfStoredFilter(rest.filter ?? '');
+  const { connection, logGroup, stream, searched, text, pattern, ...rest } = parseQuery(query);
+  const filter = convertStoredFilter(rest.filter ?? '');
   const range = { from: Number(rest.from), to: Number(rest.to) };
   if (connection === undefined || logGroup === undefined || stream === undefined) return undefined;
   if (filter === undefined || !Object.values(range).every(Number.isSafeInteger)) return undefined;
@@ -68,7 +72,7 @@ export function searchAddress({ scheme, path, query }: vscode.Uri): FoundAddress
     searched,
     range,
     query: {
-      ...withFilter(filter),
+      ...toQueryFilter(filter),
       ...(text !== undefined && { text }),
       ...(pattern !== undefined && { pattern }),
     },
@@ -76,6 +80,6 @@ export function searchAddress({ scheme, path, query }: vscode.Uri): FoundAddress
   };
 }
 
-function membersOf(query: string): Partial<Record<string, string>> {
+function parseQuery(query: string): Partial<Record<string, string>> {
   return Object.fromEntries(new URLSearchParams(query));
 }

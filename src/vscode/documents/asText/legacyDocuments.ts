@@ -1,64 +1,66 @@
 import * as l10n from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { getOrAdd } from '../../../log/maps';
-import type { TimeSpan } from '../../../log/time/timeRange';
+import type { InclusiveUsecsRange } from '../../../log/time/timeRange';
 import type { Clock } from '../../../sources/clock';
 import type { AuditLog } from '../../../log/table/auditLog';
 import { HumanError } from '../../../sources/humanError';
 import type { StoredSearch } from '../../../sources/search/searchResultStore';
 import { searchLogs } from '../../../sources/search/logSearch';
 import { incompleteSearchMessage } from '../../../sources/search/searchMessages';
-import { maxCharacters, type FileContent, type FileContents } from '../files/readonlyFiles';
+import { maxCharacters, type VirtualFile, type VirtualFileSource } from '../files/readonlyFiles';
 import { LruCache } from '../lruCache';
-import { eventTexts } from '../../../sources/eventOrder';
+import { joinMessages } from '../../../sources/eventOrder';
 import type { FindSource } from '../streams/streamDocuments';
-import { type FoundAddress, searchAddress, rangeAddress } from './legacyAddresses';
-import { verbatimLog } from '../../../answers/input/verbatimLog';
+import { type SearchResultAddress, parseSearchUri, parseRangeUri } from './legacyAddresses';
+import { indexVerbatim } from '../../../answers/input/verbatimLog';
 
 /** The number of texts cached in memory. */
-const maxKept = 32;
+const maxCached = 32;
 
-interface Excerpt extends FileContent {
+interface Excerpt extends VirtualFile {
   readonly missing?: string | undefined;
 }
 
 /** Restores the raw tabs of version 0.1.0: time ranges of files and search results. */
-export class LegacyDocuments implements FileContents {
-  private readonly excerpts = new LruCache<Promise<Excerpt>>(maxKept);
+export class LegacyDocuments implements VirtualFileSource {
+  private readonly excerpts = new LruCache<Promise<Excerpt>>(maxCached);
 
   /** @param readStored reads a stored result from disk */
   constructor(
     private readonly findSource: FindSource,
-    private readonly kept: (address: FoundAddress) => Promise<StoredSearch | undefined>,
+    private readonly readStored: (
+      address: SearchResultAddress,
+    ) => Promise<StoredSearch | undefined>,
     private readonly clock: Clock,
-    private readonly report: (error: unknown) => void,
+    private readonly logError: (error: unknown) => void,
   ) {}
 
   async read(uri: vscode.Uri): Promise<Excerpt | undefined> {
-    const found = searchAddress(uri);
-    if (found !== undefined) return this.once(uri.query, () => this.found(found));
-    const range = rangeAddress(uri);
+    const found = parseSearchUri(uri);
+    if (found !== undefined) return this.readCached(uri.query, () => this.readSearchResult(found));
+    const range = parseRangeUri(uri);
     if (range === undefined) return undefined;
     const { mtime, size } = await vscode.workspace.fs.stat(range.source);
-    return this.once(`${uri.query} ${mtime} ${size}`, async () => {
-      const log = await verbatimLog(range.source.fsPath);
-      return { text: textOf(log, range.span), changed: mtime };
+    return this.readCached(`${uri.query} ${mtime} ${size}`, async () => {
+      const log = await indexVerbatim(range.source.fsPath);
+      return { text: extractRange(log, range.span), changed: mtime };
     });
   }
 
-  private once(key: string, read: () => Promise<Excerpt>): Promise<Excerpt> {
+  private readCached(key: string, read: () => Promise<Excerpt>): Promise<Excerpt> {
     const excerpt = getOrAdd(this.excerpts, key, read);
     excerpt.catch(() => this.excerpts.delete(key)); // the caller sees the error
     return excerpt;
   }
 
-  private async found(address: FoundAddress): Promise<Excerpt> {
-    const kept = await this.kept(address).catch((error: unknown) => {
-      this.report(error);
+  private async readSearchResult(address: SearchResultAddress): Promise<Excerpt> {
+    const stored = await this.readStored(address).catch((error: unknown) => {
+      this.logError(error);
       return undefined;
     });
-    const { events, missing } = kept ?? (await this.search(address));
-    return { text: eventTexts(events), changed: address.range.from, missing };
+    const { events, missing } = stored ?? (await this.search(address));
+    return { text: joinMessages(events), changed: address.range.from, missing };
   }
 
   private async search({
@@ -67,7 +69,7 @@ export class LegacyDocuments implements FileContents {
     stream,
     query,
     range,
-  }: FoundAddress): Promise<StoredSearch> {
+  }: SearchResultAddress): Promise<StoredSearch> {
     const result = await searchLogs(
       this.findSource(connection),
       { cluster: { logGroup, name: logGroup, arn: undefined }, streams: [stream], query, range },
@@ -82,7 +84,7 @@ export class LegacyDocuments implements FileContents {
  * The events of a range in file order, including the text between consecutive ones. An event
  * without a time goes with the previous event.
  */
-function textOf({ table, content }: AuditLog, { from, to }: TimeSpan): string {
+function extractRange({ table, content }: AuditLog, { from, to }: InclusiveUsecsRange): string {
   const texts: string[] = [];
   let size = 0;
   let first: number | undefined;

@@ -1,17 +1,17 @@
 import * as vscode from 'vscode';
 import type { DecodedView } from '../../../answers/decoded/decodedView';
-import type { ShownEvent } from '../../../answers/namedLog';
-import { unchangedRows, type UnchangedRows } from '../../../log/table/unchangedRows';
+import type { LogRow } from '../../../answers/namedLog';
+import { countUnchangedRows, type UnchangedRows } from '../../../log/table/unchangedRows';
 
 /** A selection within an event's line: the columns of its anchor and its cursor. */
 interface Anchor {
-  event: ShownEvent;
+  event: LogRow;
   readonly from: number;
   readonly to: number;
 }
 
 /** The selections and scroll position to restore in an editor. */
-interface KeptEditor {
+interface EditorState {
   readonly editor: vscode.TextEditor;
   selections: readonly (Anchor | undefined)[];
   top: Anchor | undefined;
@@ -19,14 +19,14 @@ interface KeptEditor {
 
 interface Pending {
   view: DecodedView;
-  kept: readonly KeptEditor[];
+  editors: readonly EditorState[];
 }
 
 /**
  * Keeps the cursor and scroll position on the same events when a merged view grows. New events land
  * between existing lines, so VS Code replaces that whole stretch and loses the cursor.
  */
-export class MergedPlaces implements vscode.Disposable {
+export class MergedViewCursors implements vscode.Disposable {
   private readonly pending = new Map<string, Pending>();
   private readonly subscription = vscode.workspace.onDidChangeTextDocument(
     ({ document, contentChanges }) => {
@@ -38,20 +38,20 @@ export class MergedPlaces implements vscode.Disposable {
   replace(uri: vscode.Uri, older: DecodedView, newer: DecodedView): void {
     if (newer.logs.length < 2 || older.text === newer.text) return;
     const key = uri.toString();
-    const kept = this.pending.get(key)?.kept ?? keptOf(key, older);
+    const editors = this.pending.get(key)?.editors ?? captureEditors(key, older);
     const rows = newer.logs.map(({ log }, index) => {
       const before = older.logs[index]?.log ?? log;
-      return { ...unchangedRows(before, log), before: before.length, now: log.length };
+      return { ...countUnchangedRows(before, log), before: before.length, now: log.length };
     });
     const move = (anchor: Anchor | undefined): Anchor | undefined => {
       const event = anchor && movedEvent(anchor.event, rows[anchor.event.log]);
       return event && { ...anchor, event };
     };
-    for (const one of kept) {
+    for (const one of editors) {
       one.selections = one.selections.map(move);
       one.top = move(one.top);
     }
-    if (kept.length > 0) this.pending.set(key, { view: newer, kept });
+    if (editors.length > 0) this.pending.set(key, { view: newer, editors });
   }
 
   forget(uri: vscode.Uri): void {
@@ -68,24 +68,24 @@ export class MergedPlaces implements vscode.Disposable {
     // An intermediate text: another change will follow.
     if (pending?.view.lineCount !== document.lineCount - 1) return;
     this.pending.delete(key);
-    const { kept, view } = pending;
-    const placeOf = (anchor: Anchor | undefined): vscode.Selection | undefined => {
+    const { editors, view } = pending;
+    const selectionOf = (anchor: Anchor | undefined): vscode.Selection | undefined => {
       if (anchor === undefined) return undefined;
       const line = view.lineOf(anchor.event);
       return line === undefined
         ? undefined
         : new vscode.Selection(line, anchor.from, line, anchor.to);
     };
-    for (const { editor, selections, top } of kept) {
-      const places = selections.flatMap((anchor) => placeOf(anchor) ?? []);
-      if (places.length > 0) editor.selections = places;
-      const first = placeOf(top);
+    for (const { editor, selections, top } of editors) {
+      const restored = selections.flatMap((anchor) => selectionOf(anchor) ?? []);
+      if (restored.length > 0) editor.selections = restored;
+      const first = selectionOf(top);
       if (first !== undefined) editor.revealRange(first, vscode.TextEditorRevealType.AtTop);
     }
   }
 }
 
-function keptOf(key: string, view: DecodedView): readonly KeptEditor[] {
+function captureEditors(key: string, view: DecodedView): readonly EditorState[] {
   const anchorAt = (line: number, from: number, to: number): Anchor | undefined => {
     const event = view.eventAt(line);
     return event && { event, from, to };
@@ -111,9 +111,9 @@ function keptOf(key: string, view: DecodedView): readonly KeptEditor[] {
 }
 
 function movedEvent(
-  { log, row }: ShownEvent,
+  { log, row }: LogRow,
   rows: (UnchangedRows & { readonly before: number; readonly now: number }) | undefined,
-): ShownEvent | undefined {
+): LogRow | undefined {
   if (rows === undefined) return undefined;
   if (row < rows.first) return { log, row };
   const fromEnd = rows.before - row;

@@ -2,7 +2,7 @@
 export const minReloadDelayMs = 300;
 
 /** Spend at most a fifth of the time reloading a file that keeps growing. */
-const share = 5;
+const delayFactor = 5;
 
 /** A build that appears to need more was interrupted by system sleep. */
 const maxDelayMs = 30_000;
@@ -19,14 +19,14 @@ export interface BuildTime {
  * @param begun the start of a later build, which may still be running, in Unix ms
  * @param now Unix ms
  */
-export function reloadDelay(
-  made: readonly BuildTime[],
+export function reloadDelayMs(
+  builds: readonly BuildTime[],
   begun: number | undefined,
   now: number,
 ): number {
-  const delays = made.map(
+  const delays = builds.map(
     ({ since, until }) =>
-      Math.min(share * (until - since), maxDelayMs) - (now - Math.max(since, begun ?? since)),
+      Math.min(delayFactor * (until - since), maxDelayMs) - (now - Math.max(since, begun ?? since)),
   );
   return Math.min(Math.max(minReloadDelayMs, ...delays), maxDelayMs);
 }

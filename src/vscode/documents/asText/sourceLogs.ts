@@ -1,19 +1,19 @@
 import * as vscode from 'vscode';
 import { AuditLog } from '../../../log/table/auditLog';
-import { unwrappedText, type UnwrappedText } from '../../../answers/input/unwrappedText';
-import { wrappingContainer } from '../../../log/containers/containers';
-import { textClaims } from '../../../log/containers/notes/pages';
+import { unwrapDocument, type UnwrappedText } from '../../../answers/input/unwrappedText';
+import { detectWrappingContainer } from '../../../log/containers/containers';
+import { parseTextClaims } from '../../../log/containers/notes/pages';
 import { clusterInPath } from '../../../log/containers/streamNames';
 import type { NamedLog } from '../../../answers/namedLog';
 import { hsmIdIn, isUsualHsmId } from '../../../log/event/hsmId';
 import { hostSlicing, inSlices } from '../../../log/slices';
 import { hsmInPath, namesInPath } from '../../../sources/files/pathNames';
-import { recordGunzip } from '../../../sources/files/gunzip';
+import { gunzipRecord } from '../../../sources/files/gunzip';
 import { baseName } from '../files/tabName';
-import { streamAddress } from '../streams/streamAddress';
+import { parseStreamUri } from '../streams/streamAddress';
 import type { StreamDocuments } from '../streams/streamDocuments';
-import { rangeAddress } from './legacyAddresses';
-import { openDocument } from '../../openTexts';
+import { parseRangeUri } from './legacyAddresses';
+import { findOpenDocument } from '../../openTexts';
 
 export interface SourceLog extends NamedLog {
   readonly source: vscode.Uri;
@@ -23,7 +23,7 @@ export interface SourceLog extends NamedLog {
    * For a log with unread ranges, the fully read part around the searched time.
    * @throws HumanError if that time was not fully read
    */
-  readonly unbroken?: () => SourceLog;
+  readonly contiguousPart?: () => SourceLog;
 }
 
 /** Indexes the logs that VS Code can open as documents: streams, and text files up to 50 MB. */
@@ -57,31 +57,34 @@ export class SourceLogs {
     if (log === undefined) return undefined;
     const name = this.nameOf(source);
     const cluster = clusterInPath(source.path);
-    const unwrapped = await this.unwrapped(log, name);
+    const unwrapped = await this.unwrap(log, name);
     if (unwrapped !== undefined) return { source, name, cluster, ...unwrapped };
-    const claims = textClaims(log.content);
+    const claims = parseTextClaims(log.content);
     const pages = claims && [{ ...claims, rows: log.length, from: 0, to: log.length }];
     return { source, log, name, cluster, pages, missing: await this.missingOf(source) };
   }
 
   /** Extracts the events from JSON or CSV; undefined for a plain log. */
-  private async unwrapped(
+  private async unwrap(
     log: AuditLog,
     name: string | undefined,
   ): Promise<UnwrappedText | undefined> {
-    const options = { gunzip: recordGunzip, ...(await wrappingContainer(log.text)?.load?.()) };
+    const options = {
+      gunzip: gunzipRecord,
+      ...(await detectWrappingContainer(log.text)?.load?.()),
+    };
     if (!this.containers.has(log)) {
-      this.containers.set(log, unwrappedText(log.text, options, { known: name }));
+      this.containers.set(log, unwrapDocument(log.text, options, { known: name }));
     }
     return this.containers.get(log);
   }
 
   /** The name of a log's HSM, if its URI, file name or folder reveals it. */
   nameOf(source: vscode.Uri): string | undefined {
-    const file = rangeAddress(source)?.source ?? source;
+    const file = parseRangeUri(source)?.source ?? source;
     const id = hsmInPath(file.path);
     const inPath = isUsualHsmId(id) ? id : namesInPath(file.path).stream;
-    return streamAddress(source)?.stream ?? inPath ?? hsmIdIn(baseName(source));
+    return parseStreamUri(source)?.stream ?? inPath ?? hsmIdIn(baseName(source));
   }
 
   forget(source: vscode.Uri): void {
@@ -90,12 +93,12 @@ export class SourceLogs {
   }
 
   private async log(source: vscode.Uri): Promise<AuditLog | undefined> {
-    if (streamAddress(source) !== undefined) {
-      return this.indexed(source, (await this.streams.open(source)).text);
+    if (parseStreamUri(source) !== undefined) {
+      return this.indexText(source, (await this.streams.open(source)).text);
     }
-    const open = openDocument(source);
-    const shown = open && (await this.readOpen(open));
-    if (shown !== undefined) return shown;
+    const open = findOpenDocument(source);
+    const openLog = open && (await this.readOpen(open));
+    if (openLog !== undefined) return openLog;
     let document: vscode.TextDocument;
     try {
       // Open it as a document because VS Code knows the file's encoding.
@@ -104,21 +107,23 @@ export class SourceLogs {
       if (source.scheme === 'file') return undefined;
       throw error;
     }
-    return (await this.readOpen(document)) ?? this.indexed(source, document.getText());
+    return (await this.readOpen(document)) ?? this.indexText(source, document.getText());
   }
 
   /**
    * Callers with the same text share one index. If the text has grown, only the new part is
    * indexed, in slices so that the editor stays responsive.
    */
-  private indexed(source: vscode.Uri, text: string): Promise<AuditLog> {
+  private indexText(source: vscode.Uri, text: string): Promise<AuditLog> {
     const key = source.toString();
     const known = this.indexing.get(key);
     if (known?.text === text) return known.log;
-    const log = inSlices(AuditLog.inSteps(text, this.logs.get(key)), hostSlicing).then((made) => {
-      if (this.indexing.get(key)?.log === log) this.logs.set(key, made);
-      return made;
-    });
+    const log = inSlices(AuditLog.inSteps(text, this.logs.get(key)), hostSlicing).then(
+      (indexed) => {
+        if (this.indexing.get(key)?.log === log) this.logs.set(key, indexed);
+        return indexed;
+      },
+    );
     this.indexing.set(key, { text, log });
     log.catch(() => {
       // Let the next caller retry.

@@ -38,13 +38,13 @@ export function watchFile(
   // Watch the whole folder: the file name may contain glob characters.
   const pattern = new vscode.RelativePattern(vscode.Uri.joinPath(file, '..'), '*');
   const watcher = vscode.workspace.createFileSystemWatcher(pattern, false, false, !orDeleted);
-  const look = (uri: vscode.Uri): void => {
+  const onFileEvent = (uri: vscode.Uri): void => {
     if (uri.toString() === file.toString()) changed();
   };
   return vscode.Disposable.from(
     watcher,
-    watcher.onDidChange(look),
-    watcher.onDidCreate(look),
-    watcher.onDidDelete(look),
+    watcher.onDidChange(onFileEvent),
+    watcher.onDidCreate(onFileEvent),
+    watcher.onDidDelete(onFileEvent),
   );
 }

@@ -1,9 +1,9 @@
 import * as vscode from 'vscode';
-import type { FileContent, FileContents } from '../files/readonlyFiles';
+import type { VirtualFile, VirtualFileSource } from '../files/readonlyFiles';
 
 /** Serves files that are loaded once and kept until they are reloaded or closed. */
-export class LoadedDocuments<Address, Content extends FileContent>
-  implements FileContents, vscode.Disposable
+export class LoadedDocuments<Address, Content extends VirtualFile>
+  implements VirtualFileSource, vscode.Disposable
 {
   private readonly loading = new Map<string, Promise<Content>>();
   private readonly loaded = new Map<string, Content>();

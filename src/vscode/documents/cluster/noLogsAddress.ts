@@ -1,14 +1,14 @@
 import * as vscode from 'vscode';
 import { tabName } from '../files/tabName';
 import { noLogsScheme } from '../schemes';
-import { clusterAt, clusterLabel } from '../../../sources/logGroup';
+import { clusterFromLogGroup, clusterLabel } from '../../../sources/logGroup';
 import type { ClusterAddress } from '../explorerAddress';
 
 const extension = '.md';
 
 /** The query holds the whole address, so the tab survives a reload. */
 export function noLogsUri({ connection, logGroup }: ClusterAddress): vscode.Uri {
-  const name = clusterLabel(clusterAt(logGroup));
+  const name = clusterLabel(clusterFromLogGroup(logGroup));
   return vscode.Uri.from({
     scheme: noLogsScheme,
     path: `/${tabName(connection)}/${tabName(name)} logs${extension}`,
@@ -17,7 +17,7 @@ export function noLogsUri({ connection, logGroup }: ClusterAddress): vscode.Uri 
 }
 
 /** Parses a report's URI; undefined for any other URI, including its folders. */
-export function noLogsAddress({ scheme, path, query }: vscode.Uri): ClusterAddress | undefined {
+export function parseNoLogsUri({ scheme, path, query }: vscode.Uri): ClusterAddress | undefined {
   if (scheme !== noLogsScheme || !path.endsWith(extension)) return undefined;
   const parts = new URLSearchParams(query);
   const connection = parts.get('connection');

@@ -1,46 +1,49 @@
 import * as l10n from '@vscode/l10n';
-import { escapeMarkdown } from '../../../log/export/markdown';
+import { escapeCopiedMarkdown } from '../../../log/export/markdown';
 import { printable } from '../../../log/text/printable';
 import type { AwsConnection } from '../../../sources/connections/connection';
 import type { CheckOutcome, CheckStep } from '../../../sources/noLogs/checkStep';
-import { checkLogs, verdict } from '../../../sources/noLogs/logCheck';
+import { runLogChecks, summarizeSteps } from '../../../sources/noLogs/logCheck';
 import type { LogSource } from '../../../sources/logSource';
-import { noLogsAddress } from './noLogsAddress';
-import type { FileContent } from '../files/readonlyFiles';
+import { parseNoLogsUri } from './noLogsAddress';
+import type { VirtualFile } from '../files/readonlyFiles';
 import type { FindSource } from '../streams/streamDocuments';
 import { LoadedDocuments } from './loadedDocuments';
 import { formatUtc } from '../../../log/time/moments';
-import { clusterAt, clusterLabel } from '../../../sources/logGroup';
+import { clusterFromLogGroup, clusterLabel } from '../../../sources/logGroup';
 import type { ClusterAddress } from '../explorerAddress';
 
-export type NoLogsDocuments = LoadedDocuments<ClusterAddress, FileContent>;
+export type NoLogsDocuments = LoadedDocuments<ClusterAddress, VirtualFile>;
 
 /**
  * Serves the "Why Are There No Logs?" reports as `cloudhsm-no-logs` Markdown files.
  * @param findConnection returns undefined for the sample
  * @param clock Unix ms
  */
-export function noLogsDocuments(
+export function createNoLogsDocuments(
   findSource: FindSource,
   findConnection: (name: string) => AwsConnection | undefined,
   clock: () => number,
 ): NoLogsDocuments {
-  return new LoadedDocuments(noLogsAddress, async ({ connection, logGroup }, signal) => {
-    const cluster = clusterAt(logGroup);
+  return new LoadedDocuments(parseNoLogsUri, async ({ connection, logGroup }, signal) => {
+    const cluster = clusterFromLogGroup(logGroup);
     const aws = findConnection(connection);
     const now = clock();
     const source = findSource(connection);
-    const steps = await checkLogs(
+    const steps = await runLogChecks(
       {
         cluster,
         source,
         region: aws?.region,
         profile: aws?.profile,
-        now: (await healthTime(source)) ?? now,
+        now: (await readSourceTime(source)) ?? now,
       },
       signal,
     );
-    return { text: reportText(clusterLabel(cluster), connection, now, steps), changed: now };
+    return {
+      text: renderNoLogsReport(clusterLabel(cluster), connection, now, steps),
+      changed: now,
+    };
   });
 }
 
@@ -48,7 +51,7 @@ export function noLogsDocuments(
  * The source's time in Unix ms (the sample's clock is frozen). Undefined on failure, which the
  * checks report themselves.
  */
-async function healthTime(source: LogSource): Promise<number | undefined> {
+async function readSourceTime(source: LogSource): Promise<number | undefined> {
   try {
     return (await source.health?.())?.now();
   } catch {
@@ -57,7 +60,7 @@ async function healthTime(source: LogSource): Promise<number | undefined> {
 }
 
 /** Renders a report as Markdown. Names are untrusted, so everything is escaped. */
-export function reportText(
+export function renderNoLogsReport(
   name: string,
   connection: string,
   now: number,
@@ -65,25 +68,33 @@ export function reportText(
 ): string {
   const time = formatUtc(now * 1000);
   const head = [
-    `# ${escapeMarkdown(l10n.t('Logs of {0}', name))}`,
-    escapeMarkdown(
-      l10n.t('Checked at {0} UTC using connection {1}. {2}', time, connection, verdict(steps)),
+    `# ${escapeCopiedMarkdown(l10n.t('Logs of {0}', name))}`,
+    escapeCopiedMarkdown(
+      l10n.t(
+        'Checked at {0} UTC using connection {1}. {2}',
+        time,
+        connection,
+        summarizeSteps(steps),
+      ),
     ),
   ];
-  return `${[...head, ...steps.map(stepText)].join('\n\n')}\n`;
+  return `${[...head, ...steps.map(renderStep)].join('\n\n')}\n`;
 }
 
-function stepText({ title, outcome, finding, remedy, command }: CheckStep, index: number): string {
+function renderStep(
+  { title, outcome, finding, remedy, command }: CheckStep,
+  index: number,
+): string {
   const parts = [
-    `## ${index + 1}\\. ${escapeMarkdown(title)}: ${outcomeWord(outcome)}`,
-    escapeMarkdown(finding),
-    ...(remedy === undefined ? [] : [escapeMarkdown(remedy)]),
+    `## ${index + 1}\\. ${escapeCopiedMarkdown(title)}: ${formatOutcome(outcome)}`,
+    escapeCopiedMarkdown(finding),
+    ...(remedy === undefined ? [] : [escapeCopiedMarkdown(remedy)]),
     ...(command === undefined ? [] : [codeBlock(command)]),
   ];
   return parts.join('\n\n');
 }
 
-function outcomeWord(outcome: CheckOutcome): string {
+function formatOutcome(outcome: CheckOutcome): string {
   return {
     passed: `✓ ${l10n.t('passed')}`,
     failed: `✗ ${l10n.t('failed')}`,
@@ -93,8 +104,8 @@ function outcomeWord(outcome: CheckOutcome): string {
 
 /** The fence is longer than any run of backticks in the text, so the text cannot close it. */
 function codeBlock(text: string): string {
-  const shown = printable(text, 2048);
-  const longest = Math.max(0, ...[...shown.matchAll(/`+/g)].map(([run]) => run.length));
+  const code = printable(text, 2048);
+  const longest = Math.max(0, ...[...code.matchAll(/`+/g)].map(([run]) => run.length));
   const fence = '`'.repeat(Math.max(3, longest + 1));
-  return `${fence}sh\n${shown}\n${fence}`;
+  return `${fence}sh\n${code}\n${fence}`;
 }

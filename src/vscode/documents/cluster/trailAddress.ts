@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { tabName, baseName } from '../files/tabName';
 import { formatTimeForFileName } from '../../../log/time/moments';
-import type { TimeRange } from '../../../sources/timeRange';
+import type { MsRange } from '../../../sources/timeRange';
 import { trailScheme } from '../schemes';
 
 const extension = '.hsmtrail';
@@ -14,7 +14,7 @@ export type TrailAddress =
       /** Undefined for all clusters. */
       readonly logGroup: string | undefined;
       /** Defaults to all of CloudTrail's history. */
-      readonly range?: TimeRange;
+      readonly range?: MsRange;
     }
   | { readonly kind: 'file'; readonly file: vscode.Uri };
 
@@ -22,7 +22,7 @@ export type TrailAddress =
 export function trailUri(address: TrailAddress): vscode.Uri {
   if (address.kind === 'file') {
     const path = address.file.path.replace(/\.(?:json|jsonl|ndjson|log|txt)?(?:\.gz)?$/i, '');
-    return uri(path, { file: address.file.toString() });
+    return buildUri(path, { file: address.file.toString() });
   }
   const { connection, logGroup, range } = address;
   const name = logGroup === undefined ? 'CloudTrail' : `${baseName({ path: logGroup })} CloudTrail`;
@@ -30,7 +30,7 @@ export function trailUri(address: TrailAddress): vscode.Uri {
     range === undefined
       ? ''
       : ` (from ${formatTimeForFileName(range.from, 'minutes')} to ${formatTimeForFileName(range.to, 'minutes')})`;
-  return uri(`/${tabName(connection)}/${tabName(name + part)}`, {
+  return buildUri(`/${tabName(connection)}/${tabName(name + part)}`, {
     connection,
     ...(logGroup !== undefined && { logGroup }),
     ...(range !== undefined && { from: String(range.from), to: String(range.to) }),
@@ -38,7 +38,7 @@ export function trailUri(address: TrailAddress): vscode.Uri {
 }
 
 /** Parses a CloudTrail document's URI; undefined for any other URI, including its folders. */
-export function trailAddress({ scheme, path, query }: vscode.Uri): TrailAddress | undefined {
+export function parseTrailUri({ scheme, path, query }: vscode.Uri): TrailAddress | undefined {
   if (scheme !== trailScheme || !path.endsWith(extension)) return undefined;
   const parts = new URLSearchParams(query);
   const file = parts.get('file');
@@ -49,7 +49,7 @@ export function trailAddress({ scheme, path, query }: vscode.Uri): TrailAddress 
     return undefined; // malformed URI
   }
   if (connection === null) return undefined;
-  const range = rangeOf(parts);
+  const range = parseRange(parts);
   return {
     kind: 'connection',
     connection,
@@ -58,13 +58,13 @@ export function trailAddress({ scheme, path, query }: vscode.Uri): TrailAddress 
   };
 }
 
-function rangeOf(parts: URLSearchParams): TimeRange | undefined {
+function parseRange(parts: URLSearchParams): MsRange | undefined {
   const [from, to] = ['from', 'to'].map((name) => parts.get(name) ?? '');
   if (!/^\d{1,15}$/.test(from ?? '') || !/^\d{1,15}$/.test(to ?? '')) return undefined;
   return { from: Number(from), to: Number(to) };
 }
 
-function uri(path: string, parts: Readonly<Record<string, string>>): vscode.Uri {
+function buildUri(path: string, parts: Readonly<Record<string, string>>): vscode.Uri {
   return vscode.Uri.from({
     scheme: trailScheme,
     path: `${path.startsWith('/') ? '' : '/'}${path}${extension}`,

@@ -1,45 +1,45 @@
 import * as l10n from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { isoTime } from '../../../log/time/moments';
-import { trailRecords } from '../../../log/trail/trailRecords';
+import { parseTrailEvents } from '../../../log/trail/trailRecords';
 import { isCloudHsmEvent, mayConcern } from '../../../log/trail/trailEvent';
-import { trailText, type TrailText } from '../../../log/trail/trailText';
+import { renderTrailText, type TrailText } from '../../../log/trail/trailText';
 import { clusterId } from '../../../sources/clusterHealth/healthSource';
-import { nothingReadBefore, readTrail } from '../../../sources/clusterHealth/trailReading';
-import { savedText } from '../../../sources/files/listingFile';
+import { unreadTrailWarning, lookUpTrailEvents } from '../../../sources/clusterHealth/trailReading';
+import { decodeSavedBytes } from '../../../sources/files/listingFile';
 import { asHumanError, HumanError } from '../../../sources/humanError';
-import type { FileContent } from '../files/readonlyFiles';
+import type { VirtualFile } from '../files/readonlyFiles';
 import type { FindSource } from '../streams/streamDocuments';
-import { trailAddress, type TrailAddress } from './trailAddress';
+import { parseTrailUri, type TrailAddress } from './trailAddress';
 import { LoadedDocuments } from './loadedDocuments';
-import { type LogSource, healthOf } from '../../../sources/logSource';
+import { type LogSource, openHealthSource } from '../../../sources/logSource';
 
 /** Ten seconds at CloudTrail's quota of two requests per second. */
 const maxPages = 20;
 
-export type TrailDocuments = LoadedDocuments<TrailAddress, TrailText & FileContent>;
+export type TrailDocuments = LoadedDocuments<TrailAddress, TrailText & VirtualFile>;
 
 /**
  * Serves decoded CloudTrail events as `cloudhsm-trail` files.
  * @param clock Unix ms
  */
-export function trailDocuments(findSource: FindSource, clock: () => number): TrailDocuments {
-  return new LoadedDocuments(trailAddress, async (address, signal) => {
+export function createTrailDocuments(findSource: FindSource, clock: () => number): TrailDocuments {
+  return new LoadedDocuments(parseTrailUri, async (address, signal) => {
     const text = await (address.kind === 'file'
-      ? fileText(address.file)
-      : fetchedText(findSource(address.connection), address, clock, signal));
+      ? readTrailFile(address.file)
+      : fetchTrailText(findSource(address.connection), address, clock, signal));
     return { ...text, changed: clock() };
   });
 }
 
-async function fetchedText(
+async function fetchTrailText(
   source: LogSource,
   { logGroup, range }: TrailAddress & { readonly kind: 'connection' },
   clock: () => number,
   signal: AbortSignal | undefined,
 ): Promise<TrailText> {
-  const health = await healthOf(source);
-  const reading = await readTrail(
+  const health = await openHealthSource(source);
+  const reading = await lookUpTrailEvents(
     health,
     { ...(range !== undefined && { range }), ...(signal !== undefined && { signal }) },
     maxPages,
@@ -62,7 +62,7 @@ async function fetchedText(
     );
   }
   if (cause !== undefined) notes.push(asHumanError(cause).message);
-  const nothing = nothingReadBefore(reading);
+  const nothing = unreadTrailWarning(reading);
   if (nothing !== undefined) notes.push(nothing);
   else if (cutAt !== undefined) {
     notes.push(
@@ -89,12 +89,12 @@ async function fetchedText(
   );
   // Only a complete read proves that there are no events.
   if (own.length === 0 && cause === undefined && cutAt === undefined) {
-    notes.push(noEvent(id, range !== undefined));
+    notes.push(noEventsMessage(id, range !== undefined));
   }
-  return trailText(own, notes);
+  return renderTrailText(own, notes);
 }
 
-function noEvent(cluster: string | undefined, isPart: boolean): string {
+function noEventsMessage(cluster: string | undefined, isPart: boolean): string {
   if (cluster === undefined) {
     return isPart
       ? l10n.t('CloudTrail has no events for CloudHSM in this time.')
@@ -105,10 +105,10 @@ function noEvent(cluster: string | undefined, isPart: boolean): string {
     : l10n.t('CloudTrail has no events for {0} in the last 90 days.', cluster);
 }
 
-async function fileText(file: vscode.Uri): Promise<TrailText> {
+async function readTrailFile(file: vscode.Uri): Promise<TrailText> {
   const bytes = Buffer.from(await vscode.workspace.fs.readFile(file));
-  const saved = savedText(bytes, 500_000_000);
-  const { events, otherLines, damage } = trailRecords(saved.text);
+  const saved = decodeSavedBytes(bytes, 500_000_000);
+  const { events, otherLines, damage } = parseTrailEvents(saved.text);
   const [firstOther] = otherLines;
   if (events.length === 0) {
     throw new HumanError(
@@ -137,5 +137,5 @@ async function fileText(file: vscode.Uri): Promise<TrailText> {
       ),
     );
   }
-  return trailText(events, notes);
+  return renderTrailText(events, notes);
 }

@@ -4,18 +4,18 @@ import { type LoadedRules, defaultRules } from '../../../cluster/findings/rules/
 import { baseName } from '../files/tabName';
 import { exportSteps, type EventList, type ExportFormat } from './exportedEvents';
 import { inSlices, type Slicing } from '../../../log/slices';
-import { completeness, recordOf, reportOn } from './evidenceRecord';
+import { assessCompleteness, replayEvidence, renderEvidenceReport } from './evidenceRecord';
 import { isStoredFile, sha256 } from '../files/atomicFiles';
 import {
-  checksumText,
-  eventCounts,
-  manifestText,
+  formatChecksums,
+  countEvidenceEvents,
+  formatManifest,
   type EvidenceFile,
   type EvidenceSource,
-  type Manifest,
+  type EvidenceManifest,
 } from './manifest';
-import { checkpointOfSet } from '../../../answers/questions/checkpoint';
-import { checkpointText } from '../../../cluster/checkpoints/checkpointFile';
+import { checkpointLogSet } from '../../../answers/questions/checkpoint';
+import { formatCheckpoint } from '../../../cluster/checkpoints/checkpointFile';
 import type { GroupSafety } from '../../../sources/clusterHealth/groupSafety';
 import { parseSearch } from '../../../log/search/parseSearch';
 import { clockOfNow } from '../../../log/search/searchTimes';
@@ -55,7 +55,7 @@ export interface EvidenceRun {
   readonly progress: (part: number) => void;
 }
 
-const names = {
+const fileNames = {
   decoded: 'events.ndjson',
   table: 'events.csv',
   report: 'report.html',
@@ -69,7 +69,7 @@ const names = {
  * Builds the files of an evidence export, by name: the raw logs, the decoded events, a report, a
  * checkpoint, a manifest and checksums.
  */
-export async function evidenceFiles(
+export async function buildEvidenceFiles(
   request: EvidenceRequest,
   { slicing, signal, progress }: EvidenceRun,
 ): Promise<ReadonlyMap<string, Uint8Array>> {
@@ -86,9 +86,9 @@ export async function evidenceFiles(
   const set = new LogSet(list.logs);
   // The raw bytes were read after the events.
   await set.assertUnchanged();
-  const record = await run(recordOf(set, raw));
+  const record = await run(replayEvidence(set, raw));
   const sources: EvidenceSource[] = [];
-  const ofLogs: EvidenceSource[] = [];
+  const sourceByLog: EvidenceSource[] = [];
   for (const one of new Set(raw)) {
     const { uri, bytes, ...known } = one;
     const logs = raw.flatMap((other, log) => (other === one ? log : []));
@@ -101,54 +101,54 @@ export async function evidenceFiles(
     );
     const source: EvidenceSource = {
       ...(await add(`source-${sources.length + 1}-${name}`, bytes)),
-      ...eventCounts(list.logs, rows),
+      ...countEvidenceEvents(list.logs, rows),
       address: uri.toString(),
       ...known,
-      ...completeness(record, logs, known),
+      ...assessCompleteness(record, logs, known),
       decodedFromTheseBytes: new TextDecoder().decode(bytes) === named?.log.text,
     };
     sources.push(source);
-    for (const log of logs) ofLogs[log] = source;
+    for (const log of logs) sourceByLog[log] = source;
     signal.throwIfAborted();
   }
 
-  const exported = (format: ExportFormat, before: number): Promise<Uint8Array> =>
+  const exportAs = (format: ExportFormat, before: number): Promise<Uint8Array> =>
     run(exportSteps(list, format, (part) => progress(before + part / 2)));
-  const decoded = await add(names.decoded, await exported('ndjson', 0));
-  const table = await add(names.table, await exported('csv', 0.5));
+  const decoded = await add(fileNames.decoded, await exportAs('ndjson', 0));
+  const table = await add(fileNames.table, await exportAs('csv', 0.5));
   const { rules = defaultRules, safety } = request;
   const period = parseSearch(search, clockOfNow(now * 1000)).time;
   const paths = raw.map(({ uri }) => (isStoredFile(uri) ? uri.fsPath : null));
   const options = { ...rules, safety, period, paths, version };
   const report = Number.isFinite(record?.first)
-    ? await add(names.report, await reportOn(set, ofLogs, options, run))
+    ? await add(fileNames.report, await renderEvidenceReport(set, sourceByLog, options, run))
     : undefined;
-  const hashes = record && (await run(checkpointOfSet(set, now)));
+  const hashes = record && (await run(checkpointLogSet(set, now)));
   const checkpoint =
-    hashes && (await add(names.checkpoint, encoder.encode(checkpointText(hashes))));
-  const manifest: Manifest = {
+    hashes && (await add(fileNames.checkpoint, encoder.encode(formatCheckpoint(hashes))));
+  const manifest: EvidenceManifest = {
     format: 'cloudhsm-evidence/1',
     made: new Date(now).toISOString(),
     tool: { name: 'CloudHSM Log Explorer', version },
     sources,
-    decoded: { ...decoded, ...eventCounts(list.logs, list.events) },
+    decoded: { ...decoded, ...countEvidenceEvents(list.logs, list.events) },
     ...(report && { report }),
     ...(checkpoint && { checkpoint }),
     ...(search !== '' && { filter: search }),
     selection: isSelection,
-    verify: `sha256sum -c ${names.checksums}`,
+    verify: `sha256sum -c ${fileNames.checksums}`,
   };
   const others = [
     table,
     ...[report, checkpoint].filter((file) => file !== undefined),
-    await add(names.manifest, encoder.encode(manifestText(manifest))),
-    await add(names.instructions, encoder.encode(instructions(manifest))),
+    await add(fileNames.manifest, encoder.encode(formatManifest(manifest))),
+    await add(fileNames.instructions, encoder.encode(renderReadme(manifest))),
   ];
-  files.set(names.checksums, encoder.encode(checksumText([...sources, decoded, ...others])));
+  files.set(fileNames.checksums, encoder.encode(formatChecksums([...sources, decoded, ...others])));
   return files;
 }
 
-function instructions({ report, checkpoint }: Manifest): string {
+function renderReadme({ report, checkpoint }: EvidenceManifest): string {
   return [
     l10n.t('Evidence from AWS CloudHSM audit logs.'),
     '',

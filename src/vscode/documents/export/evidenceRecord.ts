@@ -1,15 +1,15 @@
 import type { LoadedRules } from '../../../cluster/findings/rules/rule';
 import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
-import type { Gap } from '../../../cluster/record/tables/hsms';
+import type { HsmGap } from '../../../cluster/record/tables/hsms';
 import { logOf } from '../../../cluster/record/recordLog';
 import { isoMicroseconds } from '../../../log/time/moments';
 import type { EvidenceGap, EvidenceSource } from './manifest';
 import { formatHex } from '../../../log/text/exactNumber';
-import { type AuditOptions, verdictOf } from '../../../answers/questions/audit';
-import { reportBytes, type ReportOptions } from '../../../answers/questions/report';
-import type { SearchedTime } from '../../../log/search/searchTimes';
+import { type AuditOptions, auditLogs } from '../../../answers/questions/audit';
+import { generateReportBytes, type ReportOptions } from '../../../answers/questions/report';
+import type { UsecsRange } from '../../../log/search/searchTimes';
 import type { StepRunner, Steps } from '../../../log/slices';
-import { type LogSet, unreadOf } from '../../../answers/logSet';
+import { type LogSet, listUnreadReasons } from '../../../answers/logSet';
 
 type SourceFacts = Pick<EvidenceSource, 'complete' | 'excerpt' | 'range'>;
 
@@ -19,7 +19,7 @@ function isFiltered({ excerpt }: SourceFacts): boolean {
 }
 
 /** Replays the logs; undefined if they are filtered or span several clusters. */
-export function* recordOf(
+export function* replayEvidence(
   set: LogSet,
   sources: readonly SourceFacts[],
 ): Steps<ClusterRecord | undefined> {
@@ -27,7 +27,7 @@ export function* recordOf(
 }
 
 /** Whether a source has every requested event, and its gaps. */
-export function completeness(
+export function assessCompleteness(
   record: ClusterRecord | undefined,
   logs: readonly number[],
   source: SourceFacts,
@@ -45,7 +45,7 @@ export function completeness(
   };
 }
 
-function gapFacts({ hsm, rebootCounter, first, last, from, to }: Gap): EvidenceGap {
+function gapFacts({ hsm, rebootCounter, first, last, from, to }: HsmGap): EvidenceGap {
   return {
     hsm,
     rebootCounter: formatHex(rebootCounter),
@@ -59,13 +59,13 @@ function gapFacts({ hsm, rebootCounter, first, last, from, to }: Gap): EvidenceG
 
 type EvidenceReport = LoadedRules &
   Pick<AuditOptions, 'safety'> &
-  Pick<ReportOptions, 'paths' | 'version'> & { readonly period: SearchedTime };
+  Pick<ReportOptions, 'paths' | 'version'> & { readonly period: UsecsRange };
 
 /**
  * Renders the report on all events of a period.
  * @param sources one per log
  */
-export async function reportOn(
+export async function renderEvidenceReport(
   set: LogSet,
   sources: readonly EvidenceSource[],
   { rules, safety, period, ...options }: EvidenceReport,
@@ -74,10 +74,12 @@ export async function reportOn(
   const files = [...new Set(sources)].map((source) => {
     const { file, events, bytes, sha256, missing } = source;
     const log = set.logs[sources.indexOf(source)];
-    const unread = [...new Set([log === undefined ? [] : unreadOf(log), missing ?? []].flat())];
+    const unread = [
+      ...new Set([log === undefined ? [] : listUnreadReasons(log), missing ?? []].flat()),
+    ];
     return { name: file, events, bytes, sha256, unread };
   });
-  const verdict = await run(verdictOf(set, rules, { ...period, safety }), '');
+  const verdict = await run(auditLogs(set, rules, { ...period, safety }), '');
   const nameOf = (log: number): string | null => sources[log]?.file ?? null;
-  return reportBytes(set, { ...options, verdict, format: 'html', nameOf, files }, run);
+  return generateReportBytes(set, { ...options, verdict, format: 'html', nameOf, files }, run);
 }

@@ -1,31 +1,31 @@
 import type { EventOrigin } from '../../../log/export/exportedEvent';
-import { csvHeader, csvLine, csvByteOrderMark } from '../../../log/export/csv';
-import { ndjsonLine } from '../../../log/export/ndjson';
-import type { EventPlace } from '../../../log/table/logPart';
-import { concatenated } from '../../../log/containers/records/byteText';
-import { type NamedLog, type ShownEvent, streamOfRow } from '../../../answers/namedLog';
+import { csvHeader, formatCsvEvent, csvByteOrderMark } from '../../../log/export/csv';
+import { formatNdjsonEvent } from '../../../log/export/ndjson';
+import type { EventLocation } from '../../../log/table/logPart';
+import { concatBytes } from '../../../log/containers/records/byteText';
+import { type NamedLog, type LogRow, streamOfRow } from '../../../answers/namedLog';
 import type { SenderLookup } from '../../../cluster/record/senderLookup';
 import type { AuditLog } from '../../../log/table/auditLog';
 import type { ClientRows } from '../../../log/client/clientRows';
-import { clientCsv } from '../../../log/client/lines/clientCsv';
-import { remedyFromAbove } from '../../../log/client/failureCauses';
+import { formatClientCsv } from '../../../log/client/lines/clientCsv';
+import { findRemedyFromCause } from '../../../log/client/failureCauses';
 import { withRemedy } from '../../../log/client/lines/clientLine';
-import { clientJson } from '../../../log/client/lines/clientJson';
-import { searchAddress } from '../asText/legacyAddresses';
-import { streamAddress } from '../streams/streamAddress';
+import { formatClientJson } from '../../../log/client/lines/clientJson';
+import { parseSearchUri } from '../asText/legacyAddresses';
+import { parseStreamUri } from '../streams/streamAddress';
 import type * as vscode from 'vscode';
 import { LogSet } from '../../../answers/logSet';
-import { clusterAt } from '../../../sources/logGroup';
+import { clusterFromLogGroup } from '../../../sources/logGroup';
 
 /** `ndjson-who` is version 2 of JSON lines, which adds who sent each command. */
 export type ExportFormat = 'raw' | 'ndjson' | 'ndjson-who' | 'csv';
 
-export function namesSenders(format: ExportFormat): boolean {
+export function includesSenders(format: ExportFormat): boolean {
   return format === 'csv' || format === 'ndjson-who';
 }
 
 /** An audit event, or a row of a client log. */
-export type ExportedRow = ShownEvent | ExportedClientRow;
+export type ExportedRow = LogRow | ExportedClientRow;
 
 interface ExportedClientRow {
   readonly client: ClientRows;
@@ -34,7 +34,7 @@ interface ExportedClientRow {
 }
 
 /** The events to export, in order. */
-export interface EventList<Row = ShownEvent> {
+export interface EventList<Row = LogRow> {
   /** The URI of each log. */
   readonly sources: readonly vscode.Uri[];
   readonly logs: readonly NamedLog[];
@@ -42,7 +42,7 @@ export interface EventList<Row = ShownEvent> {
 }
 
 /** Events per step: about a millisecond of work. */
-const pieceLength = 128;
+const eventsPerStep = 128;
 
 /**
  * Builds an export as UTF-8, in steps. The raw format has each event as stored plus a blank line,
@@ -55,50 +55,52 @@ export function* exportSteps(
   progress: (part: number) => void,
 ): Generator<undefined, Uint8Array, undefined> {
   const { events, logs } = list;
-  const who = namesSenders(format) ? yield* new LogSet(logs).senderLookup() : undefined;
+  const who = includesSenders(format) ? yield* new LogSet(logs).senderLookup() : undefined;
   const encoder = new TextEncoder();
   const pieces = format === 'csv' ? [encoder.encode(csvByteOrderMark + csvHeader(true))] : [];
-  for (let from = 0; from < events.length; from += pieceLength) {
-    const piece = events.slice(from, from + pieceLength);
-    const text = piece.map((event) => exportedText(list, event, format, who)).join('');
+  for (let from = 0; from < events.length; from += eventsPerStep) {
+    const piece = events.slice(from, from + eventsPerStep);
+    const text = piece.map((event) => formatRow(list, event, format, who)).join('');
     pieces.push(encoder.encode(text));
     progress((from + piece.length) / events.length);
     yield;
   }
-  return concatenated(pieces);
+  return concatBytes(pieces);
 }
 
-function exportedText(
+function formatRow(
   list: EventList<ExportedRow>,
   event: ExportedRow,
   format: ExportFormat,
   who: SenderLookup | undefined,
 ): string {
-  if ('client' in event) return clientText(event, format);
+  if ('client' in event) return formatClientRow(event, format);
   const log = list.logs[event.log]?.log;
   if (log === undefined) return '';
   const origin = (): EventOrigin => ({
-    ...originOf(list, event),
-    ...(who && { who: who.of(event.log, event.row) }),
+    ...exportOriginOf(list, event),
+    ...(who && { who: who.find(event.log, event.row) }),
   });
   switch (format) {
     case 'raw':
       return storedText(log, event.row);
     case 'ndjson':
     case 'ndjson-who':
-      return `${ndjsonLine(log.eventAlone(event.row), log.eventText(event.row), origin())}\n`;
+      return `${formatNdjsonEvent(log.eventAlone(event.row), log.eventText(event.row), origin())}\n`;
     case 'csv':
-      return csvLine(log.eventAlone(event.row), log.eventText(event.row), origin());
+      return formatCsvEvent(log.eventAlone(event.row), log.eventText(event.row), origin());
   }
 }
 
 /** Passwords are masked in every format. */
-function clientText({ client, row, file }: ExportedClientRow, format: ExportFormat): string {
+function formatClientRow({ client, row, file }: ExportedClientRow, format: ExportFormat): string {
   if (format === 'raw') return `${client.text(row)}\n`;
   const own = client.line(row);
-  const line = withRemedy(own, remedyFromAbove(own, client, row));
+  const line = withRemedy(own, findRemedyFromCause(own, client, row));
   const source = { file, line: client.lineNumber(row) };
-  return format === 'csv' ? clientCsv(line, source, true) : `${clientJson(line, source)}\n`;
+  return format === 'csv'
+    ? formatClientCsv(line, source, true)
+    : `${formatClientJson(line, source)}\n`;
 }
 
 /** The stored event plus a blank line, using the log's line endings. */
@@ -110,23 +112,23 @@ function storedText({ table, content }: AuditLog, row: number): string {
 }
 
 /** An event's HSM, cluster and location, which its text does not include. */
-export function originOf(
+export function exportOriginOf(
   { sources, logs }: Pick<EventList, 'sources' | 'logs'>,
-  { log: number, row }: ShownEvent,
+  { log: number, row }: LogRow,
 ): EventOrigin {
   const source = sources[number];
   const named = logs[number];
   if (source === undefined || named === undefined) return {};
-  const address = streamAddress(source) ?? searchAddress(source);
+  const address = parseStreamUri(source) ?? parseSearchUri(source);
   const { table } = named.log;
-  const { cluster, line, record }: EventPlace = named.placeOf?.(row) ?? {
+  const { cluster, line, record }: EventLocation = named.locationOf?.(row) ?? {
     line: table.line(row) + 1,
   };
   return {
-    cluster: (address && clusterAt(address.logGroup).name) ?? cluster ?? named.cluster,
+    cluster: (address && clusterFromLogGroup(address.logGroup).name) ?? cluster ?? named.cluster,
     stream: streamOfRow(named, row),
     source: {
-      file: fileOf(source),
+      file: exportFileName(source),
       ...(line === undefined ? {} : { line }),
       ...(record === undefined ? {} : { record }),
     },
@@ -134,6 +136,6 @@ export function originOf(
 }
 
 /** How an export names a source. */
-export function fileOf(source: vscode.Uri): string {
+export function exportFileName(source: vscode.Uri): string {
   return source.scheme === 'file' ? source.fsPath : source.toString();
 }

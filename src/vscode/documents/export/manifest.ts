@@ -1,6 +1,6 @@
-import type { NamedLog, ShownEvent } from '../../../answers/namedLog';
+import type { NamedLog, LogRow } from '../../../answers/namedLog';
 import { isoMicroseconds } from '../../../log/time/moments';
-import { eventTally } from '../../../answers/decoded/eventTally';
+import { tallyEvents } from '../../../answers/decoded/eventTally';
 import { indentedJson } from '../../../log/export/jsonText';
 
 export interface EventCounts {
@@ -66,7 +66,7 @@ export interface EvidenceSource extends EvidenceFile, EventCounts {
 }
 
 /** The content of `manifest.json`. Keys may be added but never removed. */
-export interface Manifest {
+export interface EvidenceManifest {
   readonly format: 'cloudhsm-evidence/1';
   /** ISO 8601, from the local clock. */
   readonly made: string;
@@ -85,8 +85,11 @@ export interface Manifest {
 }
 
 /** Counts events and finds the first and the last time among them. */
-export function eventCounts(logs: readonly NamedLog[], events: Iterable<ShownEvent>): EventCounts {
-  const { first, last, ...counts } = eventTally(logs, events);
+export function countEvidenceEvents(
+  logs: readonly NamedLog[],
+  events: Iterable<LogRow>,
+): EventCounts {
+  const { first, last, ...counts } = tallyEvents(logs, events);
   return { ...counts, first: isoMicroseconds(first), last: isoMicroseconds(last) };
 }
 
@@ -94,11 +97,11 @@ export function eventCounts(logs: readonly NamedLog[], events: Iterable<ShownEve
  * Serialises a manifest. URIs and names are untrusted, so invisible and control characters are
  * escaped.
  */
-export function manifestText(manifest: Manifest): string {
+export function formatManifest(manifest: EvidenceManifest): string {
   return `${indentedJson(manifest)}\n`;
 }
 
 /** Input for `sha256sum -c`. We choose the names, so they contain no space or backslash. */
-export function checksumText(files: readonly EvidenceFile[]): string {
+export function formatChecksums(files: readonly EvidenceFile[]): string {
   return files.map(({ file, sha256 }) => `${sha256}  ${file}\n`).join('');
 }

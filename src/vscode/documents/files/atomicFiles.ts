@@ -5,7 +5,9 @@ import * as vscode from 'vscode';
  * confirmed that.
  */
 export async function writeFileAtomically(uri: vscode.Uri, bytes: Uint8Array): Promise<void> {
-  await atomically(uri, async (unfinished) => vscode.workspace.fs.writeFile(unfinished, bytes));
+  await writeAtomically(uri, async (unfinished) =>
+    vscode.workspace.fs.writeFile(unfinished, bytes),
+  );
 }
 
 /**
@@ -17,7 +19,7 @@ export async function writeFolderAtomically(
   files: ReadonlyMap<string, Uint8Array>,
   signal: AbortSignal,
 ): Promise<void> {
-  await atomically(uri, async (unfinished) => {
+  await writeAtomically(uri, async (unfinished) => {
     await vscode.workspace.fs.createDirectory(unfinished);
     for (const [name, bytes] of files) {
       signal.throwIfAborted();
@@ -26,7 +28,7 @@ export async function writeFolderAtomically(
   });
 }
 
-async function atomically(
+async function writeAtomically(
   uri: vscode.Uri,
   write: (unfinished: vscode.Uri) => Promise<void>,
 ): Promise<void> {
@@ -45,12 +47,12 @@ async function atomically(
 }
 
 /** Undefined if the file is missing or cannot be reached. */
-export function statOf(uri: vscode.Uri): Thenable<vscode.FileStat | undefined> {
+export function tryStat(uri: vscode.Uri): Thenable<vscode.FileStat | undefined> {
   return vscode.workspace.fs.stat(uri).then(undefined, () => undefined);
 }
 
-export async function exists(uri: vscode.Uri): Promise<boolean> {
-  return (await statOf(uri)) !== undefined;
+export async function uriExists(uri: vscode.Uri): Promise<boolean> {
+  return (await tryStat(uri)) !== undefined;
 }
 
 /** Whether a URI is on a writable file system. False for fetched and untitled documents. */
@@ -59,9 +61,9 @@ export function isStoredFile(uri: vscode.Uri | undefined): uri is vscode.Uri {
 }
 
 /** The first of `name.ext`, `name-2.ext` and so on that does not exist. */
-export async function unusedFile(uri: vscode.Uri): Promise<vscode.Uri> {
+export async function findUnusedFile(uri: vscode.Uri): Promise<vscode.Uri> {
   let file = uri;
-  for (let number = 2; await exists(file); number++)
+  for (let number = 2; await uriExists(file); number++)
     file = uri.with({ path: uri.path.replace(/(?:\.\w+)?$/, `-${number}$&`) });
   return file;
 }

@@ -3,14 +3,14 @@ import { HumanError } from '../../../sources/humanError';
 import { offerRemedy } from '../../remedies';
 
 /** Supplies the content of a scheme's files. */
-export interface FileContents {
+export interface VirtualFileSource {
   /** @returns undefined if the URI is a folder */
-  read(uri: vscode.Uri): Promise<FileContent | undefined>;
+  read(uri: vscode.Uri): Promise<VirtualFile | undefined>;
   /** Fires with a file that editors should read again. */
   readonly onDidChange?: vscode.Event<vscode.Uri>;
 }
 
-export interface FileContent {
+export interface VirtualFile {
   readonly text: string;
   /** Unix ms; must increase with every change. */
   readonly changed: number;
@@ -33,7 +33,7 @@ export class ReadonlyFiles implements vscode.FileSystemProvider, vscode.Disposab
   readonly onDidChangeFile = this.changes.event;
   private subscription: vscode.Disposable | undefined;
   private readonly sizes = new WeakMap<
-    FileContent,
+    VirtualFile,
     { readonly changed: number; readonly size: number }
   >();
 
@@ -43,8 +43,8 @@ export class ReadonlyFiles implements vscode.FileSystemProvider, vscode.Disposab
    */
   constructor(
     private readonly scheme: string,
-    private readonly load: () => Promise<FileContents>,
-    private readonly report: (error: unknown) => void,
+    private readonly load: () => Promise<VirtualFileSource>,
+    private readonly logError: (error: unknown) => void,
   ) {}
 
   async stat(uri: vscode.Uri): Promise<vscode.FileStat> {
@@ -86,7 +86,7 @@ export class ReadonlyFiles implements vscode.FileSystemProvider, vscode.Disposab
   }
 
   /** The size in bytes. Cached because texts are long and `stat` is frequent. */
-  private size(content: FileContent): number {
+  private size(content: VirtualFile): number {
     const { changed } = content;
     const known = this.sizes.get(content);
     if (known?.changed === changed) return known.size;
@@ -95,7 +95,7 @@ export class ReadonlyFiles implements vscode.FileSystemProvider, vscode.Disposab
     return size;
   }
 
-  private follow(contents: FileContents): vscode.Disposable {
+  private follow(contents: VirtualFileSource): vscode.Disposable {
     const changed = (uri: vscode.Uri): void => {
       if (uri.scheme === this.scheme)
         this.changes.fire([{ type: vscode.FileChangeType.Changed, uri }]);
@@ -111,13 +111,13 @@ export class ReadonlyFiles implements vscode.FileSystemProvider, vscode.Disposab
     );
   }
 
-  private async content(uri: vscode.Uri): Promise<FileContent | undefined> {
+  private async content(uri: vscode.Uri): Promise<VirtualFile | undefined> {
     const contents = await this.load();
     this.subscription ??= this.follow(contents);
     try {
       return await contents.read(uri);
     } catch (error) {
-      this.report(error);
+      this.logError(error);
       if (!(error instanceof HumanError)) throw error;
       offerRemedy(error);
       // VS Code shows this message instead of the text, with a button to try again.

@@ -11,10 +11,10 @@ import { scratchPrefix } from '../schemes';
  * document, it has a name and closes without a prompt.
  * @param logError called if the deletion fails
  */
-export async function scratchText(
+export async function writeScratchFile(
   name: string,
   text: string,
-  report: (error: Error) => void,
+  logError: (error: Error) => void,
 ): Promise<vscode.Uri> {
   const folder = await mkdtemp(join(tmpdir(), scratchPrefix)); // only this user can read it
   const uri = vscode.Uri.file(join(folder, safeFileName(name)));
@@ -23,7 +23,7 @@ export async function scratchText(
   const closing = vscode.window.tabGroups.onDidChangeTabs(({ closed }) => {
     if (!closed.some(shows) || allTabs().some(shows)) return;
     closing.dispose();
-    rm(folder, { recursive: true, force: true, maxRetries: 3 }).catch(report);
+    rm(folder, { recursive: true, force: true, maxRetries: 3 }).catch(logError);
   });
   return uri;
 }

@@ -35,8 +35,8 @@ export function distinctNames(addresses: readonly Addressed[]): readonly string[
  * characters or icons. For display only; the URI's query identifies the content.
  * @param limit in characters; longer text is visibly truncated
  */
-export function tabName(words: string, limit = 520): string {
-  return printable(words, limit).replace(/[/\\]/g, '_').replaceAll('$(', '$ (');
+export function tabName(text: string, limit = 520): string {
+  return printable(text, limit).replace(/[/\\]/g, '_').replaceAll('$(', '$ (');
 }
 
 /** The path of a log without its extension. */
@@ -45,18 +45,18 @@ export function logPath(source: vscode.Uri): string {
 }
 
 /** The number of logs named in a merged view's title. */
-const named = 2;
+const maxNamedLogs = 2;
 
 /** The tab title for several logs. */
 export function mergedName(sources: readonly vscode.Uri[]): string {
-  const words = distinctNames(sources.map((source) => ({ path: logPath(source) })));
+  const titles = distinctNames(sources.map((source) => ({ path: logPath(source) })));
   // A stream's time range follows a space and is usually the same for all.
-  const range = /(?: .*)?$/.exec(words[0] ?? '')?.[0] ?? '';
-  const isOne = range !== '' && words.every((word) => word.endsWith(range));
-  const names = words
-    .slice(0, named)
-    .map((word) => tabName(isOne ? word.slice(0, -range.length) : word, maxNameLength));
-  const more = sources.length - named;
+  const range = /(?: .*)?$/.exec(titles[0] ?? '')?.[0] ?? '';
+  const isOne = range !== '' && titles.every((title) => title.endsWith(range));
+  const names = titles
+    .slice(0, maxNamedLogs)
+    .map((title) => tabName(isOne ? title.slice(0, -range.length) : title, maxNameLength));
+  const more = sources.length - maxNamedLogs;
   if (more > 0) names.push(l10n.t('{0} more', more));
   return `${names.join(' + ')}${isOne ? tabName(range, maxNameLength) : ''}`;
 }

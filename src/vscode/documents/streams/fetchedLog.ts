@@ -1,6 +1,6 @@
 import type { LogSource } from '../../../sources/logSource';
 import type { StreamName } from '../../../sources/logGroup';
-import type { TimeRange } from '../../../sources/timeRange';
+import type { MsRange } from '../../../sources/timeRange';
 import type { StreamAddress } from './streamAddress';
 import * as l10n from '@vscode/l10n';
 import { HumanError } from '../../../sources/humanError';
@@ -63,7 +63,7 @@ export abstract class FetchedLog {
    * Refetches a time range to pick up events that were delivered late.
    * @returns the number of new events
    */
-  abstract fetchAgain(part: TimeRange, signal?: AbortSignal): Promise<number>;
+  abstract fetchAgain(part: MsRange, signal?: AbortSignal): Promise<number>;
   /**
    * Call when its last tab closes. The next window will not restore it, even if a fetch is still
    * running.
@@ -90,9 +90,9 @@ export abstract class FetchedLog {
    * @param again the part to refetch even so
    */
   protected readRange(
-    range: TimeRange,
+    range: MsRange,
     signal: AbortSignal | undefined,
-    again?: TimeRange,
+    again?: MsRange,
   ): Promise<RangeRead> {
     const source = (this.origin = this.source());
     const asked = {
@@ -120,7 +120,7 @@ export abstract class FetchedLog {
  * The error for an event that was not found in its stream.
  * @param missing what could not be fetched, if anything
  */
-export function eventGone(missing?: string): HumanError {
+export function eventGoneError(missing?: string): HumanError {
   return new HumanError(
     missing ??
       l10n.t(

@@ -2,12 +2,12 @@ import * as l10n from '@vscode/l10n';
 import { unreadMessages } from '../../../sources/fetch/fetchMessages';
 import type { RangeRead } from '../../../sources/fetch/rangeReader';
 import { HumanError } from '../../../sources/humanError';
-import { type TimeRange, allTime } from '../../../sources/timeRange';
+import { type MsRange, allTime } from '../../../sources/timeRange';
 import { FetchedLog } from './fetchedLog';
-import { eventTexts } from '../../../sources/eventOrder';
+import { joinMessages } from '../../../sources/eventOrder';
 
 /** A time range of a stream, read as a whole. */
-export class FetchedRange extends FetchedLog {
+export class FetchedTimeRange extends FetchedLog {
   text = '';
   eventCount = 0;
 
@@ -26,7 +26,7 @@ export class FetchedRange extends FetchedLog {
     return this.enqueue(() => this.read(signal));
   }
 
-  fetchAgain(part: TimeRange, signal?: AbortSignal): Promise<number> {
+  fetchAgain(part: MsRange, signal?: AbortSignal): Promise<number> {
     return this.enqueue(async () => {
       const before = this.eventCount;
       const { failure, isTooLong } = await this.read(signal, part);
@@ -49,18 +49,18 @@ export class FetchedRange extends FetchedLog {
     return this.read(signal);
   }
 
-  private get range(): TimeRange {
+  private get range(): MsRange {
     return this.address.range ?? allTime;
   }
 
-  private async read(signal: AbortSignal | undefined, again?: TimeRange): Promise<RangeRead> {
+  private async read(signal: AbortSignal | undefined, again?: MsRange): Promise<RangeRead> {
     const read = await this.readRange(this.range, signal, again);
     const { events, unread } = read;
     // Show the error rather than an empty document.
     const [first] = unread;
     if (events.length === 0 && first?.reason !== undefined) throw first.reason;
     [this.missing] = unreadMessages(unread);
-    this.text = eventTexts(events);
+    this.text = joinMessages(events);
     this.eventCount = events.length;
     this.touch();
     return read;

@@ -1,12 +1,22 @@
-import { CatchingUp } from '../../../sources/fetch/catchingUp';
+import { CatchUpDetector } from '../../../sources/fetch/catchingUp';
 import * as l10n from '@vscode/l10n';
-import { type Gap, gapOf, isClosed, takePage, type GapSide } from '../../../sources/fetch/gap';
+import {
+  type FetchGap,
+  createGap,
+  isGapClosed,
+  takePage,
+  type GapSide,
+} from '../../../sources/fetch/gap';
 import type { RangeRead } from '../../../sources/fetch/rangeReader';
 import { unreadMessages } from '../../../sources/fetch/fetchMessages';
 import { HumanError } from '../../../sources/humanError';
-import { withoutKnown } from '../../../sources/knownEvents';
-import { type EventPage, firstEvents, type ReadOptions } from '../../../sources/logSource';
-import { allTime, endOfTime, type TimeRange } from '../../../sources/timeRange';
+import { createKnownEventFilter } from '../../../sources/knownEvents';
+import {
+  type EventPage,
+  firstPageEvents,
+  type StreamReadOptions,
+} from '../../../sources/logSource';
+import { allTime, endOfTime, type MsRange } from '../../../sources/timeRange';
 import { FetchedLog } from './fetchedLog';
 import { StreamText } from './streamText';
 
@@ -17,10 +27,10 @@ import { StreamText } from './streamText';
 export class FetchedStream extends FetchedLog {
   private fetched = new StreamText();
   /** The unread time before the oldest fetched event. */
-  private olderGap: Gap = gapOf(allTime);
+  private olderGap: FetchGap = createGap(allTime);
   /** The pagination token for the previous page; undefined to request it by time. */
   private olderToken: string | undefined;
-  private isShown = true;
+  private isOpen = true;
 
   get text(): string {
     return this.fetched.text;
@@ -31,13 +41,13 @@ export class FetchedStream extends FetchedLog {
   }
 
   get hasOlder(): boolean {
-    return !isClosed(this.olderGap);
+    return !isGapClosed(this.olderGap);
   }
 
   /** Fetches the newest page, or restores what the previous window showed plus newer events. */
   protected async loadFirst(signal: AbortSignal | undefined): Promise<void> {
-    const shownFrom = this.store.shown.from(this.address);
-    const read = shownFrom === undefined ? undefined : await this.restore(shownFrom, signal);
+    const loadedFrom = this.store.extents.from(this.address);
+    const read = loadedFrom === undefined ? undefined : await this.restore(loadedFrom, signal);
     if (read === undefined || !canShow(read)) await this.addPage(signal);
   }
 
@@ -56,27 +66,27 @@ export class FetchedStream extends FetchedLog {
   loadNewer(signal?: AbortSignal): Promise<number> {
     return this.enqueue(async () => {
       if (this.missing !== undefined) {
-        await this.restore(this.shownFrom, signal);
+        await this.restore(this.loadedFrom, signal);
         return;
       }
-      const gap = gapOf({ from: this.fetched.newerFrom, to: endOfTime });
-      const add = this.fetched.newer();
+      const gap = createGap({ from: this.fetched.newerFrom, to: endOfTime });
+      const add = this.fetched.startNewerRead();
       const options = { direction: 'newer' as const, range: { from: gap.from, to: gap.to } };
-      const catchingUp = new CatchingUp(this.clock);
+      const catchingUp = new CatchUpDetector(this.clock);
       let readAt = this.clock();
       for await (const page of this.pages(options, signal)) {
         const fresh = add(page.events);
         if (fresh > 0) this.touch();
-        this.keep(gap, 'low', page, readAt);
+        this.cachePage(gap, 'low', page, readAt);
         if (catchingUp.isDone(page.events, fresh, this.origin?.clockAhead)) break;
         readAt = this.clock();
       }
     });
   }
 
-  fetchAgain(part: TimeRange, signal?: AbortSignal): Promise<number> {
+  fetchAgain(part: MsRange, signal?: AbortSignal): Promise<number> {
     return this.enqueue(async () => {
-      const read = await this.restore(this.shownFrom, signal, part);
+      const read = await this.restore(this.loadedFrom, signal, part);
       if (read.failure !== undefined) throw read.failure;
       if (read.isTooLong) {
         throw new HumanError(
@@ -89,15 +99,15 @@ export class FetchedStream extends FetchedLog {
   }
 
   close(): void {
-    this.isShown = false;
-    this.store.shown.forget(this.address);
+    this.isOpen = false;
+    this.store.extents.forget(this.address);
   }
 
   /** Loads the stream from a given time, unless the result is empty or too large (`canShow`). */
   private async restore(
     from: number,
     signal: AbortSignal | undefined,
-    again?: TimeRange,
+    again?: MsRange,
   ): Promise<RangeRead> {
     const read = await this.readRange({ from, to: endOfTime }, signal, again);
     signal?.throwIfAborted();
@@ -105,7 +115,7 @@ export class FetchedStream extends FetchedLog {
     const { events, unread } = read;
     this.fetched = new StreamText();
     this.fetched.addOlder(events, from === 0);
-    this.olderGap = gapOf({ from: 0, to: from });
+    this.olderGap = createGap({ from: 0, to: from });
     this.olderToken = undefined;
     [this.missing] = unreadMessages(unread);
     this.touch();
@@ -122,23 +132,23 @@ export class FetchedStream extends FetchedLog {
       this.olderToken = undefined;
       await this.addFrom(undefined, signal);
     }
-    if (this.isShown) this.store.shown.note(this.address, this.shownFrom);
+    if (this.isOpen) this.store.extents.remember(this.address, this.loadedFrom);
   }
 
-  private async addFrom(place: string | undefined, signal: AbortSignal | undefined): Promise<void> {
+  private async addFrom(token: string | undefined, signal: AbortSignal | undefined): Promise<void> {
     const gap = this.olderGap;
-    const byTime = place === undefined;
-    const begin = byTime ? { range: { from: 0, to: gap.to } } : { from: place };
-    const fresh = withoutKnown(byTime ? gap.high.pending : []);
+    const byTime = token === undefined;
+    const begin = byTime ? { range: { from: 0, to: gap.to } } : { from: token };
+    const fresh = createKnownEventFilter(byTime ? gap.high.pending : []);
     let readAt = this.clock();
-    const size = this.eventCount === 0 ? { pageEvents: firstEvents } : {};
+    const size = this.eventCount === 0 ? { pageEvents: firstPageEvents } : {};
     for await (const page of this.pages({ direction: 'older', ...begin, ...size }, signal)) {
       // A request by time returns the boundary millisecond again.
       if (byTime && this.olderToken === undefined) gap.high.pending = [];
       this.olderToken = page.next;
       const events = fresh(page.events);
-      this.keep(gap, 'high', page, readAt);
-      this.fetched.addOlder(events, isClosed(gap));
+      this.cachePage(gap, 'high', page, readAt);
+      this.fetched.addOlder(events, isGapClosed(gap));
       this.touch();
       if (events.length > 0) return;
       readAt = this.clock();
@@ -146,10 +156,13 @@ export class FetchedStream extends FetchedLog {
   }
 
   /** Marks a page as read and caches it. */
-  private keep(gap: Gap, side: GapSide, page: EventPage, readAt: number): void {
+  private cachePage(gap: FetchGap, side: GapSide, page: EventPage, readAt: number): void {
     const taken = takePage(gap, side, page);
     const kept = { stream: this.stream, ...taken, readAt: this.serviceTime(readAt) };
-    this.store.keep(this.address.connection, { ...kept, source: this.origin ?? this.source() });
+    this.store.cachePage(this.address.connection, {
+      ...kept,
+      source: this.origin ?? this.source(),
+    });
   }
 
   /** @param time local clock, Unix ms */
@@ -158,7 +171,7 @@ export class FetchedStream extends FetchedLog {
   }
 
   private pages(
-    options: Omit<ReadOptions, 'signal'>,
+    options: Omit<StreamReadOptions, 'signal'>,
     signal: AbortSignal | undefined,
   ): AsyncIterable<EventPage> {
     this.origin = this.source();
@@ -166,7 +179,7 @@ export class FetchedStream extends FetchedLog {
   }
 
   /** The start of what is shown, in Unix ms. The boundary millisecond may be only partly cached. */
-  private get shownFrom(): number {
+  private get loadedFrom(): number {
     const { high, to } = this.olderGap;
     return high.pending.length > 0 ? to - 1 : to;
   }

@@ -1,12 +1,12 @@
 import * as vscode from 'vscode';
 import { unprintable } from '../../../log/text/printable';
 import { formatTimeForFileName } from '../../../log/time/moments';
-import { endOfTime, type TimeRange } from '../../../sources/timeRange';
+import { endOfTime, type MsRange } from '../../../sources/timeRange';
 import type { LogSource } from '../../../sources/logSource';
-import { firstItem } from '../../../sources/listPage';
+import { findInPages } from '../../../sources/listPage';
 import { streamScheme } from '../schemes';
-import { groupName } from '../../../sources/cloudwatch/arn';
-import { clusterAt } from '../../../sources/logGroup';
+import { logGroupNameOf } from '../../../sources/cloudwatch/arn';
+import { clusterFromLogGroup } from '../../../sources/logGroup';
 
 const extension = '.hsmaudit';
 
@@ -19,7 +19,7 @@ export interface StreamAddress {
   /** The CloudWatch stream name; any character but `:` and `*`. */
   readonly stream: string;
   /** If absent, the stream opens at its newest events. */
-  readonly range?: TimeRange;
+  readonly range?: MsRange;
 }
 
 /** Marks a log group name that has no leading slash. */
@@ -29,7 +29,7 @@ const noBreakSpace = '\u00a0';
 
 /** The path reads connection › log group › stream. Names are encoded, so even `a/b%2F` round-trips. */
 export function streamUri({ connection, logGroup, stream, range }: StreamAddress): vscode.Uri {
-  const named = groupName(logGroup);
+  const named = logGroupNameOf(logGroup);
   const group = named.startsWith('/') ? named.slice(1) : `${noSlash}/${named}`;
   const name = encodeSegment(stream).replaceAll(' ', noBreakSpace);
   const folders = [connection, ...ownerSegments(logGroup), ...group.split('/')];
@@ -58,22 +58,22 @@ export function splitOwner(segments: readonly string[]): [arnStart: string, ...r
  * Formats a range for the tab, without repeating the day. It follows a space, which no encoded
  * stream name contains.
  */
-function rangeName({ from, to }: TimeRange): string {
+function rangeName({ from, to }: MsRange): string {
   const first = from === 0 ? '' : formatTimeForFileName(from, 'minutes');
   const last = to === endOfTime ? '' : formatTimeForFileName(to, 'minutes');
   const day = first.slice(0, first.indexOf(' ') + 1);
   return `${first}–${last.startsWith(day) ? last.slice(day.length) : last}`;
 }
 
-function rangeOf(query: string): TimeRange | undefined {
+function parseRange(query: string): MsRange | undefined {
   const match = /^from=(\d{1,16})&to=(\d{1,16})$/.exec(query);
   return match === null ? undefined : { from: Number(match[1]), to: Number(match[2]) };
 }
 
 /** Parses a stream's URI; undefined for any other URI, including its folders. */
-export function streamAddress(uri: vscode.Uri): StreamAddress | undefined {
+export function parseStreamUri(uri: vscode.Uri): StreamAddress | undefined {
   if (uri.scheme !== streamScheme || !uri.path.endsWith(extension)) return undefined;
-  const range = rangeOf(uri.query);
+  const range = parseRange(uri.query);
   const path = uri.path.slice(1, -extension.length);
   const space = path.indexOf(' ', path.lastIndexOf('/'));
   const segments = decodeSegments(
@@ -98,14 +98,14 @@ export function encodeSegment(name: string): string {
 
 /** A document's key in stored state. A stream's names are fully percent-encoded in it. */
 export function storageKeyOf(uri: vscode.Uri): string {
-  if (streamAddress(uri) === undefined) return uri.toString();
+  if (parseStreamUri(uri) === undefined) return uri.toString();
   const space = uri.path.indexOf(' ', uri.path.lastIndexOf('/'));
   const end = space < 0 ? uri.path.length : space;
-  return uri.with({ path: fullyEncoded(uri.path.slice(0, end)) + uri.path.slice(end) }).toString();
+  return uri.with({ path: encodeFully(uri.path.slice(0, end)) + uri.path.slice(end) }).toString();
 }
 
 /** Encodes what `encodeSegment` leaves readable in a path. */
-export function fullyEncoded(path: string): string {
+export function encodeFully(path: string): string {
   return path.replaceAll(noBreakSpace, ' ').replace(/[^%/]+/g, encodeURIComponent);
 }
 
@@ -121,15 +121,15 @@ export function decodeSegments(path: string): string[] | undefined {
  * Looks up a stream's ARN by paging through the listings.
  * @returns undefined for the sample or if listing fails, since the ARN is optional
  */
-export async function streamArn(
+export async function findStreamArn(
   source: LogSource,
   { logGroup, stream }: StreamAddress,
   signal?: AbortSignal,
 ): Promise<string | undefined> {
   try {
-    const listed = await firstItem(source.clusters(signal), (one) => one.logGroup === logGroup);
-    const cluster = listed ?? clusterAt(logGroup);
-    return (await firstItem(source.streams(cluster, signal), ({ name }) => name === stream))?.arn;
+    const listed = await findInPages(source.clusters(signal), (one) => one.logGroup === logGroup);
+    const cluster = listed ?? clusterFromLogGroup(logGroup);
+    return (await findInPages(source.streams(cluster, signal), ({ name }) => name === stream))?.arn;
   } catch (error) {
     if (signal?.aborted === true) throw error;
   }

@@ -3,10 +3,10 @@ import * as vscode from 'vscode';
 import { HumanError } from '../../../sources/humanError';
 import type { LogSource } from '../../../sources/logSource';
 import type { FetchedLog } from './fetchedLog';
-import { FetchedRange } from './fetchedRange';
+import { FetchedTimeRange } from './fetchedRange';
 import { FetchedStream } from './fetchedStream';
-import type { FileContent, FileContents } from '../files/readonlyFiles';
-import { streamAddress } from './streamAddress';
+import type { VirtualFile, VirtualFileSource } from '../files/readonlyFiles';
+import { parseStreamUri } from './streamAddress';
 import type { StreamStore } from './streamStore';
 import { getOrAdd } from '../../../log/maps';
 
@@ -14,7 +14,7 @@ import { getOrAdd } from '../../../log/maps';
 export type FindSource = (connection: string) => LogSource;
 
 /** Serves fetched streams and time ranges as `cloudhsm-log` files. Raw and decoded tabs share them. */
-export class StreamDocuments implements FileContents, vscode.Disposable {
+export class StreamDocuments implements VirtualFileSource, vscode.Disposable {
   private readonly streams = new Map<string, FetchedLog>();
   private readonly changes = new vscode.EventEmitter<vscode.Uri>();
   /** Fires when a stream's text or fetch state changes. */
@@ -29,11 +29,11 @@ export class StreamDocuments implements FileContents, vscode.Disposable {
 
   /** The stream or range for a URI, fetched or not; undefined for other URIs. */
   get(uri: vscode.Uri): FetchedLog | undefined {
-    const address = streamAddress(uri);
+    const address = parseStreamUri(uri);
     if (address === undefined) return undefined;
     return getOrAdd(this.streams, uri.toString(), () => {
       const source = (): LogSource => this.findSource(address.connection);
-      const Fetched = address.range === undefined ? FetchedStream : FetchedRange;
+      const Fetched = address.range === undefined ? FetchedStream : FetchedTimeRange;
       return new Fetched(address, source, this.store, this.clock);
     });
   }
@@ -51,12 +51,13 @@ export class StreamDocuments implements FileContents, vscode.Disposable {
   /** Like `open`, but fetches newer events too if an event's text is not among the loaded ones. */
   async openWith(uri: vscode.Uri, event: string, signal: AbortSignal): Promise<FetchedLog> {
     const stream = await this.open(uri, signal);
-    if (!stream.text.includes(event) && (await stream.loadNewer(signal)) > 0) this.announce(uri);
+    if (!stream.text.includes(event) && (await stream.loadNewer(signal)) > 0)
+      this.notifyChanged(uri);
     return stream;
   }
 
   /** Notifies editors that a stream's text or fetch state has changed. */
-  announce(uri: vscode.Uri): void {
+  notifyChanged(uri: vscode.Uri): void {
     this.changes.fire(uri);
   }
 
@@ -66,7 +67,7 @@ export class StreamDocuments implements FileContents, vscode.Disposable {
       if (!stream.isOutdated) continue;
       const uri = vscode.Uri.parse(key, true);
       this.forget(uri);
-      this.announce(uri);
+      this.notifyChanged(uri);
     }
   }
 
@@ -76,8 +77,8 @@ export class StreamDocuments implements FileContents, vscode.Disposable {
     this.streams.delete(uri.toString());
   }
 
-  async read(uri: vscode.Uri): Promise<FileContent | undefined> {
-    if (streamAddress(uri) === undefined) return undefined;
+  async read(uri: vscode.Uri): Promise<VirtualFile | undefined> {
+    if (parseStreamUri(uri) === undefined) return undefined;
     return this.open(uri);
   }
 

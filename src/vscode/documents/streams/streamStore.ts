@@ -10,8 +10,8 @@ export interface StreamStore {
    * Caches a page in the background. A failure is not shown to the user: the page is just fetched
    * again.
    */
-  readonly keep: (connection: string, page: Omit<KeptPage, 'key'>) => void;
-  readonly shown: ShownStreams;
+  readonly cachePage: (connection: string, page: Omit<KeptPage, 'key'>) => void;
+  readonly extents: LoadedExtents;
 }
 
 const stateKey = 'shownStreams';
@@ -19,11 +19,11 @@ const stateKey = 'shownStreams';
 const maxRemembered = 100;
 
 /** Remembers how far back each stream is loaded (Unix ms), to restore it after a window reload. */
-export class ShownStreams {
+export class LoadedExtents {
   /** @param state the workspace state */
   constructor(
     private readonly state: Pick<vscode.Memento, 'get' | 'update'>,
-    private readonly report: (error: unknown) => void,
+    private readonly logError: (error: unknown) => void,
   ) {}
 
   /** Undefined for a stream that no tab shows. */
@@ -32,7 +32,7 @@ export class ShownStreams {
     return typeof from === 'number' ? from : undefined;
   }
 
-  note(address: StreamAddress, from: number): void {
+  remember(address: StreamAddress, from: number): void {
     const key = keyOf(address);
     const others = this.entries().filter(([other]) => other !== key);
     this.write([...others, [key, from]]);
@@ -50,7 +50,7 @@ export class ShownStreams {
 
   private write(entries: readonly (readonly [string, unknown])[]): void {
     const kept = Object.fromEntries(entries.slice(-maxRemembered));
-    Promise.resolve(this.state.update(stateKey, kept)).catch(this.report);
+    Promise.resolve(this.state.update(stateKey, kept)).catch(this.logError);
   }
 }
 

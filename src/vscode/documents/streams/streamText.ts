@@ -1,9 +1,9 @@
-import { inOrder, eventTexts } from '../../../sources/eventOrder';
-import { withoutKnown } from '../../../sources/knownEvents';
+import { sortStoredEvents, joinMessages } from '../../../sources/eventOrder';
+import { createKnownEventFilter } from '../../../sources/knownEvents';
 import type { StoredEvent } from '../../../sources/logGroup';
 
 /** How far before the newest event to look for late ones, in ms. */
-const lookBack = 60_000;
+const lookBackMs = 60_000;
 
 /**
  * A stream's text, which grows at both ends. The last minute is kept as separate events, to drop
@@ -18,7 +18,7 @@ export class StreamText {
   eventCount = 0;
 
   get text(): string {
-    this.joined ??= this.texts.join('') + eventTexts(this.recent);
+    this.joined ??= this.texts.join('') + joinMessages(this.recent);
     return this.joined;
   }
 
@@ -34,11 +34,11 @@ export class StreamText {
   addOlder(events: readonly StoredEvent[], isWhole: boolean): void {
     const [first] = events;
     if (first === undefined) return;
-    const sorted = inOrder(events);
+    const sorted = sortStoredEvents(events);
     this.joined = undefined;
     this.eventCount += events.length;
     if (this.recentFrom !== undefined) {
-      this.texts.unshift(eventTexts(sorted));
+      this.texts.unshift(joinMessages(sorted));
       return;
     }
     // The previous page may have more events from the first millisecond.
@@ -51,14 +51,14 @@ export class StreamText {
    * Starts a read from `newerFrom`.
    * @returns a function that adds a page and returns its number of new events
    */
-  newer(): (page: readonly StoredEvent[]) => number {
-    const unknown = withoutKnown(this.recent);
+  startNewerRead(): (page: readonly StoredEvent[]) => number {
+    const unknown = createKnownEventFilter(this.recent);
     return (page) => {
       const fresh = unknown(page);
       if (fresh.length === 0) return 0;
       this.joined = undefined;
       this.eventCount += fresh.length;
-      this.recent = inOrder([...this.recent, ...fresh]);
+      this.recent = sortStoredEvents([...this.recent, ...fresh]);
       this.settle();
       return fresh.length;
     };
@@ -67,9 +67,9 @@ export class StreamText {
   /** Turns events older than the last minute into settled text. */
   private settle(): void {
     const newest = this.recent.at(-1)?.timestamp ?? 0;
-    const from = Math.max(this.newerFrom, newest - lookBack);
+    const from = Math.max(this.newerFrom, newest - lookBackMs);
     const settled = this.recent.filter(({ timestamp }) => timestamp < from);
-    if (settled.length > 0) this.texts.push(eventTexts(settled));
+    if (settled.length > 0) this.texts.push(joinMessages(settled));
     this.recent = this.recent.filter(({ timestamp }) => timestamp >= from);
     this.recentFrom = from;
   }

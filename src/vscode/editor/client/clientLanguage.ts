@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { clientLanguage } from '../languages';
 import { ClientHover } from './clientHover';
-import { ClientLogs } from './clientLogs';
+import { ClientLogAnalyses } from './clientLogs';
 import { ClientProblems } from './clientProblems';
 import { ConfigurationProblems, type ConfigurationChecks } from './configurationProblems';
 import { describeClientFailure } from '../../../log/client/describeClientFailure';
@@ -19,9 +19,9 @@ const maxActionLength = 1 << 14;
  */
 export function registerClientLanguage(
   checks: ConfigurationChecks,
-  report: (error: unknown) => void,
+  logError: (error: unknown) => void,
 ): vscode.Disposable {
-  const logs = new ClientLogs();
+  const logs = new ClientLogAnalyses();
   const { languages } = vscode;
   return vscode.Disposable.from(
     languages.registerHoverProvider(clientLanguage, new ClientHover()),
@@ -29,8 +29,8 @@ export function registerClientLanguage(
       label: 'CloudHSM',
     }),
     languages.registerCodeActionsProvider(clientLanguage, { provideCodeActions: auditLogActions }),
-    new ClientProblems(logs, report),
-    new ConfigurationProblems(checks, report),
+    new ClientProblems(logs, logError),
+    new ConfigurationProblems(checks, logError),
   );
 }
 
@@ -47,7 +47,7 @@ function auditLogActions(document: vscode.TextDocument, range: vscode.Range): vs
 
 /** Lists each distinct failure in the outline. */
 class ClientOutline implements vscode.DocumentSymbolProvider {
-  constructor(private readonly logs: ClientLogs) {}
+  constructor(private readonly logs: ClientLogAnalyses) {}
 
   async provideDocumentSymbols(document: vscode.TextDocument): Promise<vscode.DocumentSymbol[]> {
     const log = await this.logs.read(document);

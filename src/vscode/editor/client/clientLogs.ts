@@ -3,11 +3,11 @@ import { hostSlicing, inSlices, type Steps } from '../../../log/slices';
 import { ClientFailures, type ClientFailure } from '../../../log/client/clientFailures';
 import { ClientReader } from '../../../log/client/indexing/clientReader';
 import { withoutColours } from '../../../log/text/printable';
-import { announcer, withoutSecrets } from '../../../log/text/secrets';
+import { nextMaskContext, maskSecrets } from '../../../log/text/secrets';
 import { rangeBetween } from '../../openTexts';
 
 /** The result of analysing a client log. */
-export interface ClientLog {
+export interface ClientLogAnalysis {
   readonly failures: readonly ClientFailure[];
   /** The lines that hold a password or PIN. */
   readonly secrets: readonly number[];
@@ -15,7 +15,7 @@ export interface ClientLog {
 
 interface CachedClientLog {
   readonly version: number;
-  readonly log: Promise<ClientLog | undefined>;
+  readonly log: Promise<ClientLogAnalysis | undefined>;
 }
 
 /** Characters to scan for the log's format and time zone. */
@@ -25,11 +25,11 @@ const headLength = 1 << 16;
 const linesPerStep = 512;
 
 /** Analyses open client logs once per version, in slices so that typing is not blocked. */
-export class ClientLogs {
+export class ClientLogAnalyses {
   private readonly cache = new WeakMap<vscode.TextDocument, CachedClientLog>();
 
   /** @returns undefined if the document is edited or closed meanwhile */
-  read(document: vscode.TextDocument): Promise<ClientLog | undefined> {
+  read(document: vscode.TextDocument): Promise<ClientLogAnalysis | undefined> {
     const { version } = document;
     const known = this.cache.get(document);
     if (known?.version === version) return known.log;
@@ -39,7 +39,7 @@ export class ClientLogs {
   }
 }
 
-function* readingSteps(document: vscode.TextDocument): Steps<ClientLog | undefined> {
+function* readingSteps(document: vscode.TextDocument): Steps<ClientLogAnalysis | undefined> {
   const { version } = document;
   const failures = new ClientFailures();
   const secrets: number[] = [];
@@ -52,8 +52,8 @@ function* readingSteps(document: vscode.TextDocument): Steps<ClientLog | undefin
     let text = '';
     for (let at = from; at < Math.min(from + linesPerStep, document.lineCount); at++) {
       const plain = withoutColours(document.lineAt(at).text);
-      if (withoutSecrets(plain, above) !== plain) secrets.push(at);
-      above = announcer(plain, above);
+      if (maskSecrets(plain, above) !== plain) secrets.push(at);
+      above = nextMaskContext(plain, above);
       text += `${plain}\n`;
     }
     failures.addPiece(reader.read(encoder.encode(text)));

@@ -1,11 +1,11 @@
 import * as vscode from 'vscode';
 import type { ClientFailure } from '../../../log/client/clientFailures';
-import type { PlacedLine } from '../../../log/client/errorReport';
+import type { NumberedLine } from '../../../log/client/errorReport';
 import { describeClientFailure } from '../../../log/client/describeClientFailure';
 import { withoutLinks } from '../../../log/text/withoutLinks';
 import { clientLanguage } from '../languages';
 import { maxProblems, problemAt } from '../problems/problemSource';
-import type { ClientLogs } from './clientLogs';
+import type { ClientLogAnalyses } from './clientLogs';
 import { onEachDocument } from '../../openTexts';
 
 const debounceMs = 400;
@@ -13,36 +13,38 @@ const debounceMs = 400;
 /** Reports distinct failures and exposed passwords in open client logs as Problems. */
 export class ClientProblems implements vscode.Disposable {
   private readonly collection = vscode.languages.createDiagnosticCollection('cloudhsm-client');
-  private readonly waiting = new Map<string, NodeJS.Timeout>();
+  private readonly timers = new Map<string, NodeJS.Timeout>();
   private readonly subscription: vscode.Disposable;
 
   constructor(
-    private readonly logs: ClientLogs,
-    private readonly report: (error: unknown) => void,
+    private readonly logs: ClientLogAnalyses,
+    private readonly logError: (error: unknown) => void,
   ) {
     const { workspace } = vscode;
     this.subscription = vscode.Disposable.from(
-      onEachDocument((document) => this.listIn(document, 0)),
-      workspace.onDidChangeTextDocument(({ document }) => this.listIn(document, debounceMs)),
+      onEachDocument((document) => this.scheduleUpdate(document, 0)),
+      workspace.onDidChangeTextDocument(({ document }) =>
+        this.scheduleUpdate(document, debounceMs),
+      ),
       // A language change also fires close and open.
       workspace.onDidCloseTextDocument(({ uri }) => this.forget(uri)),
     );
   }
 
   dispose(): void {
-    for (const timer of this.waiting.values()) clearTimeout(timer);
+    for (const timer of this.timers.values()) clearTimeout(timer);
     vscode.Disposable.from(this.subscription, this.collection).dispose();
   }
 
-  private listIn(document: vscode.TextDocument, ms: number): void {
+  private scheduleUpdate(document: vscode.TextDocument, ms: number): void {
     if (document.languageId !== clientLanguage) return;
     const key = document.uri.toString();
-    clearTimeout(this.waiting.get(key));
-    const list = (): void => void this.list(document).catch(this.report);
-    this.waiting.set(key, setTimeout(list, ms));
+    clearTimeout(this.timers.get(key));
+    const list = (): void => void this.update(document).catch(this.logError);
+    this.timers.set(key, setTimeout(list, ms));
   }
 
-  private async list(document: vscode.TextDocument): Promise<void> {
+  private async update(document: vscode.TextDocument): Promise<void> {
     const log = await this.logs.read(document);
     if (log === undefined || document.isClosed || document.languageId !== clientLanguage) return;
     const { failures, secrets } = log;
@@ -53,8 +55,8 @@ export class ClientProblems implements vscode.Disposable {
   }
 
   private forget(uri: vscode.Uri): void {
-    clearTimeout(this.waiting.get(uri.toString()));
-    this.waiting.delete(uri.toString());
+    clearTimeout(this.timers.get(uri.toString()));
+    this.timers.delete(uri.toString());
     this.collection.delete(uri);
   }
 }
@@ -70,13 +72,13 @@ function problemOf(document: vscode.TextDocument, failure: ClientFailure): vscod
   if (link !== undefined) {
     problem.code = { value: vscode.l10n.t('Documentation'), target: vscode.Uri.parse(link) };
   }
-  const related = (placed: Pick<PlacedLine, 'at'> | undefined, words: string) =>
+  const related = (placed: Pick<NumberedLine, 'at'> | undefined, message: string) =>
     placed === undefined || placed.at === failure.first.at
       ? []
       : [
           new vscode.DiagnosticRelatedInformation(
             new vscode.Location(document.uri, rangeOf(document, placed.at)),
-            words,
+            message,
           ),
         ];
   problem.relatedInformation = [
@@ -99,7 +101,7 @@ function secretRemark(
   [first, ...others]: readonly number[],
 ): vscode.Diagnostic[] {
   if (first === undefined) return [];
-  const words =
+  const message =
     others.length === 0
       ? vscode.l10n.t(
           'This line seems to hold a password or PIN. Remove it before you share the log.',
@@ -108,7 +110,7 @@ function secretRemark(
           '{0} lines seem to hold a password or PIN; the first is here. Remove them before you share the log.',
           others.length + 1,
         );
-  return [problemAt(rangeOf(document, first), words, vscode.DiagnosticSeverity.Warning)];
+  return [problemAt(rangeOf(document, first), message, vscode.DiagnosticSeverity.Warning)];
 }
 
 /** The range of a line without surrounding whitespace. */

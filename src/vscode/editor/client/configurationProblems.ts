@@ -1,10 +1,10 @@
 import * as vscode from 'vscode';
 import { withoutLinks } from '../../../log/text/withoutLinks';
 import {
-  addressWarnings,
-  readConfiguration,
+  checkAddresses,
+  parseClientConfiguration,
   type ListedCluster,
-  type Setting,
+  type ClientSetting,
 } from '../../../log/client/configuration';
 import { clientConfiguration } from '../languages';
 import { problemAt } from '../problems/problemSource';
@@ -38,11 +38,11 @@ export class ConfigurationProblems implements vscode.CodeLensProvider, vscode.Di
 
   constructor(
     private readonly checks: ConfigurationChecks,
-    report: (error: unknown) => void,
+    logError: (error: unknown) => void,
   ) {
     const { workspace } = vscode;
     const update = (document: vscode.TextDocument): void =>
-      void this.update(document).catch(report);
+      void this.update(document).catch(logError);
     this.subscription = vscode.Disposable.from(
       onEachDocument(update),
       workspace.onDidChangeTextDocument(({ document }) => update(document)),
@@ -58,11 +58,11 @@ export class ConfigurationProblems implements vscode.CodeLensProvider, vscode.Di
 
   provideCodeLenses(document: vscode.TextDocument): vscode.CodeLens[] {
     const listed = this.listed.get(document);
-    return readConfiguration(document.getText()).clusters.flatMap((cluster) => {
+    return parseClientConfiguration(document.getText()).clusters.flatMap((cluster) => {
       const [first] = cluster.addresses;
       if (first === undefined) return [];
       const title =
-        listed !== undefined && addressWarnings(cluster, listed).length === 0
+        listed !== undefined && checkAddresses(cluster, listed).length === 0
           ? vscode.l10n.t('All addresses are HSMs of the cluster. Check Again')
           : vscode.l10n.t('Check Addresses with AWS');
       return new vscode.CodeLens(rangeOf(document, first), {
@@ -89,7 +89,7 @@ export class ConfigurationProblems implements vscode.CodeLensProvider, vscode.Di
   private async update(document: vscode.TextDocument): Promise<void> {
     if (vscode.languages.match(clientConfiguration, document) === 0) return;
     const { uri, version } = document;
-    const { clusters, logFile } = readConfiguration(document.getText());
+    const { clusters, logFile } = parseClientConfiguration(document.getText());
     const isUnwritable =
       logFile !== undefined &&
       uri.scheme === 'file' &&
@@ -97,7 +97,7 @@ export class ConfigurationProblems implements vscode.CodeLensProvider, vscode.Di
     if (document.version !== version || document.isClosed) return;
     const listed = this.listed.get(document);
     const warnings =
-      listed === undefined ? [] : clusters.flatMap((one) => addressWarnings(one, listed));
+      listed === undefined ? [] : clusters.flatMap((one) => checkAddresses(one, listed));
     if (isUnwritable) {
       const message = vscode.l10n.t(
         'You cannot write this log on this machine. Make sure that the user who runs the application can, or log to the terminal: --log-type term',
@@ -117,6 +117,6 @@ export class ConfigurationProblems implements vscode.CodeLensProvider, vscode.Di
   }
 }
 
-function rangeOf(document: vscode.TextDocument, { offset, length }: Setting): vscode.Range {
+function rangeOf(document: vscode.TextDocument, { offset, length }: ClientSetting): vscode.Range {
   return rangeBetween(document, offset, offset + length);
 }

@@ -1,9 +1,9 @@
 import * as vscode from 'vscode';
-import { none } from '../../../log/export/decodedCell';
+import { emptyCell } from '../../../log/export/decodedCell';
 import { isNoteLine } from '../../../answers/decoded/decodedNote';
-import { colourLegend, isTooLarge, type ColourType } from '../viewportColours';
-import { cellsOf } from '../../../log/text/tableCells';
-import type { ShownCell, DecodedLookup } from './decodedViews';
+import { colourLegend, isTooLargeToTokenise, type ColourType } from '../viewportColours';
+import { splitTableLine } from '../../../log/text/tableCells';
+import type { DecodedTextCell, DecodedLookup } from './decodedViews';
 
 /** Far more than any viewport shows. */
 const maxLines = 2000;
@@ -16,7 +16,7 @@ export class DecodedColours implements vscode.DocumentRangeSemanticTokensProvide
     document: vscode.TextDocument,
     { start, end }: vscode.Range,
   ): vscode.SemanticTokens | undefined {
-    const view = isTooLarge(document) ? this.lookup(document.uri) : undefined;
+    const view = isTooLargeToTokenise(document) ? this.lookup(document.uri) : undefined;
     if (view === undefined) return undefined;
     const builder = new vscode.SemanticTokensBuilder(colourLegend);
     const last = Math.min(end.line, start.line + maxLines, document.lineCount - 1);
@@ -28,7 +28,7 @@ export class DecodedColours implements vscode.DocumentRangeSemanticTokensProvide
         builder.push(line, 0, text.length, typeNumber(type));
         continue;
       }
-      for (const cell of cellsOf(view.columns, text)) {
+      for (const cell of splitTableLine(view.columns, text)) {
         for (const { start: at, length, type } of coloursOf(cell)) {
           builder.push(line, at, length, typeNumber(type));
         }
@@ -48,9 +48,9 @@ interface Coloured {
   readonly type: ColourType;
 }
 
-function coloursOf(cell: ShownCell): readonly Coloured[] {
+function coloursOf(cell: DecodedTextCell): readonly Coloured[] {
   const { column, start, text } = cell;
-  if (column === 'subject' && text !== none) return subjectColours(cell);
+  if (column === 'subject' && text !== emptyCell) return subjectColours(cell);
   const type = colourOf(cell);
   return type === undefined ? [] : [{ start, length: text.length, type }];
 }
@@ -59,7 +59,7 @@ function coloursOf(cell: ShownCell): readonly Coloured[] {
 const subjectPart = /"(?:[^"\\]|\\.)*(?:"|$)|\([^()]*\)|\d+|\p{L}+(?= ["\d])/gu;
 
 /** Follows the grammar: a parenthesis is a role after a name, and otherwise half of a key pair. */
-function subjectColours({ start, text }: ShownCell): readonly Coloured[] {
+function subjectColours({ start, text }: DecodedTextCell): readonly Coloured[] {
   let isAfterName = false;
   return Array.from(text.matchAll(subjectPart), ({ 0: part, index }) => {
     const type = subjectColour(part, isAfterName);
@@ -75,7 +75,7 @@ function subjectColour(part: string, isAfterName: boolean): ColourType {
 }
 
 /** The other columns stay plain, or are coloured by their text. */
-const columnColours: Readonly<Partial<Record<ShownCell['column'], ColourType>>> = {
+const columnColours: Readonly<Partial<Record<DecodedTextCell['column'], ColourType>>> = {
   time: 'cloudhsmNumber',
   sequence: 'cloudhsmNumber',
   reboot: 'cloudhsmNumber',
@@ -85,8 +85,8 @@ const columnColours: Readonly<Partial<Record<ShownCell['column'], ColourType>>> 
   by: 'cloudhsmText',
 };
 
-function colourOf({ column, text }: ShownCell): ColourType | undefined {
-  if (text === none) return 'cloudhsmAside';
+function colourOf({ column, text }: DecodedTextCell): ColourType | undefined {
+  if (text === emptyCell) return 'cloudhsmAside';
   if (column === 'outcome')
     return text.startsWith('FAILED') ? 'cloudhsmFailure' : 'cloudhsmSuccess';
   return columnColours[column];

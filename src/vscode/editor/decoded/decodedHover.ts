@@ -1,13 +1,13 @@
 import * as vscode from 'vscode';
 import type { LogEvent } from '../../../log/event/auditEvent';
 import type { DecodedColumn } from '../../../log/export/decodedColumns';
-import { describeWho } from '../../../cluster/describe/describeWho';
-import { lineLink, type EventContext } from '../../../cluster/describe/eventContext';
+import { describeSenderColumn } from '../../../cluster/describe/describeWho';
+import { lineLink, type HoverContext } from '../../../cluster/describe/eventContext';
 import { hoverTitle, prose, type HoverDescription } from '../../../log/reference/hoverDescription';
-import { none } from '../../../log/export/decodedCell';
+import { emptyCell } from '../../../log/export/decodedCell';
 import { describeField } from '../../../cluster/describe/describeField';
 import type { Locale } from '../../../log/time/moments';
-import { descriptionMarkdown } from '../descriptionMarkdown';
+import { renderHover } from '../descriptionMarkdown';
 import { exactLine } from './decodedNavigation';
 import { cellAt, type DecodedLookup } from './decodedViews';
 
@@ -20,15 +20,15 @@ export class DecodedHover implements vscode.HoverProvider {
 
   provideHover(document: vscode.TextDocument, position: vscode.Position): vscode.Hover | undefined {
     const view = this.lookup(document.uri);
-    const shown = view?.eventAt(position.line);
-    const log = shown && view?.logs[shown.log]?.log;
-    if (view === undefined || shown === undefined || log === undefined) return undefined;
+    const viewEvent = view?.eventAt(position.line);
+    const log = viewEvent && view?.logs[viewEvent.log]?.log;
+    if (view === undefined || viewEvent === undefined || log === undefined) return undefined;
     const cell = cellAt(view.columns, document, position);
     if (cell === undefined) return undefined;
-    const context: EventContext = {
+    const context: HoverContext = {
       log,
-      row: shown.row,
-      logNumber: shown.log,
+      row: viewEvent.row,
+      logNumber: viewEvent.log,
       record: view.parts.records,
       names: view.parts.names,
       locate: (number, row) => {
@@ -39,7 +39,7 @@ export class DecodedHover implements vscode.HoverProvider {
     const descriptions = this.describeCell(cell.column, cell.text, context);
     if (descriptions.length === 0) return undefined;
     return new vscode.Hover(
-      linkPagesOnce(descriptions).map((one) => descriptionMarkdown(one, document.uri)),
+      linkPagesOnce(descriptions).map((one) => renderHover(one, document.uri)),
       new vscode.Range(position.line, cell.start, position.line, cell.start + cell.text.length),
     );
   }
@@ -47,12 +47,12 @@ export class DecodedHover implements vscode.HoverProvider {
   private describeCell(
     column: DecodedColumn,
     text: string,
-    context: EventContext,
+    context: HoverContext,
   ): readonly HoverDescription[] {
-    if (column === 'copies') return text === none ? [] : [describeCopies(text)];
-    if (column === 'by') return [describeWho(context) ?? []].flat();
+    if (column === 'copies') return text === emptyCell ? [] : [describeCopies(text)];
+    if (column === 'by') return [describeSenderColumn(context) ?? []].flat();
     const event = context.log.event(context.row);
-    const fields = fieldsOf[column].flatMap(
+    const fields = fieldsByColumn[column].flatMap(
       (wanted) => event.fields.find(({ id }) => id === wanted) ?? [],
     );
     // The cell shows each key once, and leaves out handle 0.
@@ -80,27 +80,28 @@ function describeCopies(text: string): HoverDescription {
 }
 
 /** The fields that each column shows, of audit events and then of certificate events. */
-const fieldsOf: Readonly<Record<DecodedColumn, readonly LogEvent['fields'][number]['id'][]>> = {
-  time: ['time', 'timestamp'],
-  outcome: ['response'],
-  opcode: ['opcode', 'opCode'],
-  subject: [
-    'targetUserName',
-    'targetUserType',
-    'userName',
-    'userType',
-    'privateKey',
-    'publicKey',
-    'key',
-    'objectHandle',
-  ],
-  by: [],
-  response: ['response'],
-  meaning: ['opcode', 'opCode'],
-  hsm: [],
-  sequence: ['sequence', 'rebootCounter'],
-  reboot: ['rebootCounter'],
-  session: ['sessionHandle'],
-  category: ['opcode', 'opCode'],
-  copies: [],
-};
+const fieldsByColumn: Readonly<Record<DecodedColumn, readonly LogEvent['fields'][number]['id'][]>> =
+  {
+    time: ['time', 'timestamp'],
+    outcome: ['response'],
+    opcode: ['opcode', 'opCode'],
+    subject: [
+      'targetUserName',
+      'targetUserType',
+      'userName',
+      'userType',
+      'privateKey',
+      'publicKey',
+      'key',
+      'objectHandle',
+    ],
+    by: [],
+    response: ['response'],
+    meaning: ['opcode', 'opCode'],
+    hsm: [],
+    sequence: ['sequence', 'rebootCounter'],
+    reboot: ['rebootCounter'],
+    session: ['sessionHandle'],
+    category: ['opcode', 'opCode'],
+    copies: [],
+  };

@@ -1,27 +1,27 @@
 import * as vscode from 'vscode';
-import { archiveAround } from '../../../sources/files/archives/archives';
+import { findEnclosingArchive } from '../../../sources/files/archives/archives';
 import type { DecodedView } from '../../../answers/decoded/decodedView';
-import type { ShownEvent } from '../../../answers/namedLog';
-import { ShownEvents } from '../../../answers/decoded/shownEvents';
+import type { LogRow } from '../../../answers/namedLog';
+import { VisibleEvents } from '../../../answers/decoded/shownEvents';
 import { logOf, rowOf } from '../../../cluster/record/recordLog';
 import type { EventSubject } from '../../../cluster/subjects/eventSubject';
 import { eventRange } from '../eventRange';
-import { notice } from '../statusBar/notice';
+import { showStatusNote } from '../statusBar/notice';
 import { cellAt, type DecodedLookup } from './decodedViews';
 
 /** The login that identifies an event's sender, unless it is the event itself. */
-function loginOf(view: DecodedView, { log, row }: ShownEvent): ShownEvent | undefined {
-  const actor = view.parts.records?.by(log, row);
+function loginOf(view: DecodedView, { log, row }: LogRow): LogRow | undefined {
+  const actor = view.parts.records?.senderAt(log, row);
   if (actor?.name === undefined || actor.login === undefined) return undefined;
   const login = { log: logOf(actor.login), row: rowOf(actor.login) };
   return login.log === log && login.row === row ? undefined : login;
 }
 
 /** The line of an event; undefined if it is not in the view. */
-export function exactLine(view: DecodedView, event: ShownEvent): number | undefined {
+export function exactLine(view: DecodedView, event: LogRow): number | undefined {
   const line = view.lineOf(event);
-  const shown = line === undefined ? undefined : view.eventAt(line);
-  return shown?.log === event.log && shown.row === event.row ? line : undefined;
+  const atLine = line === undefined ? undefined : view.eventAt(line);
+  return atLine?.log === event.log && atLine.row === event.row ? line : undefined;
 }
 
 /** Go to Definition and Find References for keys, users and sessions in a decoded view. */
@@ -40,7 +40,7 @@ export class DecodedNavigation implements vscode.DefinitionProvider, vscode.Refe
     const atCursor = this.atCursor(document, position);
     if (atCursor === undefined) return undefined;
     const { view, events, event, column, subject } = atCursor;
-    const target = column === 'by' ? loginOf(view, event) : events.origin(subject, event);
+    const target = column === 'by' ? loginOf(view, event) : events.findOrigin(subject, event);
     if (target === undefined) return undefined;
     const line = exactLine(view, target);
     if (line !== undefined) return new vscode.Location(document.uri, new vscode.Position(line, 0));
@@ -50,11 +50,13 @@ export class DecodedNavigation implements vscode.DefinitionProvider, vscode.Refe
     if (
       named === undefined ||
       source === undefined ||
-      named.placeOf !== undefined ||
+      named.locationOf !== undefined ||
       named.isPatchy === true ||
-      (source.scheme === 'file' && archiveAround(source.fsPath) !== undefined)
+      (source.scheme === 'file' && findEnclosingArchive(source.fsPath) !== undefined)
     ) {
-      notice([vscode.l10n.t('That event is not among those shown here. Widen the search.')]);
+      showStatusNote([
+        vscode.l10n.t('That event is not among those shown here. Widen the search.'),
+      ]);
       return undefined;
     }
     return new vscode.Location(source, eventRange(named.log, target.row));
@@ -64,12 +66,12 @@ export class DecodedNavigation implements vscode.DefinitionProvider, vscode.Refe
     const atCursor = this.atCursor(document, position);
     if (atCursor === undefined) return [];
     const { view, events, event, subject } = atCursor;
-    const isAbout = events.about(subject, event.log);
+    const isAbout = events.matchSubject(subject, event.log);
     const locations: vscode.Location[] = [];
     for (
-      let entry = events.neighbour(-1, 'next', isAbout);
+      let entry = events.findNeighbour(-1, 'next', isAbout);
       entry !== undefined;
-      entry = events.neighbour(entry, 'next', isAbout)
+      entry = events.findNeighbour(entry, 'next', isAbout)
     ) {
       locations.push(
         new vscode.Location(
@@ -86,9 +88,9 @@ export class DecodedNavigation implements vscode.DefinitionProvider, vscode.Refe
     const view = this.lookup(document.uri);
     const event = view?.eventAt(position.line);
     if (view === undefined || event === undefined) return undefined;
-    const events = ShownEvents.ofView(view);
+    const events = VisibleEvents.fromView(view);
     const column = cellAt(view.columns, document, position)?.column;
-    const name = view.parts.records?.by(event.log, event.row).name;
+    const name = view.parts.records?.senderAt(event.log, event.row).name;
     let subject: EventSubject | undefined;
     if (column === 'by') subject = name === undefined ? undefined : { kind: 'user', name };
     else if (column === 'session') subject = events.subject(event, 'session');

@@ -1,10 +1,10 @@
 import * as vscode from 'vscode';
-import { formatDay } from '../../../cluster/checkpoints/checkpoint';
+import { formatDayNumber } from '../../../cluster/checkpoints/checkpoint';
 import type { DecodedView } from '../../../answers/decoded/decodedView';
 import { OutcomeCode } from '../../../log/event/outcome';
 import { inSlices, backgroundSlicing, type Steps } from '../../../log/slices';
 import { EventNames } from '../symbols/eventName';
-import { runs } from '../symbols/outlineGroups';
+import { splitRowRuns } from '../symbols/outlineGroups';
 import type { DecodedLookup } from './decodedViews';
 
 /**
@@ -43,12 +43,12 @@ function* daySymbols({ eventCount, logs, parts }: DecodedView): Steps<vscode.Doc
   const isCut = eventCount > maxListed;
   const days: vscode.DocumentSymbol[] = [];
   let left = maxListed;
-  for (const { from, to, value } of yield* runs(0, eventCount, (entry) =>
+  for (const { from, to, value } of yield* splitRowRuns(0, eventCount, (entry) =>
     logOf(entry)?.names.day(order.rows[entry] ?? 0),
   )) {
     yield;
     const day = symbol(
-      value === undefined ? vscode.l10n.t('without a time') : formatDay(value),
+      value === undefined ? vscode.l10n.t('without a time') : formatDayNumber(value),
       '',
       vscode.SymbolKind.Namespace,
       from,
@@ -57,7 +57,7 @@ function* daySymbols({ eventCount, logs, parts }: DecodedView): Steps<vscode.Doc
     for (let entry = from; entry < to && left > 0; entry++) {
       const log = logOf(entry);
       const row = order.rows[entry] ?? 0;
-      if (log === undefined || (isCut && log.table.ended(row) !== OutcomeCode.failure)) continue;
+      if (log === undefined || (isCut && log.table.outcome(row) !== OutcomeCode.failure)) continue;
       day.children.push(
         symbol(log.names.name(row), log.names.subject(row), log.names.kind(row), entry),
       );

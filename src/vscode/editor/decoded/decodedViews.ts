@@ -25,12 +25,12 @@ export interface ViewedLogs {
 /** Returns the view behind a decoded document. */
 export type DecodedLookup = (uri: vscode.Uri) => DecodedView | undefined;
 
-export type ShownCell = TableCell<DecodedColumn>;
+export type DecodedTextCell = TableCell<DecodedColumn>;
 
 export function cellAt(
   columns: readonly DecodedColumn[],
   document: vscode.TextDocument,
   { line, character }: vscode.Position,
-): ShownCell | undefined {
+): DecodedTextCell | undefined {
   return cellInLine(columns, document.lineAt(line).text, character);
 }

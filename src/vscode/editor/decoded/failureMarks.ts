@@ -15,9 +15,9 @@ export function markFailures(lookup: DecodedLookup): vscode.Disposable {
   });
   const mark = (editor: vscode.TextEditor): void => {
     const { languageId, uri } = editor.document;
-    const shown = languageId === decodedLanguage ? lookup(uri) : undefined;
-    if (shown === undefined) return;
-    const failed = shown.failedLines().map((line) => new vscode.Range(line, 0, line, 0));
+    const view = languageId === decodedLanguage ? lookup(uri) : undefined;
+    if (view === undefined) return;
+    const failed = view.failedLines().map((line) => new vscode.Range(line, 0, line, 0));
     editor.setDecorations(decoration, failed);
   };
   vscode.window.visibleTextEditors.forEach(mark);

@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { cellInLine } from '../../../log/text/tableCells';
 import { describeTrail } from '../../../log/trail/describeTrail';
 import { trailColumns } from '../../../log/trail/trailText';
-import { descriptionMarkdown } from '../descriptionMarkdown';
+import { renderHover } from '../descriptionMarkdown';
 import type { TrailLookup } from './trailLens';
 
 /** Explains the cell under the mouse in a CloudTrail document. */
@@ -15,7 +15,7 @@ export class TrailHover implements vscode.HoverProvider {
     const cell = cellInLine(trailColumns, document.lineAt(position.line).text, position.character);
     if (cell === undefined) return undefined;
     return new vscode.Hover(
-      descriptionMarkdown(describeTrail(event, cell.column)),
+      renderHover(describeTrail(event, cell.column)),
       new vscode.Range(position.line, cell.start, position.line, cell.start + cell.text.length),
     );
   }

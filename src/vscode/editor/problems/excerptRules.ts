@@ -1,7 +1,7 @@
 /** What Problems leaves out of a pasted text, or of a file that may be an excerpt. */
 import * as vscode from 'vscode';
 import { checkByCode, type CheckCode } from '../../../cluster/check/checks';
-import { otherText, notUnderstood, uncheckedExcerpt } from './problemSource';
+import { otherTextCode, notUnderstoodCode, excerptCode } from './problemSource';
 
 /** Larger excerpts are still audited, because removing one event can make any log look like an excerpt. */
 const maxUnauditedEvents = 50;
@@ -15,7 +15,7 @@ const damageChecks: readonly CheckCode[] = [
   'cut-event',
 ];
 
-const alwaysShown: readonly string[] = [...damageChecks, notUnderstood, uncheckedExcerpt];
+const alwaysShown: readonly string[] = [...damageChecks, notUnderstoodCode, excerptCode];
 
 /** The audit rules about gaps and order. */
 const sequenceRules: readonly string[] = ['events-missing', 'clock-jumped'];
@@ -23,7 +23,7 @@ const sequenceRules: readonly string[] = ['events-missing', 'clock-jumped'];
 /** @param code the code of a check, or the id of an audit rule */
 export function isSkippedInExcerpt(code: string, eventCount: number): boolean {
   if (alwaysShown.includes(code)) return false;
-  const isCheck = code === otherText || checkByCode(code) !== undefined;
+  const isCheck = code === otherTextCode || checkByCode(code) !== undefined;
   return isCheck || sequenceRules.includes(code) || eventCount <= maxUnauditedEvents;
 }
 

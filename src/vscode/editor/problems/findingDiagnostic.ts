@@ -5,10 +5,10 @@ import { formatLevel } from '../../../cluster/findings/rules/ruleWords';
 import { openIncidents, type Verdict } from '../../../cluster/findings/verdict';
 import type { DescribedFinding } from '../../../cluster/findings/words/describedFinding';
 import type { Incident } from '../../../cluster/findings/words/incident';
-import { logOf, placeOf, rowOf } from '../../../cluster/record/recordLog';
-import { firstLine } from '../../../cluster/subjects/subjectPlaces';
+import { logOf, toEventRef, rowOf } from '../../../cluster/record/recordLog';
+import { firstLineSpan } from '../../../cluster/subjects/subjectPlaces';
 import type { ViewedLog } from '../decoded/decodedViews';
-import { rangeOf } from '../eventRange';
+import { rangeOfSpan } from '../eventRange';
 import { EventNames } from '../symbols/eventName';
 import { findingSource } from './problemSource';
 
@@ -31,10 +31,13 @@ export class FindingDiagnostic extends vscode.Diagnostic {
     const { Warning, Information } = vscode.DiagnosticSeverity;
     const { rule, gaps } = finding;
     const { level } = ranked?.incident ?? finding;
-    const words = ranked === undefined ? changeMessage(finding) : incidentMessage(finding, ranked);
+    const message =
+      ranked === undefined ? changeMessage(finding) : incidentMessage(finding, ranked);
     super(
       range,
-      gaps.length === 0 ? words : `${words} ${vscode.l10n.t('Missing events could change this.')}`,
+      gaps.length === 0
+        ? message
+        : `${message} ${vscode.l10n.t('Missing events could change this.')}`,
       level === 'high' || level === 'critical' ? Warning : Information,
     );
     this.source = findingSource;
@@ -79,7 +82,7 @@ function incidentMessage(
  * @param group the logs that were audited together, in the order of the record
  * @param isOff whether the user has turned off a rule for this log
  */
-export function* verdictProblems(
+export function* buildVerdictProblems(
   { findings, incidents, changes }: Verdict,
   { uri, log }: ViewedLog,
   group: readonly ViewedLog[],
@@ -99,7 +102,7 @@ export function* verdictProblems(
     for (const finding of own) {
       // An incident in CloudTrail has no event here, so it goes at the top of the first log.
       const isCall = ranked !== undefined && isRule(finding.rule, ...callRules);
-      const event = isCall ? placeOf(0, 0) : finding.event;
+      const event = isCall ? toEventRef(0, 0) : finding.event;
       const isHere = event !== undefined && group[logOf(event)]?.uri === uri;
       if (isHere && !off.has(finding.rule.id)) listed.push([finding, rowOf(event), ranked]);
       yield;
@@ -107,7 +110,7 @@ export function* verdictProblems(
   }
   const problems = listed.length > maxFindings ? [moreRemark(listed.length - maxFindings)] : [];
   for (const [finding, row, ranked] of listed.slice(0, maxFindings)) {
-    const range = rangeOf(firstLine(log, row));
+    const range = rangeOfSpan(firstLineSpan(log, row));
     const problem = new FindingDiagnostic(range, finding, ranked);
     problem.relatedInformation = evidenceOf(finding, group);
     problems.push(problem);
@@ -121,14 +124,17 @@ function evidenceOf(
   { events, event }: DescribedFinding,
   group: readonly ViewedLog[],
 ): vscode.DiagnosticRelatedInformation[] {
-  const others = events.filter((place) => place !== event);
-  return others.toSpliced(1, others.length - 2).flatMap((place) => {
-    const source = group[logOf(place)];
+  const others = events.filter((ref) => ref !== event);
+  return others.toSpliced(1, others.length - 2).flatMap((ref) => {
+    const source = group[logOf(ref)];
     if (source === undefined) return [];
-    const location = new vscode.Location(source.uri, rangeOf(firstLine(source.log, rowOf(place))));
+    const location = new vscode.Location(
+      source.uri,
+      rangeOfSpan(firstLineSpan(source.log, rowOf(ref))),
+    );
     return new vscode.DiagnosticRelatedInformation(
       location,
-      new EventNames(source.log).name(rowOf(place)),
+      new EventNames(source.log).name(rowOf(ref)),
     );
   });
 }

@@ -5,13 +5,13 @@ import type { Verdict } from '../../../cluster/findings/verdict';
 import type { NamedListing } from '../../../log/listings/listing';
 import { backgroundSlicing, inSlices } from '../../../log/slices';
 import type { ViewedLogs, ViewedLog } from '../decoded/decodedViews';
-import { verdictProblems } from './findingDiagnostic';
-import type { Problems, Excerpts } from './problems';
+import { buildVerdictProblems } from './findingDiagnostic';
+import type { CheckProblems, Excerpts } from './problems';
 import { allTabs } from '../../openTexts';
 import { LogSet } from '../../../answers/logSet';
 
 interface FindingSources {
-  readonly checks: Pick<Problems, 'onDidCheck' | 'isOff' | 'applySeverity'>;
+  readonly checks: Pick<CheckProblems, 'onDidCheck' | 'isOff' | 'applySeverity'>;
   readonly views: Pick<ViewedLogs, 'sourcesOf'>;
   /** Whether an explorer includes a document's events. */
   readonly explores: (explorer: vscode.Uri, log: vscode.Uri) => boolean;
@@ -23,7 +23,7 @@ interface FindingSources {
   readonly rules: { current(): Promise<RuleSet>; readonly onDidChange: vscode.Event<void> };
   /** A log's HSM, if its URI names one. */
   readonly nameOf: (uri: vscode.Uri) => string | undefined;
-  readonly report: (error: unknown) => void;
+  readonly logError: (error: unknown) => void;
 }
 
 /**
@@ -101,10 +101,12 @@ export class FindingProblems implements vscode.Disposable {
     const run = new AbortController();
     this.runs.set(key, run);
     try {
-      const verdict = await this.find(group, run.signal);
+      const verdict = await this.computeVerdict(group, run.signal);
       for (const one of group) {
         const problems = await inSlices(
-          verdictProblems(verdict, one, group, (rule) => this.sources.checks.isOff(one.uri, rule)),
+          buildVerdictProblems(verdict, one, group, (rule) =>
+            this.sources.checks.isOff(one.uri, rule),
+          ),
           backgroundSlicing,
           run.signal,
         );
@@ -112,13 +114,13 @@ export class FindingProblems implements vscode.Disposable {
         if (keyOf(this.groupOf(one.uri)) === key) this.collection.set(one.uri, problems);
       }
     } catch (error) {
-      if (!run.signal.aborted) this.sources.report(error);
+      if (!run.signal.aborted) this.sources.logError(error);
     } finally {
       if (this.runs.get(key) === run) this.runs.delete(key);
     }
   }
 
-  private async find(group: readonly ViewedLog[], signal: AbortSignal): Promise<Verdict> {
+  private async computeVerdict(group: readonly ViewedLog[], signal: AbortSignal): Promise<Verdict> {
     const { excerpts, nameOf } = this.sources;
     const listings = this.sources.listings.of(...group.map(({ uri }) => uri));
     const logs = group.map(({ uri, log }) => ({
@@ -130,10 +132,10 @@ export class FindingProblems implements vscode.Disposable {
       isPart: excerpts.of(uri) !== undefined,
     }));
     const rules = await this.sources.rules.current();
-    const { verdictOf } = await import(
+    const { auditLogs } = await import(
       /* webpackMode: "eager" */ '../../../answers/questions/audit.js'
     );
-    return inSlices(verdictOf(new LogSet(logs), rules), backgroundSlicing, signal);
+    return inSlices(auditLogs(new LogSet(logs), rules), backgroundSlicing, signal);
   }
 }
 

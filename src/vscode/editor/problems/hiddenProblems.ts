@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { openDocument } from '../../openTexts';
+import { findOpenDocument } from '../../openTexts';
 
 const stateKey = 'cloudhsm.hiddenProblems';
 
@@ -36,7 +36,7 @@ export class HiddenProblems implements vscode.Disposable {
   }
 
   isCheckedAsWhole(uri: vscode.Uri): boolean {
-    const document = openDocument(uri);
+    const document = findOpenDocument(uri);
     return document !== undefined && this.wholeLogs.has(document);
   }
 

@@ -2,19 +2,19 @@ import * as vscode from 'vscode';
 import type { FetchedLookup, FetchedDocument } from '../endLenses';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { FindingDiagnostic } from './findingDiagnostic';
-import { partlyLoaded, problemCode, problemSource, uncheckedExcerpt } from './problemSource';
+import { partlyLoadedCode, problemCode, problemSource, excerptCode } from './problemSource';
 import { commandLink, type CommandId } from '../../commandIds';
 
 /** Problems that retrying an incomplete fetch may resolve. */
 const resolvedByRetry: readonly string[] = [
-  partlyLoaded,
+  partlyLoadedCode,
   'sequence-gap',
   'late-start',
   'filtered-log',
 ];
 
 /** Problems that loading older events may resolve. A gap between loaded events is not one. */
-const resolvedByOlder: readonly string[] = [partlyLoaded, 'late-start', 'filtered-log'];
+const resolvedByOlder: readonly string[] = [partlyLoadedCode, 'late-start', 'filtered-log'];
 
 /** Quick fixes: fetch missing events, check an excerpt, add a review or an exception, or hide the problem. */
 export class ProblemFixes implements vscode.CodeActionProvider {
@@ -33,16 +33,16 @@ export class ProblemFixes implements vscode.CodeActionProvider {
       ({ code, source }) => source === problemSource && code !== undefined,
     );
     const fetched = this.fetched(uri);
-    const way = fetched && fetchCommand(fetched);
-    const ofFindings = diagnostics
+    const fetchMore = fetched && fetchCommand(fetched);
+    const findingFixes = diagnostics
       .filter((problem) => problem instanceof FindingDiagnostic)
       .flatMap((problem) => [...reviewFix(problem), exceptionFix(problem), hideFix(uri, problem)]);
-    const ofChecks = own.flatMap((problem) => {
+    const checkFixes = own.flatMap((problem) => {
       const code = problemCode(problem);
-      if (code === uncheckedExcerpt) return [wholeLogFix(uri, problem), hideFix(uri, problem)];
+      if (code === excerptCode) return [wholeLogFix(uri, problem), hideFix(uri, problem)];
       const fetch =
-        way?.resolves.includes(code) === true
-          ? action(problem, commandLink(way.title, way.command, uri))
+        fetchMore?.resolves.includes(code) === true
+          ? quickFix(problem, commandLink(fetchMore.title, fetchMore.command, uri))
           : undefined;
       const again =
         fetched && code === 'sequence-gap' ? this.refetchFix(document, problem) : undefined;
@@ -52,14 +52,14 @@ export class ProblemFixes implements vscode.CodeActionProvider {
         ...(fetch ? [fetch] : []),
         ...(again ? [again] : []),
         hideFix(uri, problem),
-        action(problem, {
+        quickFix(problem, {
           title: vscode.l10n.t('Change what “{0}” counts as…', code),
           command: 'workbench.action.openSettings',
           arguments: ['cloudhsm.check.rules'],
         }),
       ];
     });
-    return [...ofChecks, ...ofFindings];
+    return [...checkFixes, ...findingFixes];
   }
 
   /** Refetches the time between the events on either side of a gap. */
@@ -69,7 +69,7 @@ export class ProblemFixes implements vscode.CodeActionProvider {
   ): vscode.CodeAction | undefined {
     const before = problem.relatedInformation?.[0]?.location.range;
     if (before === undefined) return undefined;
-    const log = this.documents.log(document);
+    const log = this.documents.readSync(document);
     const times = [before, problem.range].map(({ start }) => {
       const row = log.rowAt(document.offsetAt(start));
       return row === undefined ? NaN : log.table.time(row) / 1000;
@@ -77,7 +77,7 @@ export class ProblemFixes implements vscode.CodeActionProvider {
     const part = { from: Math.floor(Math.min(...times)), to: Math.floor(Math.max(...times)) + 1 };
     if (isNaN(part.from)) return undefined;
     const title = vscode.l10n.t('Fetch the time of this gap again');
-    return action(problem, commandLink(title, 'cloudhsm.fetchGap', document.uri, part));
+    return quickFix(problem, commandLink(title, 'cloudhsm.fetchGap', document.uri, part));
   }
 }
 
@@ -85,12 +85,15 @@ function reviewFix(problem: FindingDiagnostic): readonly vscode.CodeAction[] {
   const { incident } = problem;
   if (incident === undefined) return [];
   const title = vscode.l10n.t('Mark incident {0} as reviewed…', incident.id);
-  return [action(problem, commandLink(title, 'cloudhsm.addException', [incident]))];
+  return [quickFix(problem, commandLink(title, 'cloudhsm.addException', [incident]))];
 }
 
 function exceptionFix(problem: FindingDiagnostic): vscode.CodeAction {
   const title = vscode.l10n.t('Add an exception to “{0}”…', problem.finding.rule.id);
-  return action(problem, commandLink(title, 'cloudhsm.addException', { finding: problem.finding }));
+  return quickFix(
+    problem,
+    commandLink(title, 'cloudhsm.addException', { finding: problem.finding }),
+  );
 }
 
 /** A command that fetches more events, and the problems it may resolve. */
@@ -120,16 +123,16 @@ function fetchCommand({ hasOlder, isRange, missing }: FetchedDocument): FetchCom
 
 function wholeLogFix(uri: vscode.Uri, problem: vscode.Diagnostic): vscode.CodeAction {
   const title = vscode.l10n.t('Check as a whole log');
-  return action(problem, commandLink(title, 'cloudhsm.checkWholeLog', uri));
+  return quickFix(problem, commandLink(title, 'cloudhsm.checkWholeLog', uri));
 }
 
 function hideFix(uri: vscode.Uri, problem: vscode.Diagnostic): vscode.CodeAction {
   const code = problemCode(problem);
   const title = vscode.l10n.t('Hide “{0}” in this file', code);
-  return action(problem, commandLink(title, 'cloudhsm.hideProblems', uri, code));
+  return quickFix(problem, commandLink(title, 'cloudhsm.hideProblems', uri, code));
 }
 
-function action(problem: vscode.Diagnostic, command: vscode.Command): vscode.CodeAction {
+function quickFix(problem: vscode.Diagnostic, command: vscode.Command): vscode.CodeAction {
   const fix = new vscode.CodeAction(command.title, vscode.CodeActionKind.QuickFix);
   fix.diagnostics = [problem];
   fix.command = command;

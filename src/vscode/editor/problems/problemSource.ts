@@ -7,16 +7,16 @@ export const problemSource = 'CloudHSM';
 export const findingSource = 'CloudHSM audit';
 
 /** The diagnostic code for a partly loaded stream. */
-export const partlyLoaded = 'partly-loaded';
+export const partlyLoadedCode = 'partly-loaded';
 
 /** The diagnostic code for a text that may be an excerpt, and so is not fully checked. */
-export const uncheckedExcerpt = 'excerpt';
+export const excerptCode = 'excerpt';
 
 /** The diagnostic code for text outside any event. */
-export const otherText = 'other-text';
+export const otherTextCode = 'other-text';
 
 /** The diagnostic code for content that could not be decoded. */
-export const notUnderstood = 'not-understood';
+export const notUnderstoodCode = 'not-understood';
 
 /** VS Code's limit per file. */
 export const maxProblems = 1000;

@@ -1,43 +1,47 @@
 import * as vscode from 'vscode';
 import type { CheckFinding } from '../../../cluster/check/findings';
 import type { AuditLog } from '../../../log/table/auditLog';
-import { firstOtherLine, otherTextSteps, type OtherText } from '../../../log/table/otherText';
-import { firstWord } from '../../../log/text/filler';
-import { headLength, wrappingContainer } from '../../../log/containers/containers';
-import { checkSteps } from '../../../cluster/check/checkLog';
+import {
+  firstStrayLine,
+  summariseStrayText,
+  type StrayTextSummary,
+} from '../../../log/table/otherText';
+import { skipFiller } from '../../../log/text/filler';
+import { headLength, detectWrappingContainer } from '../../../log/containers/containers';
+import { checkLogInSteps } from '../../../cluster/check/checkLog';
 import { checkByCode, type Severity } from '../../../cluster/check/checks';
-import { unclearParts } from '../../../answers/decoded/unclearParts';
-import type { Span } from '../../../log/event/auditEvent';
+import { findUnparsedParts } from '../../../answers/decoded/unclearParts';
+import type { TextSpan } from '../../../log/event/auditEvent';
 import { hostSlicing, inSlices, type Steps } from '../../../log/slices';
-import { ownRecord, ownRecordSteps } from '../../../cluster/subjects/ownRecord';
-import { firstLine } from '../../../cluster/subjects/subjectPlaces';
+import { getSingleLogRecord, prepareSingleLogRecord } from '../../../cluster/subjects/ownRecord';
+import { firstLineSpan } from '../../../cluster/subjects/subjectPlaces';
 import type { ViewedLogs } from '../decoded/decodedViews';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { EventNames } from '../symbols/eventName';
-import { rangeOf } from '../eventRange';
+import { rangeOfSpan } from '../eventRange';
 import { isAudit } from '../languages';
 import { isSkippedInExcerpt, uncheckedExcerptMessage } from './excerptRules';
 import {
   maxProblems,
-  notUnderstood,
-  otherText,
-  partlyLoaded,
+  notUnderstoodCode,
+  otherTextCode,
+  partlyLoadedCode,
   problemAt,
   problemCode,
-  uncheckedExcerpt,
+  excerptCode,
 } from './problemSource';
-import { openDocument, sameUri } from '../../openTexts';
+import { findOpenDocument, sameUri } from '../../openTexts';
 
 /**
  * Why a document holds only part of its log, so that Problems does not call the rest a gap.
  * `incomplete` means that a fetch failed.
  */
-export type Excerpt = 'newest' | 'range' | 'search' | 'incomplete';
+export type ExcerptKind = 'newest' | 'range' | 'search' | 'incomplete';
 
 /** Which documents are excerpts. */
 export interface Excerpts {
   /** Undefined for a whole log. */
-  of(uri: vscode.Uri): Excerpt | undefined;
+  of(uri: vscode.Uri): ExcerptKind | undefined;
   /** Whether all of a document was fetched from one log stream. */
   isOneStream(uri: vscode.Uri): boolean;
   /** Fires when a document's excerpt state may have changed, even if its text has not. */
@@ -63,7 +67,7 @@ export interface ProblemRules {
  * Reports check results as Problems for all open logs, including those open only in a decoded view.
  * Checks run on open and when typing pauses, in slices so that the editor stays responsive.
  */
-export class Problems implements vscode.Disposable {
+export class CheckProblems implements vscode.Disposable {
   private readonly collection = vscode.languages.createDiagnosticCollection('cloudhsm');
   /** The pending, running or finished check of each open log, by URI. */
   private readonly checks = new Map<string, AbortController>();
@@ -82,7 +86,7 @@ export class Problems implements vscode.Disposable {
     private readonly views: ViewedLogs,
     private readonly rules: ProblemRules,
     private readonly excerpts: Excerpts,
-    private readonly report: (error: unknown) => void,
+    private readonly logError: (error: unknown) => void,
   ) {
     this.subscription = vscode.Disposable.from(
       vscode.workspace.onDidOpenTextDocument((document) => {
@@ -92,7 +96,7 @@ export class Problems implements vscode.Disposable {
         if (contentChanges.length > 0 && isAudit(document))
           this.scheduleCheck(document.uri, debounceMs);
       }),
-      vscode.workspace.onDidCloseTextDocument((document) => this.closed(document)),
+      vscode.workspace.onDidCloseTextDocument((document) => this.onClosed(document)),
       views.onDidChangeLog((uri) => {
         // An open document fires its own change event.
         if (auditDocument(uri) === undefined) this.scheduleCheck(uri, 0);
@@ -154,7 +158,7 @@ export class Problems implements vscode.Disposable {
       this.collection.set(uri, problems);
       this.checked.fire(isContainer(log) ? { uri } : { uri, log });
     } catch (error) {
-      if (!signal.aborted) this.report(error);
+      if (!signal.aborted) this.logError(error);
     }
   }
 
@@ -166,7 +170,7 @@ export class Problems implements vscode.Disposable {
   }
 
   /** VS Code drops documents without a tab, but a decoded view may still show the log. */
-  private closed({ isClosed, uri }: vscode.TextDocument): void {
+  private onClosed({ isClosed, uri }: vscode.TextDocument): void {
     if (!this.checks.has(uri.toString())) return;
     if (isClosed) this.scheduleCheck(uri, 0);
     else this.forget(uri); // its language changed
@@ -181,21 +185,21 @@ export class Problems implements vscode.Disposable {
   }
 
   private *problemSteps(uri: vscode.Uri, log: AuditLog): Steps<vscode.Diagnostic[]> {
-    const remark = (code: string, own: Severity, place: Span, words: string) => {
-      const level = this.level(uri, code, own);
-      return level === 'off' ? [] : [problemAt(rangeOf(place), words, severities[level], code)];
+    const remark = (code: string, defaultSeverity: Severity, span: TextSpan, text: string) => {
+      const level = this.level(uri, code, defaultSeverity);
+      return level === 'off' ? [] : [problemAt(rangeOfSpan(span), text, severities[level], code)];
     };
     if (isContainer(log)) {
       this.excerptSizes.delete(uri.toString());
-      const place = firstOtherLine(log, 0, 0, Math.min(log.content.length, headLength));
-      const words = vscode.l10n.t(
+      const span = firstStrayLine(log, 0, 0, Math.min(log.content.length, headLength));
+      const text = vscode.l10n.t(
         'This text holds events in a table or in JSON and is not checked in this form. Run “Open Log Decoded” to read them, or check the file on the command line.',
       );
-      return remark(otherText, 'information', place, words);
+      return remark(otherTextCode, 'information', span, text);
     }
     const excerpt = this.excerpts.of(uri);
     const names = new EventNames(log);
-    const findings = yield* checkSteps(log, {
+    const findings = yield* checkLogInSteps(log, {
       lenient: true,
       partial: excerpt !== undefined,
       filtered: excerpt === 'search',
@@ -206,31 +210,32 @@ export class Problems implements vscode.Disposable {
     else this.excerptSizes.delete(uri.toString());
     const listed = findings
       // The excerpt remark already covers these.
-      .filter((finding) => excerpt === undefined || !isOfPart(finding))
+      .filter((finding) => excerpt === undefined || !isPartialLogNote(finding))
       .map((finding) => ({ finding, level: this.level(uri, finding.code, finding.severity) }))
       .filter(({ level }) => level !== 'off')
       .sort((one, other) => severities[one.level] - severities[other.level]);
     // Reserve room for the remarks: excerpt, other text, not understood (two) and overflow.
     const worst = listed.length > maxProblems - 4 ? listed.slice(0, maxProblems - 5) : listed;
-    const shown: vscode.Diagnostic[] = [];
+    const problems: vscode.Diagnostic[] = [];
     for (const { finding, level } of worst) {
-      shown.push(diagnostic(uri, log, names, finding, severities[level]));
+      problems.push(buildDiagnostic(uri, log, names, finding, severities[level]));
       yield;
     }
     const left = listed.length - worst.length;
-    if (left > 0) shown.unshift(moreRemark(log, left));
-    const parts = this.isOff(uri, notUnderstood) ? [] : unclearParts({ log });
+    if (left > 0) problems.unshift(moreRemark(log, left));
+    const parts = this.isOff(uri, notUnderstoodCode) ? [] : findUnparsedParts({ log });
     for (const { row, sentence } of parts.toReversed())
-      shown.unshift(...remark(notUnderstood, 'warning', firstLine(log, row), sentence));
-    const other = this.isOff(uri, otherText) ? undefined : yield* otherTextSteps(log);
-    if (other) shown.unshift(...remark(otherText, 'warning', other.first, otherTextMessage(other)));
+      problems.unshift(...remark(notUnderstoodCode, 'warning', firstLineSpan(log, row), sentence));
+    const other = this.isOff(uri, otherTextCode) ? undefined : yield* summariseStrayText(log);
+    if (other)
+      problems.unshift(...remark(otherTextCode, 'warning', other.first, otherTextMessage(other)));
     if (mayBeExcerpt && log.length > 0) {
       const message = uncheckedExcerptMessage(log.length);
-      shown.unshift(...remark(uncheckedExcerpt, 'information', firstLine(log, 0), message));
+      problems.unshift(...remark(excerptCode, 'information', firstLineSpan(log, 0), message));
     }
-    if (excerpt === undefined || log.length === 0) return shown;
-    const words = vscode.l10n.t(excerptMessages[excerpt]);
-    return [...remark(partlyLoaded, 'information', firstLine(log, 0), words), ...shown];
+    if (excerpt === undefined || log.length === 0) return problems;
+    const text = vscode.l10n.t(excerptMessages[excerpt]);
+    return [...remark(partlyLoadedCode, 'information', firstLineSpan(log, 0), text), ...problems];
   }
 
   /** Whether a text was pasted into a new tab, or is one that the explorer calls a possible excerpt. */
@@ -243,8 +248,8 @@ export class Problems implements vscode.Disposable {
     if (uri.scheme === 'untitled') return true;
     // An intact log need not wait for its replay.
     if (findings.length === 0) return false;
-    yield* ownRecordSteps(log);
-    return ownRecord(log).mayBeExcerpt;
+    yield* prepareSingleLogRecord(log);
+    return getSingleLogRecord(log).mayBeExcerpt;
   }
 
   private configuredLevel(uri: vscode.Uri, code: string): Level | undefined {
@@ -253,17 +258,19 @@ export class Problems implements vscode.Disposable {
     return isLevel(set) ? set : undefined;
   }
 
-  private level(uri: vscode.Uri, code: string, own: Severity): Level {
+  private level(uri: vscode.Uri, code: string, defaultSeverity: Severity): Level {
     if (this.rules.isHidden(uri, code)) return 'off';
     const set = this.configuredLevel(uri, code);
     if (set !== undefined) return set;
     const eventCount = this.excerptSizes.get(uri.toString());
-    return eventCount !== undefined && isSkippedInExcerpt(code, eventCount) ? 'off' : own;
+    return eventCount !== undefined && isSkippedInExcerpt(code, eventCount)
+      ? 'off'
+      : defaultSeverity;
   }
 }
 
 function auditDocument(uri: vscode.Uri): vscode.TextDocument | undefined {
-  const document = openDocument(uri);
+  const document = findOpenDocument(uri);
   return document !== undefined && isAudit(document) ? document : undefined;
 }
 
@@ -279,7 +286,7 @@ function isLevel(value: unknown): value is Level {
   return typeof value === 'string' && Object.hasOwn(severities, value);
 }
 
-function diagnostic(
+function buildDiagnostic(
   uri: vscode.Uri,
   log: AuditLog,
   names: EventNames,
@@ -287,14 +294,14 @@ function diagnostic(
   severity: vscode.DiagnosticSeverity,
 ): vscode.Diagnostic {
   const span = log.event(row).fields.find(({ id }) => id === field)?.valueSpan;
-  const range = rangeOf(span ?? firstLine(log, row));
+  const range = rangeOfSpan(span ?? firstLineSpan(log, row));
   const problem = problemAt(range, sentence, severity);
   const page = checkByCode(code)?.link;
   problem.code = page === undefined ? code : { value: code, target: vscode.Uri.parse(page) };
   if (related !== undefined) {
     problem.relatedInformation = [
       new vscode.DiagnosticRelatedInformation(
-        new vscode.Location(uri, rangeOf(firstLine(log, related))),
+        new vscode.Location(uri, rangeOfSpan(firstLineSpan(log, related))),
         vscode.l10n.t('Compared with this event: {0}', names.name(related)),
       ),
     ];
@@ -304,7 +311,7 @@ function diagnostic(
 
 function moreRemark(log: AuditLog, left: number): vscode.Diagnostic {
   return problemAt(
-    rangeOf(firstLine(log, 0)),
+    rangeOfSpan(firstLineSpan(log, 0)),
     vscode.l10n.t(
       'There are {0} more problems in this log than fit into this list. The command line prints all of them: cloudhsm-logs check. Hide a rule to make room.',
       left.toLocaleString(vscode.env.language),
@@ -320,12 +327,12 @@ function moreRemark(log: AuditLog, left: number): vscode.Diagnostic {
 function isContainer({ content, length, table }: AuditLog): boolean {
   const first = length === 0 ? content.length : table.start(0);
   return (
-    firstWord(content, 0, first) < first &&
-    wrappingContainer(content.slice(0, headLength)) !== undefined
+    skipFiller(content, 0, first) < first &&
+    detectWrappingContainer(content.slice(0, headLength)) !== undefined
   );
 }
 
-function otherTextMessage({ places }: OtherText): string {
+function otherTextMessage({ places }: StrayTextSummary): string {
   return places === 1
     ? vscode.l10n.t(
         'This text is not an audit event and is ignored. It may be what remains of one that was changed or cut.',
@@ -337,11 +344,11 @@ function otherTextMessage({ places }: OtherText): string {
 }
 
 /** Whether a finding only notes that the log is partial. */
-function isOfPart({ code, severity }: CheckFinding): boolean {
+function isPartialLogNote({ code, severity }: CheckFinding): boolean {
   return severity === 'information' && (code === 'late-start' || code === 'filtered-log');
 }
 
-const excerptMessages: Readonly<Record<Excerpt, string>> = {
+const excerptMessages: Readonly<Record<ExcerptKind, string>> = {
   newest:
     'These are the newest events of their stream. Older ones do not count as a gap; open them to check the whole stream.',
   range:

@@ -1,7 +1,7 @@
 import type * as vscode from 'vscode';
 import type { AuditLog } from '../../../log/table/auditLog';
 import { hostSlicing, type Slicing } from '../../../log/slices';
-import { DocumentReading } from './documentReading';
+import { DocumentIndexer } from './documentReading';
 import type { OpenSaved } from './savedBytes';
 
 /** After this many restarts caused by edits, a document is read synchronously. */
@@ -13,7 +13,7 @@ const maxEdits = 3;
  * events.
  */
 export class AuditDocuments {
-  private readonly readings = new WeakMap<vscode.TextDocument, DocumentReading>();
+  private readonly indexers = new WeakMap<vscode.TextDocument, DocumentIndexer>();
 
   /**
    * @param openSaved opens the file of an unmodified document
@@ -25,8 +25,8 @@ export class AuditDocuments {
   ) {}
 
   /** Synchronously returns the log with its full text. Cached per version. */
-  log(document: vscode.TextDocument): AuditLog {
-    return this.reading(document).now();
+  readSync(document: vscode.TextDocument): AuditLog {
+    return this.indexerOf(document).indexSync();
   }
 
   /**
@@ -35,29 +35,29 @@ export class AuditDocuments {
    */
   async read(document: vscode.TextDocument): Promise<AuditLog | undefined> {
     for (let edits = 0; edits < maxEdits && !document.isClosed; edits++) {
-      const reading = this.reading(document);
-      const log = await reading.indexed();
-      if (log !== undefined && reading.isCurrent) return log;
+      const indexer = this.indexerOf(document);
+      const log = await indexer.index();
+      if (log !== undefined && indexer.isCurrent) return log;
     }
-    return document.isClosed ? undefined : this.log(document);
+    return document.isClosed ? undefined : this.readSync(document);
   }
 
   /** Like `read`, and also builds the record of who did what. */
   async readRecord(document: vscode.TextDocument): Promise<AuditLog | undefined> {
     while ((await this.read(document)) !== undefined) {
-      const reading = this.reading(document);
-      const log = await reading.indexed();
-      await reading.replayed();
-      if (reading.isCurrent && !document.isClosed) return log;
+      const indexer = this.indexerOf(document);
+      const log = await indexer.index();
+      await indexer.replay();
+      if (indexer.isCurrent && !document.isClosed) return log;
     }
     return undefined;
   }
 
-  private reading(document: vscode.TextDocument): DocumentReading {
-    const known = this.readings.get(document);
+  private indexerOf(document: vscode.TextDocument): DocumentIndexer {
+    const known = this.indexers.get(document);
     if (known?.isCurrent === true) return known;
-    const reading = new DocumentReading(document, this.openSaved, this.slicing);
-    this.readings.set(document, reading);
-    return reading;
+    const indexer = new DocumentIndexer(document, this.openSaved, this.slicing);
+    this.indexers.set(document, indexer);
+    return indexer;
   }
 }

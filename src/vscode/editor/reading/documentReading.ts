@@ -1,15 +1,15 @@
 import type * as vscode from 'vscode';
-import { ownRecordSteps } from '../../../cluster/subjects/ownRecord';
+import { prepareSingleLogRecord } from '../../../cluster/subjects/ownRecord';
 import { AuditLog } from '../../../log/table/auditLog';
 import { EventTable } from '../../../log/table/eventTable';
 import { indexSteps } from '../../../log/table/indexLog';
 import { inSlices, type Slicing, type Steps } from '../../../log/slices';
 import { ChunkedText, textLength } from './documentText';
-import { isTextOf, savedBytes, type OpenSaved, type SavedBytes } from './savedBytes';
+import { matchesSavedFile, openSavedBytes, type OpenSaved, type SavedBytes } from './savedBytes';
 import { lazy } from '../../lazy';
 
 /** Indexes one version of a document, in slices or synchronously. All callers share the result. */
-export class DocumentReading {
+export class DocumentIndexer {
   private readonly version: number;
   private log: AuditLog | undefined;
 
@@ -27,7 +27,7 @@ export class DocumentReading {
   }
 
   /** Synchronously returns the log with its full text. Valid only while `isCurrent`. */
-  now(): AuditLog {
+  indexSync(): AuditLog {
     // Starting over with the whole text is faster than finishing chunk by chunk.
     this.log ??= AuditLog.of(this.document.getText());
     this.log.content.toString(); // pins the text against later edits
@@ -35,15 +35,15 @@ export class DocumentReading {
   }
 
   /** Resolves to undefined if the document is edited or closed first. */
-  readonly indexed = lazy(async () => {
+  readonly index = lazy(async () => {
     const steps = readingSteps(this.document, this.openSaved);
     const log = await this.run(steps, () => this.log === undefined);
     return (this.log ??= log);
   });
 
   /** Builds the record of the indexed log, unless the document is edited or closed first. */
-  readonly replayed = lazy(async () => {
-    if (this.log !== undefined) await this.run(ownRecordSteps(this.log));
+  readonly replay = lazy(async () => {
+    if (this.log !== undefined) await this.run(prepareSingleLogRecord(this.log));
   });
 
   /** Runs steps in slices; undefined if they are abandoned. */
@@ -51,16 +51,16 @@ export class DocumentReading {
     steps: Generator<unknown, Result, undefined>,
     isWanted = () => true,
   ): Promise<Result | undefined> {
-    const goesOn = (): boolean => this.isCurrent && !this.document.isClosed && isWanted();
-    return inSlices(stepsWhile(steps, goesOn), this.slicing);
+    const shouldContinue = (): boolean => this.isCurrent && !this.document.isClosed && isWanted();
+    return inSlices(stepsWhile(steps, shouldContinue), this.slicing);
   }
 }
 
 function* stepsWhile<Result>(
   steps: Generator<unknown, Result, undefined>,
-  goesOn: () => boolean,
+  shouldContinue: () => boolean,
 ): Steps<Result | undefined> {
-  while (goesOn()) {
+  while (shouldContinue()) {
     const step = steps.next();
     if (step.done === true) return step.value;
     yield;
@@ -77,11 +77,11 @@ function* readingSteps(
   openSaved: OpenSaved,
 ): Generator<unknown, AuditLog, undefined> {
   if (document.lineCount <= fewLines) return yield* AuditLog.inSteps(document.getText());
-  const saved = savedBytes(document, openSaved);
+  const saved = openSavedBytes(document, openSaved);
   if (saved !== undefined) {
     try {
-      const table = yield* savedTable(saved);
-      if (isTextOf(document, saved, table)) {
+      const table = yield* indexSavedFile(saved);
+      if (matchesSavedFile(document, saved, table)) {
         return new AuditLog(new ChunkedText(document, saved.size, table), table);
       }
     } finally {
@@ -92,7 +92,7 @@ function* readingSteps(
 }
 
 /** Indexes a file, stopping early if it proves unusable. */
-function* savedTable(saved: SavedBytes): Steps<EventTable> {
+function* indexSavedFile(saved: SavedBytes): Steps<EventTable> {
   const table = new EventTable();
   const steps = indexSteps(saved, saved.size, { table, offset: 0, line: 0 });
   try {

@@ -1,6 +1,6 @@
 import type * as vscode from 'vscode';
-import { headLength, wrappingContainer } from '../../../log/containers/containers';
-import { labelPlace } from '../../../log/containers/lines/repeatedPrefix';
+import { headLength, detectWrappingContainer } from '../../../log/containers/containers';
+import { findLabelInLine } from '../../../log/containers/lines/repeatedPrefix';
 import { escapedEvent } from '../../../log/containers/records/escapedEvents';
 import { knownLabel } from '../../../log/text/fieldLine';
 import { rangeBetween } from '../../openTexts';
@@ -17,7 +17,7 @@ const detected = new WeakMap<vscode.TextDocument, { version: number; isWrapped: 
 export function isRawAt(document: vscode.TextDocument, position: vscode.Position): boolean {
   if (isWrapped(document)) return false;
   const { text } = document.lineAt(position);
-  const at = labelPlace(text)?.at;
+  const at = findLabelInLine(text)?.at;
   if (at === undefined) return true;
   if (escapedTime.test(text.slice(at))) return false;
   // An unknown label may end in a known one.
@@ -27,7 +27,9 @@ export function isRawAt(document: vscode.TextDocument, position: vscode.Position
 function isWrapped(document: vscode.TextDocument): boolean {
   let known = detected.get(document);
   if (known?.version !== document.version) {
-    const container = wrappingContainer(document.getText(rangeBetween(document, 0, headLength)));
+    const container = detectWrappingContainer(
+      document.getText(rangeBetween(document, 0, headLength)),
+    );
     // The AWS CLI only adds columns before and after an event.
     const changesLines = container !== undefined && container.name !== 'aws-cli-text';
     known = { version: document.version, isWrapped: changesLines };

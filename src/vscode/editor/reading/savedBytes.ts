@@ -16,7 +16,7 @@ export interface SavedBytes extends LogBytes {
  * Opens a file; undefined if it is unreadable.
  * @param hasCrlf whether the document's text includes `\r`
  */
-export type OpenSaved = (path: string, mayReturn: boolean) => SavedBytes | undefined;
+export type OpenSaved = (path: string, hasCrlf: boolean) => SavedBytes | undefined;
 
 /** Any change raises the version, including an undo or a reload. */
 const firstVersion = 1;
@@ -25,7 +25,10 @@ const firstVersion = 1;
  * Opens the file of an unmodified document, if their texts may match. Reading it is 20 times faster
  * than getting the text from VS Code.
  */
-export function savedBytes(document: vscode.TextDocument, open: OpenSaved): SavedBytes | undefined {
+export function openSavedBytes(
+  document: vscode.TextDocument,
+  open: OpenSaved,
+): SavedBytes | undefined {
   const { encoding, uri } = document;
   if (!isUntouched(document) || uri.scheme !== 'file' || encoding !== 'utf8') return undefined;
   const saved = open(uri.fsPath, usesCrlf(document));
@@ -46,7 +49,7 @@ function isUntouched({ isDirty, version }: vscode.TextDocument): boolean {
  * the same text. The file may have grown, and VS Code marks a document restored by hot exit as
  * dirty only after delivering its text.
  */
-export function isTextOf(
+export function matchesSavedFile(
   document: vscode.TextDocument,
   saved: SavedBytes,
   table: EventTable,

@@ -1,14 +1,14 @@
 import * as vscode from 'vscode';
 import { unknownSessionMessage } from '../../../cluster/describe/describeHandle';
-import { sessionOf } from '../../../cluster/subjects/relations';
-import { subjectAt } from '../../../cluster/subjects/eventSubject';
-import { opcodePlace, subjectPlaces } from '../../../cluster/subjects/subjectPlaces';
-import { originKinds, originOf } from '../../../cluster/subjects/subjectRows';
+import { findSession } from '../../../cluster/subjects/relations';
+import { findSubjectAt } from '../../../cluster/subjects/eventSubject';
+import { findOpcodeSpan, findSubjectSpans } from '../../../cluster/subjects/subjectPlaces';
+import { originKinds, findSubjectOrigin } from '../../../cluster/subjects/subjectRows';
 import type { ViewedLogs } from '../decoded/decodedViews';
 import type { AuditDocuments } from '../reading/auditDocuments';
-import { eventRange, rangeOf } from '../eventRange';
-import { notice } from '../statusBar/notice';
-import { noOthers, othersOfCluster, reportSkippedLogs } from './openLogs';
+import { eventRange, rangeOfSpan } from '../eventRange';
+import { showStatusNote } from '../statusBar/notice';
+import { noOpenLogs, readOtherClusterLogs, reportSkippedLogs } from './openLogs';
 
 /**
  * Goes from a key to its creation or import, from a user to their creation, and from a session to
@@ -27,39 +27,41 @@ export class Definitions implements vscode.DefinitionProvider {
     const own = await this.documents.readRecord(document);
     if (own === undefined) return [];
     const offset = document.offsetAt(position);
-    const printed = subjectAt(own, offset);
+    const printed = findSubjectAt(own, offset);
     if (printed === undefined) return [];
     const { subject } = printed;
     const asOf = own.table.time(own.rowAt(offset) ?? 0);
     const here = { uri: document.uri, log: own };
     // Session handles are local to an HSM.
-    const origin = originOf(own, subject, asOf);
+    const origin = findSubjectOrigin(own, subject, asOf);
     const isHere = subject.kind === 'session' || origin?.kind === 'made';
-    const others = isHere ? noOthers : await othersOfCluster(this.documents, this.views, here.uri);
+    const others = isHere
+      ? noOpenLogs
+      : await readOtherClusterLogs(this.documents, this.views, here.uri);
     const origins = [
       { open: here, origin },
-      ...others.logs.map((open) => ({ open, origin: originOf(open.log, subject, asOf) })),
+      ...others.logs.map((open) => ({ open, origin: findSubjectOrigin(open.log, subject, asOf) })),
     ];
     for (const kind of originKinds) {
       const found = origins.find((one) => one.origin?.kind === kind);
       if (found?.origin === undefined) continue;
       if (subject.kind === 'session') {
-        notice([vscode.l10n.t('Inferred: the last login of the same client connection.')]);
+        showStatusNote([vscode.l10n.t('Inferred: the last login of the same client connection.')]);
       } else reportSkippedLogs(others);
       const { uri, log } = found.open;
       const { row } = found.origin;
-      const [place = opcodePlace(log, row)] = subjectPlaces(log, row, subject);
+      const [span = findOpcodeSpan(log, row)] = findSubjectSpans(log, row, subject);
       return [
         {
-          originSelectionRange: rangeOf(printed.span),
+          originSelectionRange: rangeOfSpan(printed.span),
           targetUri: uri,
           targetRange: eventRange(log, row),
-          targetSelectionRange: rangeOf(place),
+          targetSelectionRange: rangeOfSpan(span),
         },
       ];
     }
-    if (subject.kind === 'session' && sessionOf(own, subject.row) === undefined) {
-      notice([unknownSessionMessage()]);
+    if (subject.kind === 'session' && findSession(own, subject.row) === undefined) {
+      showStatusNote([unknownSessionMessage()]);
     } else reportSkippedLogs(others);
     return [];
   }

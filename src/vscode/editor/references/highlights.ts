@@ -1,9 +1,9 @@
 import * as vscode from 'vscode';
-import { subjectAt } from '../../../cluster/subjects/eventSubject';
-import { subjectPlaces } from '../../../cluster/subjects/subjectPlaces';
-import { rowsOf, nearestRows } from '../../../cluster/subjects/subjectRows';
+import { findSubjectAt } from '../../../cluster/subjects/eventSubject';
+import { findSubjectSpans } from '../../../cluster/subjects/subjectPlaces';
+import { findSubjectRows, nearestRows } from '../../../cluster/subjects/subjectRows';
 import type { AuditDocuments } from '../reading/auditDocuments';
-import { rangeOf } from '../eventRange';
+import { rangeOfSpan } from '../eventRange';
 
 /** Only this many events around the cursor are highlighted. */
 const maxHighlights = 1000;
@@ -22,18 +22,18 @@ export class Highlights implements vscode.DocumentHighlightProvider {
     const log = await this.documents.readRecord(document);
     if (log === undefined) return [];
     const offset = document.offsetAt(position);
-    const printed = subjectAt(log, offset);
-    if (printed === undefined) return nothing(document, position);
+    const printed = findSubjectAt(log, offset);
+    if (printed === undefined) return highlightWordOnly(document, position);
     const { subject } = printed;
     const at = log.rowAt(offset) ?? 0;
-    return nearestRows(rowsOf(log, subject), at, maxHighlights)
-      .flatMap((row) => subjectPlaces(log, row, subject))
-      .map((span) => new vscode.DocumentHighlight(rangeOf(span)));
+    return nearestRows(findSubjectRows(log, subject), at, maxHighlights)
+      .flatMap((row) => findSubjectSpans(log, row, subject))
+      .map((span) => new vscode.DocumentHighlight(rangeOfSpan(span)));
   }
 }
 
 /** An empty result would make VS Code fall back to word matching. */
-function nothing(
+function highlightWordOnly(
   document: vscode.TextDocument,
   position: vscode.Position,
 ): vscode.DocumentHighlight[] {

@@ -4,8 +4,8 @@ import { looksLikeAuditLog } from '../../../log/text/looksLikeAuditLog';
 import type { ViewedLog, ViewedLogs } from '../decoded/decodedViews';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { isAudit } from '../languages';
-import { notice } from '../statusBar/notice';
-import { rangeBetween, sameUri, textUris, waitFor } from '../../openTexts';
+import { showStatusNote } from '../statusBar/notice';
+import { rangeBetween, sameUri, textTabUris, waitFor } from '../../openTexts';
 
 /** The logs to search. */
 export interface OpenLogs {
@@ -16,20 +16,20 @@ export interface OpenLogs {
   readonly areLeftOut?: boolean;
 }
 
-export const noOthers: OpenLogs = { logs: [], unread: 0 };
+export const noOpenLogs: OpenLogs = { logs: [], unread: 0 };
 
 /** Every open log, including files in restored tabs that were never shown. */
-export async function openLogs(
+export async function readOpenLogs(
   documents: AuditDocuments,
   views: ViewedLogs,
   isWanted: (uri: vscode.Uri) => boolean = () => true,
 ): Promise<OpenLogs> {
-  const { opened, unread } = await unseenTabs(views, isWanted);
-  const shown = vscode.workspace.textDocuments.filter(
+  const { opened, unread } = await openRestoredTabs(views, isWanted);
+  const loaded = vscode.workspace.textDocuments.filter(
     (document) => isAudit(document) && isWanted(document.uri),
   );
   const read: ViewedLog[] = [];
-  for (const document of new Set([...shown, ...opened])) {
+  for (const document of new Set([...loaded, ...opened])) {
     const log = await documents.read(document);
     if (log !== undefined) read.push({ uri: document.uri, log }); // else it was closed
   }
@@ -42,20 +42,20 @@ export async function openLogs(
  * The other open logs of the same cluster. Handles and user names mean something else in other
  * clusters.
  */
-export async function othersOfCluster(
+export async function readOtherClusterLogs(
   documents: AuditDocuments,
   views: ViewedLogs,
   own: vscode.Uri,
 ): Promise<OpenLogs> {
   const cluster = clusterInPath(own.path);
   const isOther = (uri: vscode.Uri): boolean => !sameUri(uri, own);
-  const { logs, unread } = await openLogs(
+  const { logs, unread } = await readOpenLogs(
     documents,
     views,
     (uri) => cluster !== undefined && clusterInPath(uri.path) === cluster && isOther(uri),
   );
-  const shown = [...vscode.workspace.textDocuments.filter(isAudit), ...views.logs()];
-  const areLeftOut = shown.some(({ uri }) => {
+  const loaded = [...vscode.workspace.textDocuments.filter(isAudit), ...views.logs()];
+  const areLeftOut = loaded.some(({ uri }) => {
     const named = clusterInPath(uri.path);
     return isOther(uri) && (named === undefined || cluster === undefined);
   });
@@ -64,10 +64,10 @@ export async function othersOfCluster(
 
 /** Reports skipped logs in the status bar: those with an unknown cluster or an unloaded tab. */
 export function reportSkippedLogs({ areLeftOut = false, unread }: Omit<OpenLogs, 'logs'>): void {
-  const words = areLeftOut
+  const messages = areLeftOut
     ? [vscode.l10n.t('Other open logs are left out: their names do not show the same cluster.')]
     : [];
-  notice([...words, ...skippedTabMessages(unread)]);
+  showStatusNote([...messages, ...skippedTabMessages(unread)]);
 }
 
 /** @param unread the number of log tabs that were not searched */
@@ -95,20 +95,20 @@ const plainFile = /\.(?:log|txt)$/i;
 const headLength = 4096;
 
 /** How long to wait for language detection. */
-const languageMs = 2000;
+const detectionTimeoutMs = 2000;
 
 /**
  * Opens restored tabs that VS Code has not loaded yet. Only files: looking up a key should not call
  * CloudWatch.
  */
-async function unseenTabs(
+async function openRestoredTabs(
   views: ViewedLogs,
   isWanted: (uri: vscode.Uri) => boolean,
 ): Promise<{ readonly opened: readonly vscode.TextDocument[]; readonly unread: number }> {
   const seen = [...vscode.workspace.textDocuments, ...views.logs()];
   const known = new Set(seen.map(({ uri }) => uri.toString()));
   const unseen = new Map<string, vscode.Uri>();
-  for (const uri of textUris().flatMap((tab) => views.sourcesOf(tab))) {
+  for (const uri of textTabUris().flatMap((tab) => views.sourcesOf(tab))) {
     const mayBeLog = isLog(uri) || (uri.scheme === 'file' && plainFile.test(uri.path));
     if (mayBeLog && isWanted(uri) && !known.has(uri.toString())) unseen.set(uri.toString(), uri);
   }
@@ -142,6 +142,8 @@ async function isRecognised(document: vscode.TextDocument): Promise<boolean> {
   if (isAudit(document)) return true;
   if (!looksLikeAuditLog(document.getText(rangeBetween(document, 0, headLength)))) return false;
   // Detection never fires if the user chose another language.
-  await waitFor(vscode.workspace.onDidOpenTextDocument, languageMs, () => isAudit(document));
+  await waitFor(vscode.workspace.onDidOpenTextDocument, detectionTimeoutMs, () =>
+    isAudit(document),
+  );
   return isAudit(document);
 }

@@ -1,14 +1,14 @@
 import * as vscode from 'vscode';
-import { subjectAt } from '../../../cluster/subjects/eventSubject';
+import { findSubjectAt } from '../../../cluster/subjects/eventSubject';
 import { unknownSessionMessage } from '../../../cluster/describe/describeHandle';
-import { sessionOf } from '../../../cluster/subjects/relations';
-import { opcodePlace } from '../../../cluster/subjects/subjectPlaces';
-import { rowsOf } from '../../../cluster/subjects/subjectRows';
+import { findSession } from '../../../cluster/subjects/relations';
+import { findOpcodeSpan } from '../../../cluster/subjects/subjectPlaces';
+import { findSubjectRows } from '../../../cluster/subjects/subjectRows';
 import type { ViewedLogs } from '../decoded/decodedViews';
 import type { AuditDocuments } from '../reading/auditDocuments';
-import { rangeOf } from '../eventRange';
-import { notice } from '../statusBar/notice';
-import { noOthers, othersOfCluster, reportSkippedLogs } from './openLogs';
+import { rangeOfSpan } from '../eventRange';
+import { showStatusNote } from '../statusBar/notice';
+import { noOpenLogs, readOtherClusterLogs, reportSkippedLogs } from './openLogs';
 
 /**
  * Finds the events of a key, user or session in all open logs of the cluster. Results point at the
@@ -26,7 +26,7 @@ export class References implements vscode.ReferenceProvider {
   ): Promise<vscode.Location[]> {
     const own = await this.documents.readRecord(document);
     if (own === undefined) return [];
-    const subject = subjectAt(own, document.offsetAt(position))?.subject;
+    const subject = findSubjectAt(own, document.offsetAt(position))?.subject;
     if (subject === undefined) return [];
     // This reads all over the log. VS Code has usually joined the lines by now, which beats loading
     // chunks.
@@ -35,21 +35,25 @@ export class References implements vscode.ReferenceProvider {
     // Session handles are local to an HSM.
     const others =
       subject.kind === 'session'
-        ? noOthers
-        : await othersOfCluster(this.documents, this.views, here.uri);
+        ? noOpenLogs
+        : await readOtherClusterLogs(this.documents, this.views, here.uri);
     const locations = [here, ...others.logs].flatMap(({ uri, log }) =>
-      rowsOf(log, subject).map((row) => new vscode.Location(uri, rangeOf(opcodePlace(log, row)))),
+      findSubjectRows(log, subject).map(
+        (row) => new vscode.Location(uri, rangeOfSpan(findOpcodeSpan(log, row))),
+      ),
     );
     reportSkippedLogs(others);
     if (subject.kind === 'session') {
-      const isKnown = sessionOf(own, subject.row) !== undefined;
-      notice([isKnown ? inferred(locations.length) : unknownSessionMessage()]);
+      const isKnown = findSession(own, subject.row) !== undefined;
+      showStatusNote([
+        isKnown ? inferredSessionMessage(locations.length) : unknownSessionMessage(),
+      ]);
     }
     return locations;
   }
 }
 
-function inferred(events: number): string {
+function inferredSessionMessage(events: number): string {
   return vscode.l10n.t(
     '{0} events of this session, inferred: same client connection, from its login on.',
     events,

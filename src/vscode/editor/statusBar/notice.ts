@@ -1,9 +1,9 @@
 import * as vscode from 'vscode';
 
-const shownMs = 10_000;
+const durationMs = 10_000;
 
 /** Shows a note in the status bar, for VS Code lists that have no room for one. */
-export function notice(sentences: readonly string[]): void {
+export function showStatusNote(sentences: readonly string[]): void {
   if (sentences.length === 0) return;
-  vscode.window.setStatusBarMessage(`$(info) ${sentences.join(' ')}`, shownMs);
+  vscode.window.setStatusBarMessage(`$(info) ${sentences.join(' ')}`, durationMs);
 }

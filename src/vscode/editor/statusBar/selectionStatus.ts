@@ -4,7 +4,7 @@ import type { AuditDocuments } from '../reading/auditDocuments';
 import type { DecodedLookup } from '../decoded/decodedViews';
 import { auditLanguage } from '../languages';
 import { selectedLines, selectedRows } from '../selectedEvents';
-import { eventTally, type EventTally } from '../../../answers/decoded/eventTally';
+import { tallyEvents, type EventTally } from '../../../answers/decoded/eventTally';
 
 const debounceMs = 100;
 
@@ -21,7 +21,7 @@ export class SelectionStatus implements vscode.Disposable {
   constructor(
     private readonly documents: AuditDocuments,
     private readonly viewOf: DecodedLookup,
-    private readonly report: (error: unknown) => void,
+    private readonly logError: (error: unknown) => void,
   ) {
     this.item.name = vscode.l10n.t('CloudHSM: Selected Events');
     this.subscription = vscode.Disposable.from(
@@ -38,7 +38,7 @@ export class SelectionStatus implements vscode.Disposable {
 
   private scheduleUpdate(): void {
     clearTimeout(this.timer);
-    this.timer = setTimeout(() => void this.update().catch(this.report), debounceMs);
+    this.timer = setTimeout(() => void this.update().catch(this.logError), debounceMs);
   }
 
   private async update(): Promise<void> {
@@ -51,10 +51,10 @@ export class SelectionStatus implements vscode.Disposable {
       this.item.hide();
       return;
     }
-    const words = formatStatus(count);
-    this.item.text = words;
-    this.item.tooltip = vscode.l10n.t('In the selection: {0}', words);
-    this.item.accessibilityInformation = { label: vscode.l10n.t('In the selection: {0}', words) };
+    const text = formatStatus(count);
+    this.item.text = text;
+    this.item.tooltip = vscode.l10n.t('In the selection: {0}', text);
+    this.item.accessibilityInformation = { label: vscode.l10n.t('In the selection: {0}', text) };
     this.item.show();
   }
 
@@ -62,10 +62,10 @@ export class SelectionStatus implements vscode.Disposable {
     const { document } = editor;
     if (document.languageId === auditLanguage) {
       const log = await this.documents.read(document);
-      return log && eventTally([{ log }], selectedRows(log, editor));
+      return log && tallyEvents([{ log }], selectedRows(log, editor));
     }
     const view = this.viewOf(document.uri);
-    return view && eventTally(view.logs, selectedLines(view, editor));
+    return view && tallyEvents(view.logs, selectedLines(view, editor));
   }
 }
 

@@ -6,7 +6,7 @@ import type { ShapeFacts } from '../../../log/scan/shape';
 import type { OpcodeCategory } from '../../../log/reference/opcode';
 import { classifyUnknownOpcode, opcodeByName } from '../../../log/reference/opcodes';
 import { plainLabel } from '../plainLabel';
-import { namedKeysOf } from '../../../cluster/record/commands';
+import { readPrintedKeys } from '../../../cluster/record/commands';
 import { type LabelAt, labelledHandle } from '../../../log/listings/keyLabel';
 
 const usecsPerDay = 86_400_000_000;
@@ -29,7 +29,7 @@ export class EventNames {
 
   /** `03:12:07.140 CN_LOGIN failed` */
   name(row: number): string {
-    return timeOfDay(this.log.table.time(row)) + this.named(row).name;
+    return formatSymbolTime(this.log.table.time(row)) + this.named(row).name;
   }
 
   /** The user named in an event, safe for a label. */
@@ -46,7 +46,7 @@ export class EventNames {
       log: { table },
     } = this;
     if (labelAt === undefined) return this.user(row);
-    const keys = namedKeysOf(table, row).map(
+    const keys = readPrintedKeys(table, row).map(
       (key) => [key, labelAt(key, table.time(row))] as const,
     );
     if (keys.every(([, label]) => label === undefined)) return this.user(row);
@@ -87,14 +87,15 @@ function namedKind(facts: ShapeFacts | undefined): NamedKind {
 }
 
 /** Formats Unix µs as `03:12:07.140 `, with the trailing space; '' for NaN. */
-export function timeOfDay(usecs: number): string {
+export function formatSymbolTime(usecs: number): string {
   if (isNaN(usecs)) return '';
   const ms = Math.floor((usecs - Math.floor(usecs / usecsPerDay) * usecsPerDay) / 1000);
   const seconds = Math.floor(ms / 1000);
   const minutes = Math.floor(seconds / 60);
   return (
-    (minuteTexts[minutes] ??= `${two(Math.floor(minutes / 60))}:${two(minutes % 60)}:`) +
-    two(seconds % 60) +
+    (minuteTexts[minutes] ??=
+      `${twoDigits(Math.floor(minutes / 60))}:${twoDigits(minutes % 60)}:`) +
+    twoDigits(seconds % 60) +
     (msTexts[ms % 1000] ??= `.${String(ms % 1000).padStart(3, '0')} `)
   );
 }
@@ -104,7 +105,7 @@ const minuteTexts: string[] = [];
 const msTexts: string[] = [];
 const digits = Array.from({ length: 60 }, (_, number) => String(number).padStart(2, '0'));
 
-function two(number: number): string {
+function twoDigits(number: number): string {
   return digits[number] ?? '';
 }
 

@@ -8,7 +8,7 @@ import { lastLine } from '../eventRange';
 const rowsPerStep = 2048;
 
 /** Folds each event to its first line. Runs at background priority, after the checks. */
-export class Folding implements vscode.FoldingRangeProvider {
+export class EventFolding implements vscode.FoldingRangeProvider {
   constructor(private readonly documents: AuditDocuments) {}
 
   async provideFoldingRanges(document: vscode.TextDocument): Promise<vscode.FoldingRange[]> {

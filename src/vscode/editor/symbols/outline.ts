@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { formatDay } from '../../../cluster/checkpoints/checkpoint';
+import { formatDayNumber } from '../../../cluster/checkpoints/checkpoint';
 import { OutcomeCode } from '../../../log/event/outcome';
 import { backgroundSlicing, inSlices, type Steps } from '../../../log/slices';
 import type { AuditLog } from '../../../log/table/auditLog';
@@ -7,12 +7,12 @@ import type { AuditDocuments } from '../reading/auditDocuments';
 import { EventNames } from './eventName';
 import { eventRange, eventStart } from '../eventRange';
 import {
-  failuresIn,
-  groupsByDay,
-  groupsBySession,
-  joined,
-  rowsPerStep,
-  runs,
+  countGroupFailures,
+  groupRowsByDay,
+  groupRowsBySession,
+  mergeOutlineGroups,
+  outlineRowsPerStep,
+  splitRowRuns,
   type OutlineGroup,
 } from './outlineGroups';
 import type { LabelSource } from '../reading/labelSource';
@@ -30,7 +30,7 @@ const maxListed = 10_000;
 const maxSessions = 1000;
 
 /** The outline settings for grouped logs. */
-export interface OutlineChoice {
+export interface OutlineSettings {
   readonly groups: 'day' | 'session';
   readonly events: 'auto' | 'all';
 }
@@ -42,7 +42,7 @@ export interface OutlineChoice {
 export class Outline implements vscode.DocumentSymbolProvider {
   constructor(
     private readonly documents: AuditDocuments,
-    private readonly choice: () => OutlineChoice,
+    private readonly choice: () => OutlineSettings,
     private readonly labels?: LabelSource,
   ) {}
 
@@ -56,20 +56,20 @@ export class Outline implements vscode.DocumentSymbolProvider {
   private *symbolSteps(log: AuditLog, names: EventNames): Steps<vscode.DocumentSymbol[]> {
     if (log.length <= maxUngrouped) return yield* allEvents(log, names);
     const { events, groups } = this.choice();
-    const branches = groups === 'session' ? groupsBySession : groupsByDay;
+    const branches = groups === 'session' ? groupRowsBySession : groupRowsByDay;
     const failedOnly = log.length > maxListed && events === 'auto';
-    const listing: Listing = { failedOnly, left: failedOnly ? maxListed : Infinity };
+    const budget: SymbolBudget = { failedOnly, left: failedOnly ? maxListed : Infinity };
     const found = yield* branches(log, names);
     const isCut = failedOnly && groups === 'session' && found.length > maxSessions;
     const symbols: vscode.DocumentSymbol[] = [];
-    for (const group of isCut ? failedSessions(log, found, listing) : found) {
-      symbols.push(yield* branch(log, names, group, listing));
+    for (const group of isCut ? failedSessions(log, found, budget) : found) {
+      symbols.push(yield* buildBranch(log, names, group, budget));
     }
     return symbols;
   }
 }
 
-interface Listing {
+interface SymbolBudget {
   readonly failedOnly: boolean;
   /** The remaining symbol budget. */
   left: number;
@@ -79,50 +79,55 @@ interface Listing {
 function failedSessions(
   log: AuditLog,
   sessions: readonly OutlineGroup[],
-  listing: Listing,
+  budget: SymbolBudget,
 ): readonly OutlineGroup[] {
-  const failed = sessions.filter((session) => failuresIn(log, session) > 0);
+  const failed = sessions.filter((session) => countGroupFailures(log, session) > 0);
   const listed = failed.slice(0, maxListed / 2);
-  listing.left -= listed.length;
+  budget.left -= listed.length;
   const more = failed.slice(listed.length);
-  const others = sessions.filter((session) => failuresIn(log, session) === 0);
+  const others = sessions.filter((session) => countGroupFailures(log, session) === 0);
   return [
     ...listed,
     ...(more.length === 0
       ? []
-      : [joined(vscode.l10n.t('{0} more sessions with a failure', more.length), more)]),
+      : [mergeOutlineGroups(vscode.l10n.t('{0} more sessions with a failure', more.length), more)]),
     ...(others.length === 0
       ? []
-      : [joined(vscode.l10n.t('{0} sessions without a failure', others.length), others)]),
+      : [
+          mergeOutlineGroups(
+            vscode.l10n.t('{0} sessions without a failure', others.length),
+            others,
+          ),
+        ]),
   ];
 }
 
 /** A flat list. Names include the day if the log spans several. */
 function* allEvents(log: AuditLog, names: EventNames): Steps<vscode.DocumentSymbol[]> {
-  const days = yield* runs(0, log.length, (row) => names.day(row));
+  const days = yield* splitRowRuns(0, log.length, (row) => names.day(row));
   return days.flatMap(({ from, to, value }) => {
-    const day = days.length > 1 && value !== undefined ? formatDay(value) : '';
+    const day = days.length > 1 && value !== undefined ? formatDayNumber(value) : '';
     return Array.from({ length: to - from }, (_, index) =>
-      finished(new EventSymbol(log, names, from + index, day)),
+      toDocumentSymbol(new EventSymbol(log, names, from + index, day)),
     );
   });
 }
 
 /** A group's symbol. Its range covers all its events if they are contiguous, otherwise the first. */
-function* branch(
+function* buildBranch(
   log: AuditLog,
   names: EventNames,
   group: OutlineGroup,
-  listing: Listing,
+  budget: SymbolBudget,
 ): Steps<vscode.DocumentSymbol> {
   yield; // there may be many short branches
   const { rows, groups } = group;
   const [first = 0] = rows;
   const last = rows.at(-1) ?? first;
   // With overlapping ranges, VS Code would show the wrong group for the cursor.
-  const isStretch = last - first === rows.length - 1;
+  const isContiguous = last - first === rows.length - 1;
   const start = eventStart(log, first);
-  const { end } = eventRange(log, isStretch ? last : first);
+  const { end } = eventRange(log, isContiguous ? last : first);
   const symbol = new vscode.DocumentSymbol(
     group.name,
     '',
@@ -131,25 +136,25 @@ function* branch(
     new vscode.Range(start, start),
   );
   if (groups === undefined) {
-    symbol.children = yield* eventSymbols(log, names, rows, listing);
-    symbol.detail = detail(log, group, listing, symbol.children.length);
+    symbol.children = yield* eventSymbols(log, names, rows, budget);
+    symbol.detail = formatDetail(log, group, budget, symbol.children.length);
     return symbol;
   }
   symbol.children = [];
-  for (const inner of groups) symbol.children.push(yield* branch(log, names, inner, listing));
-  symbol.detail = detail(log, group, listing);
+  for (const inner of groups) symbol.children.push(yield* buildBranch(log, names, inner, budget));
+  symbol.detail = formatDetail(log, group, budget);
   return symbol;
 }
 
 /** @param listed the number of events listed directly under the branch */
-function detail(
+function formatDetail(
   log: AuditLog,
   group: OutlineGroup,
-  { failedOnly }: Listing,
+  { failedOnly }: SymbolBudget,
   listed = Infinity,
 ): string {
   const { about, rows } = group;
-  const failures = failedOnly ? failuresIn(log, group) : 0;
+  const failures = failedOnly ? countGroupFailures(log, group) : 0;
   const events =
     rows.length === 1 ? vscode.l10n.t('1 event') : vscode.l10n.t('{0} events', rows.length);
   const parts = [
@@ -165,17 +170,17 @@ function* eventSymbols(
   log: AuditLog,
   names: EventNames,
   rows: readonly number[],
-  listing: Listing,
+  budget: SymbolBudget,
 ): Steps<vscode.DocumentSymbol[]> {
   const symbols: EventSymbol[] = [];
-  let untilStep = rowsPerStep;
+  let untilStep = outlineRowsPerStep;
   for (const row of rows) {
     if (--untilStep === 0) {
       yield;
-      untilStep = rowsPerStep;
+      untilStep = outlineRowsPerStep;
     }
-    if (listing.failedOnly && log.table.ended(row) !== OutcomeCode.failure) continue;
-    if (listing.left-- <= 0) break;
+    if (budget.failedOnly && log.table.outcome(row) !== OutcomeCode.failure) continue;
+    if (budget.left-- <= 0) break;
     symbols.push(new EventSymbol(log, names, row, ''));
   }
   // Below the top level, VS Code reads a symbol's properties and ignores its class.
@@ -184,7 +189,7 @@ function* eventSymbols(
 }
 
 /** VS Code identifies a symbol list by the class of its first element. */
-function finished(symbol: EventSymbol): vscode.DocumentSymbol {
+function toDocumentSymbol(symbol: EventSymbol): vscode.DocumentSymbol {
   return new vscode.DocumentSymbol(
     symbol.name,
     symbol.detail,

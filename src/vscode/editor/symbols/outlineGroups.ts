@@ -1,12 +1,12 @@
 import * as vscode from 'vscode';
-import { formatDay } from '../../../cluster/checkpoints/checkpoint';
-import { ownRecord, ownRecordSteps } from '../../../cluster/subjects/ownRecord';
+import { formatDayNumber } from '../../../cluster/checkpoints/checkpoint';
+import { getSingleLogRecord, prepareSingleLogRecord } from '../../../cluster/subjects/ownRecord';
 import { OutcomeCode } from '../../../log/event/outcome';
 import { addTo } from '../../../log/maps';
 import type { Steps } from '../../../log/slices';
 import type { AuditLog } from '../../../log/table/auditLog';
-import { loginOfSession } from '../../../cluster/subjects/relations';
-import { timeOfDay, type EventNames } from './eventName';
+import { findSessionLogin } from '../../../cluster/subjects/relations';
+import { formatSymbolTime, type EventNames } from './eventName';
 import { formatHex } from '../../../log/text/exactNumber';
 
 /** A branch of the outline. Its rows are in text order. */
@@ -25,17 +25,17 @@ const maxEventsPerDay = 2000;
 const usecsPerHour = 3_600_000_000;
 
 /** A few tenths of a millisecond of work. */
-export const rowsPerStep = 4096;
+export const outlineRowsPerStep = 4096;
 
 /** Groups by day, and busy days by hour. Each group is contiguous. */
-export function* groupsByDay(log: AuditLog, names: EventNames): Steps<readonly OutlineGroup[]> {
+export function* groupRowsByDay(log: AuditLog, names: EventNames): Steps<readonly OutlineGroup[]> {
   const days: OutlineGroup[] = [];
-  for (const { from, to, value } of yield* runs(0, log.length, (row) => names.day(row))) {
-    const name = value === undefined ? vscode.l10n.t('No time') : formatDay(value);
+  for (const { from, to, value } of yield* splitRowRuns(0, log.length, (row) => names.day(row))) {
+    const name = value === undefined ? vscode.l10n.t('No time') : formatDayNumber(value);
     const hours =
       to - from <= maxEventsPerDay
         ? undefined
-        : (yield* runs(from, to, (row) => hour(log.table.time(row)))).map((run) =>
+        : (yield* splitRowRuns(from, to, (row) => hour(log.table.time(row)))).map((run) =>
             group(
               run.value === undefined ? name : `${String(run.value).padStart(2, '0')}:00`,
               rowsFrom(run.from, run.to),
@@ -50,18 +50,21 @@ export function* groupsByDay(log: AuditLog, names: EventNames): Steps<readonly O
  * Groups by inferred login, in order of first event. Events whose login is not in the log are
  * grouped by session handle.
  */
-export function* groupsBySession(log: AuditLog, names: EventNames): Steps<readonly OutlineGroup[]> {
+export function* groupRowsBySession(
+  log: AuditLog,
+  names: EventNames,
+): Steps<readonly OutlineGroup[]> {
   const { table } = log;
-  yield* ownRecordSteps(log);
-  const record = ownRecord(log);
+  yield* prepareSingleLogRecord(log);
+  const record = getSingleLogRecord(log);
   const rowsOf = new Map<number | string | undefined, number[]>();
   for (let row = 0; row < log.length; row++) {
-    if ((row + 1) % rowsPerStep === 0) yield;
+    if ((row + 1) % outlineRowsPerStep === 0) yield;
     const session = table.exactSession(row);
     const key =
       session === undefined
         ? undefined
-        : (loginOfSession(log, row) ?? `${table.startKey(row)} ${session}`);
+        : (findSessionLogin(log, row) ?? `${table.bootKey(row)} ${session}`);
     addTo(rowsOf, key, row);
   }
   return Array.from(rowsOf, ([key, rows]) => {
@@ -70,7 +73,7 @@ export function* groupsBySession(log: AuditLog, names: EventNames): Steps<readon
     const day = names.day(first);
     const user = typeof key === 'number' ? names.user(key) : '';
     const handle = formatHex(table.sessionHandle(first) ?? 0n);
-    const time = `${day === undefined ? '' : `${formatDay(day)} `}${timeOfDay(table.time(first))}`;
+    const time = `${day === undefined ? '' : `${formatDayNumber(day)} `}${formatSymbolTime(table.time(first))}`;
     return group(
       `${time}${user === '' ? handle : user}`,
       rows,
@@ -83,12 +86,12 @@ export function* groupsBySession(log: AuditLog, names: EventNames): Steps<readon
   });
 }
 
-export function failuresIn({ table }: AuditLog, { rows }: OutlineGroup): number {
-  return rows.reduce((sum, row) => sum + (table.ended(row) === OutcomeCode.failure ? 1 : 0), 0);
+export function countGroupFailures({ table }: AuditLog, { rows }: OutlineGroup): number {
+  return rows.reduce((sum, row) => sum + (table.outcome(row) === OutcomeCode.failure ? 1 : 0), 0);
 }
 
 /** Merges groups into one. */
-export function joined(name: string, groups: readonly OutlineGroup[]): OutlineGroup {
+export function mergeOutlineGroups(name: string, groups: readonly OutlineGroup[]): OutlineGroup {
   return group(
     name,
     groups.flatMap(({ rows }) => rows).sort((one, other) => one - other),
@@ -112,7 +115,7 @@ interface RowRun {
 }
 
 /** Splits rows into runs of equal value. Rows without a value join the current run. */
-export function* runs(
+export function* splitRowRuns(
   from: number,
   to: number,
   valueOf: (row: number) => number | undefined,
@@ -121,7 +124,7 @@ export function* runs(
   let start = from;
   let current: number | undefined;
   for (let row = from; row < to; row++) {
-    if ((row + 1) % rowsPerStep === 0) yield;
+    if ((row + 1) % outlineRowsPerStep === 0) yield;
     const value = valueOf(row);
     if (value === undefined || value === current) continue;
     if (current !== undefined) {

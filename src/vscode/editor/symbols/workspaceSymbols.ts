@@ -1,12 +1,12 @@
 import * as vscode from 'vscode';
-import { opcodePlace, subjectPlaces } from '../../../cluster/subjects/subjectPlaces';
-import { originOf, rowsOf } from '../../../cluster/subjects/subjectRows';
+import { findOpcodeSpan, findSubjectSpans } from '../../../cluster/subjects/subjectPlaces';
+import { findSubjectOrigin, findSubjectRows } from '../../../cluster/subjects/subjectRows';
 import type { EventSubject } from '../../../cluster/subjects/eventSubject';
 import type { ViewedLogs, ViewedLog } from '../decoded/decodedViews';
 import type { AuditDocuments } from '../reading/auditDocuments';
-import { rangeOf } from '../eventRange';
-import { openLogs, skippedTabMessages } from '../references/openLogs';
-import { notice } from '../statusBar/notice';
+import { rangeOfSpan } from '../eventRange';
+import { readOpenLogs, skippedTabMessages } from '../references/openLogs';
+import { showStatusNote } from '../statusBar/notice';
 import { plainLabel } from '../plainLabel';
 
 const maxSymbols = 500;
@@ -20,20 +20,20 @@ export class WorkspaceSymbols implements vscode.WorkspaceSymbolProvider {
 
   async provideWorkspaceSymbols(query: string): Promise<vscode.SymbolInformation[]> {
     const wanted = query.trim().toLowerCase();
-    const { logs, unread } = await openLogs(this.documents, this.views);
+    const { logs, unread } = await readOpenLogs(this.documents, this.views);
     // Bucket by rank, so that the limit drops the worst matches.
-    const found: Found[][] = Array.from({ length: worstFit + 1 }, () => []);
-    for (const one of subjects(logs)) found[fitOf(one.text.toLowerCase(), wanted)]?.push(one);
-    const fitting = found.slice(0, worstFit).flat();
+    const found: Found[][] = Array.from({ length: noMatch + 1 }, () => []);
+    for (const one of subjects(logs)) found[rankMatch(one.text.toLowerCase(), wanted)]?.push(one);
+    const fitting = found.slice(0, noMatch).flat();
     reportOmitted(fitting.length, unread);
     return fitting.slice(0, maxSymbols).map(symbol);
   }
 }
 
 function reportOmitted(count: number, unread: number): void {
-  const words: string[] = [];
+  const messages: string[] = [];
   if (count > maxSymbols) {
-    words.push(
+    messages.push(
       vscode.l10n.t(
         '{0} of {1} keys and users are listed: keep typing to narrow the list.',
         maxSymbols,
@@ -41,7 +41,7 @@ function reportOmitted(count: number, unread: number): void {
       ),
     );
   }
-  notice([...words, ...skippedTabMessages(unread)]);
+  showStatusNote([...messages, ...skippedTabMessages(unread)]);
 }
 
 /** A key or user and its label. */
@@ -65,28 +65,28 @@ function* subjects(logs: readonly ViewedLog[]): Generator<Found> {
 }
 
 /** No match. */
-const worstFit = 4;
+const noMatch = 4;
 
 /**
- * Ranks a match from 0 (exact) to `worstFit`. Includes subsequences, because VS Code matches
+ * Ranks a match from 0 (exact) to `noMatch`. Includes subsequences, because VS Code matches
  * fuzzily.
  */
-function fitOf(text: string, wanted: string): number {
+function rankMatch(text: string, wanted: string): number {
   if (text === wanted) return 0;
   if (text.startsWith(wanted)) return 1;
   if (text.includes(wanted)) return 2;
   let at = 0;
   for (const letter of wanted) {
     at = text.indexOf(letter, at) + 1;
-    if (at === 0) return worstFit;
+    if (at === 0) return noMatch;
   }
   return 3;
 }
 
 function symbol({ open: { uri, log }, subject, text }: Found): vscode.SymbolInformation {
-  const rows = rowsOf(log, subject);
-  const row = originOf(log, subject)?.row ?? rows[0] ?? 0;
-  const [place = opcodePlace(log, row)] = subjectPlaces(log, row, subject);
+  const rows = findSubjectRows(log, subject);
+  const row = findSubjectOrigin(log, subject)?.row ?? rows[0] ?? 0;
+  const [span = findOpcodeSpan(log, row)] = findSubjectSpans(log, row, subject);
   const events =
     rows.length === 1 ? vscode.l10n.t('1 event') : vscode.l10n.t('{0} events', rows.length);
   return new vscode.SymbolInformation(
@@ -94,6 +94,6 @@ function symbol({ open: { uri, log }, subject, text }: Found): vscode.SymbolInfo
     subject.kind === 'key' ? vscode.SymbolKind.Field : vscode.SymbolKind.Class,
     // VS Code appends the path, which names the cluster and stream.
     subject.kind === 'key' ? vscode.l10n.t('key, {0}', events) : vscode.l10n.t('user, {0}', events),
-    new vscode.Location(uri, rangeOf(place)),
+    new vscode.Location(uri, rangeOfSpan(span)),
   );
 }

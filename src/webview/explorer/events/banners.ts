@@ -1,7 +1,7 @@
-import { type Banner, type Overview, textOf } from '../../../answers/explorerModel/shown';
+import { type Banner, type Overview, toPlainText } from '../../../answers/explorerModel/shown';
 import { button, element } from '../../rendering';
-import { shape } from '../icon';
-import { renderWords, type LinkHost } from '../wording';
+import { levelIcon } from '../icon';
+import { renderRichText, type LinkHost } from '../wording';
 
 export interface BannerHost extends LinkHost {
   readonly showFindings: () => void;
@@ -19,17 +19,21 @@ export class Banners {
   }
 
   show({ findings, search }: Overview): void {
-    this.root.replaceChildren(...findings.map((finding) => this.banner(finding, search)));
+    this.root.replaceChildren(...findings.map((finding) => this.renderBanner(finding, search)));
   }
 
-  private banner(finding: Banner, shown: string): HTMLElement {
+  private renderBanner(finding: Banner, currentSearch: string): HTMLElement {
     const { incident, words, level, more, search, link } = finding;
     const { host } = this;
     const banner = element(
       'p',
       { class: level },
-      shape(level),
-      element('span', { class: 'sentence', title: textOf(words) }, ...renderWords(words, host)),
+      levelIcon(level),
+      element(
+        'span',
+        { class: 'sentence', title: toPlainText(words) },
+        ...renderRichText(words, host),
+      ),
     );
     if (incident !== undefined) {
       const { badge, when } = incident;
@@ -38,7 +42,7 @@ export class Banners {
       banner.append(element('span', { class: 'quiet' }, when));
     }
     if (more !== undefined) banner.append(button(more, host.showFindings, { class: 'link' }));
-    if (link !== '' && search !== shown)
+    if (link !== '' && search !== currentSearch)
       banner.append(button(link, () => host.follow(search), { class: 'link follow' }));
     return banner;
   }

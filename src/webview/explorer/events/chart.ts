@@ -1,15 +1,15 @@
-import type { Chart } from '../../../answers/explorerModel/shown';
-import { element, countText, makeSlider, placeTip, setSlider } from '../../rendering';
-import { hatching, laneParts, lanesHeight, namesWidth, textsInRow } from './chartLanes';
+import type { EventChart } from '../../../answers/explorerModel/shown';
+import { element, formatPageCount, makeSlider, placeTip, setSlider } from '../../rendering';
+import { hatchPattern, renderLanes, lanesHeight, namesWidth, renderLabelRow } from './chartLanes';
 import { svgElement } from '../icon';
-import type { PageWords } from '../messages';
+import type { ExplorerStrings } from '../messages';
 
 /** In CSS pixels. */
 const barsHeight = 26;
 const minLeft = 40;
 
-export interface ChartHost {
-  readonly words: PageWords;
+export interface HistogramHost {
+  readonly strings: ExplorerStrings;
   choose(from: number, to: number): void;
 }
 
@@ -20,24 +20,24 @@ interface Bars {
 }
 
 /** A histogram of events with a lane per HSM. A time range can be selected by mouse or keyboard. */
-export class ChartView {
+export class HistogramView {
   readonly root = element('div', { class: 'chart', hidden: '' });
   private readonly slider = element('div', { class: 'slider' });
   private readonly tip = element('div', { class: 'tip', hidden: '' });
-  private chart: Chart | undefined;
+  private chart: EventChart | undefined;
   /** The bar at the mouse or keyboard cursor. */
-  private at: number | undefined;
+  private cursor: number | undefined;
   /** The bar where the selection started. */
-  private begin: number | undefined;
+  private anchor: number | undefined;
   private isDragged = false;
   /** Measured only on resize, because measuring lays out the page. */
   private width = 0;
   /** Where the bars and lanes begin. */
   private left = minLeft;
 
-  constructor(private readonly host: ChartHost) {
+  constructor(private readonly host: HistogramHost) {
     const { slider } = this;
-    makeSlider(slider, host.words.chart, host.words.chartHelp);
+    makeSlider(slider, host.strings.chart, host.strings.chartHelp);
     this.root.append(slider, this.tip);
     slider.addEventListener('pointerdown', (event) => this.press(event));
     slider.addEventListener('pointermove', (event) => this.goTo(this.barAt(event)));
@@ -45,7 +45,7 @@ export class ChartView {
     slider.addEventListener('pointerleave', () => this.leave());
     slider.addEventListener('blur', () => this.leave());
     slider.addEventListener('keydown', (event) => {
-      if (!this.key(event)) return;
+      if (!this.handleKey(event)) return;
       event.preventDefault();
       event.stopPropagation();
     });
@@ -57,13 +57,13 @@ export class ChartView {
     }).observe(slider);
   }
 
-  show(chart: Chart | undefined): void {
+  show(chart: EventChart | undefined): void {
     this.chart = chart;
     this.root.hidden = chart === undefined;
     if (chart === undefined) return;
     this.left = Math.max(minLeft, namesWidth(chart.lanes));
     const last = chart.events.length - 1;
-    if (this.at !== undefined && this.at > last) this.at = undefined;
+    if (this.cursor !== undefined && this.cursor > last) this.cursor = undefined;
     this.setAriaValue();
     this.draw();
   }
@@ -73,10 +73,10 @@ export class ChartView {
   }
 
   private get chosen(): Bars | undefined {
-    const { at, begin } = this;
-    if (at === undefined) return undefined;
-    const other = begin ?? at;
-    return { from: Math.min(at, other), to: Math.max(at, other) };
+    const { cursor, anchor } = this;
+    if (cursor === undefined) return undefined;
+    const other = anchor ?? cursor;
+    return { from: Math.min(cursor, other), to: Math.max(cursor, other) };
   }
 
   private draw(): void {
@@ -90,12 +90,12 @@ export class ChartView {
     const bottom = lanesTop + lanesHeight(lanes);
     const tall = hidesBars ? bottom : barsHeight + 3;
     const parts = [
-      svgElement('defs', {}, ...['missing', 'unread', 'restored'].map(hatching)),
-      ...unread.flatMap(([start, end]) => this.unreadParts(x(start), x(end), tall)),
-      ...(hidesBars ? [] : this.barParts(chart)),
-      ...laneParts(lanes, x, lanesTop),
-      ...textsInRow(ticks, x, bottom + 11, 'tick'),
-      ...(chosen === undefined ? [] : frame(x(chosen[0]), x(chosen[1]), tall)),
+      svgElement('defs', {}, ...['missing', 'unread', 'restored'].map(hatchPattern)),
+      ...unread.flatMap(([start, end]) => this.renderUnread(x(start), x(end), tall)),
+      ...(hidesBars ? [] : this.renderBars(chart)),
+      ...renderLanes(lanes, x, lanesTop),
+      ...renderLabelRow(ticks, x, bottom + 11, 'tick'),
+      ...(chosen === undefined ? [] : outlineRange(x(chosen[0]), x(chosen[1]), tall)),
     ];
     const marked = this.chosen;
     if (marked !== undefined) {
@@ -105,7 +105,7 @@ export class ChartView {
           y: 0,
           width: (marked.to - marked.from + 1) * this.barWidth,
           height: tall,
-          class: this.isDragged || this.begin !== undefined ? 'marked' : 'pointed',
+          class: this.isDragged || this.anchor !== undefined ? 'marked' : 'pointed',
         }),
       );
     }
@@ -115,42 +115,43 @@ export class ChartView {
     );
   }
 
-  private unreadParts(start: number, end: number, height: number): readonly SVGElement[] {
+  private renderUnread(start: number, end: number, height: number): readonly SVGElement[] {
     const width = end - start;
     if (width < 1) return [];
     const area = svgElement('rect', { x: start, y: 0, width, height, class: 'unread' });
     return width < 60
       ? [area]
-      : [area, svgElement('text', { x: start + 6, y: 18 }, this.host.words.unread)];
+      : [area, svgElement('text', { x: start + 6, y: 18 }, this.host.strings.unread)];
   }
 
-  private barParts({ from, to, events, failed, chosen }: Chart): readonly SVGElement[] {
+  private renderBars({ from, to, events, failed, chosen }: EventChart): readonly SVGElement[] {
     const { width, left, barWidth } = this;
-    const most = Math.max(1, ...events);
-    const parts: SVGElement[] = [svgElement('text', { x: 0, y: 9 }, countText(most))];
+    const maxCount = Math.max(1, ...events);
+    const parts: SVGElement[] = [svgElement('text', { x: 0, y: 9 }, formatPageCount(maxCount))];
     events.forEach((count, bar) => {
       if (count === 0) return;
       // A square-root scale keeps 3 events visible next to 84.
-      const tall = Math.max(2, Math.sqrt(count / most) * barsHeight);
-      const bad = (failed[bar] ?? 0) === 0 ? 0 : Math.max(2, (tall * (failed[bar] ?? 0)) / count);
-      const place = { x: left + bar * barWidth, width: Math.max(1.5, barWidth - 1.2) };
+      const tall = Math.max(2, Math.sqrt(count / maxCount) * barsHeight);
+      const failedHeight =
+        (failed[bar] ?? 0) === 0 ? 0 : Math.max(2, (tall * (failed[bar] ?? 0)) / count);
+      const box = { x: left + bar * barWidth, width: Math.max(1.5, barWidth - 1.2) };
       const time = from + ((bar + 0.5) * (to - from)) / events.length;
       const isOut = chosen !== undefined && (time < chosen[0] || time > chosen[1]);
       const look = isOut ? ' isOut' : '';
       const base = 2 + barsHeight;
-      if (tall > bad) {
+      if (tall > failedHeight) {
         parts.push(
           svgElement('rect', {
-            ...place,
-            y: base - tall + bad,
-            height: tall - bad,
+            ...box,
+            y: base - tall + failedHeight,
+            height: tall - failedHeight,
             class: `bar${look}`,
           }),
         );
       }
-      if (bad > 0) {
+      if (failedHeight > 0) {
         parts.push(
-          svgElement('rect', { ...place, y: base - tall, height: bad, class: `bad${look}` }),
+          svgElement('rect', { ...box, y: base - tall, height: failedHeight, class: `bad${look}` }),
         );
       }
     });
@@ -168,27 +169,27 @@ export class ChartView {
     if (event.button !== 0) return;
     this.slider.setPointerCapture(event.pointerId);
     this.isDragged = true;
-    this.begin = this.at = this.barAt(event);
-    this.goTo(this.at);
+    this.anchor = this.cursor = this.barAt(event);
+    this.goTo(this.cursor);
   }
 
   private release(): void {
     if (!this.isDragged) return;
     this.isDragged = false;
-    this.take();
+    this.applySelection();
   }
 
   private leave(): void {
     if (this.isDragged) return;
-    this.begin = undefined;
-    this.at = undefined;
+    this.anchor = undefined;
+    this.cursor = undefined;
     this.tip.hidden = true;
     this.draw();
   }
 
-  private take(): void {
+  private applySelection(): void {
     const { chart, chosen } = this;
-    this.begin = undefined;
+    this.anchor = undefined;
     if (chart === undefined || chosen === undefined) return;
     const { from, to, events } = chart;
     const time = (bar: number): number => Math.round(from + (bar * (to - from)) / events.length);
@@ -197,7 +198,7 @@ export class ChartView {
   }
 
   private goTo(bar: number): void {
-    this.at = bar;
+    this.cursor = bar;
     this.setAriaValue();
     this.draw();
     const { chosen, chart } = this;
@@ -209,13 +210,13 @@ export class ChartView {
   }
 
   private setAriaValue(): void {
-    const at = this.at ?? 0;
+    const at = this.cursor ?? 0;
     setSlider(this.slider, at, this.chart?.events.length ?? 0, this.chart?.labels[at] ?? '');
   }
 
-  private key({ key, shiftKey }: KeyboardEvent): boolean {
+  private handleKey({ key, shiftKey }: KeyboardEvent): boolean {
     const last = (this.chart?.events.length ?? 1) - 1;
-    const from = this.at ?? (key === 'ArrowRight' ? -1 : last + 1);
+    const from = this.cursor ?? (key === 'ArrowRight' ? -1 : last + 1);
     const to = {
       ArrowLeft: from - 1,
       ArrowRight: from + 1,
@@ -223,15 +224,15 @@ export class ChartView {
       End: last,
     }[key];
     if (to !== undefined) {
-      this.begin = shiftKey ? (this.begin ?? this.at) : undefined;
+      this.anchor = shiftKey ? (this.anchor ?? this.cursor) : undefined;
       this.goTo(Math.min(last, Math.max(0, to)));
       return true;
     }
-    if (key === 'Enter' && this.at !== undefined) {
-      this.take();
+    if (key === 'Enter' && this.cursor !== undefined) {
+      this.applySelection();
       return true;
     }
-    if (key === 'Escape' && this.at !== undefined) {
+    if (key === 'Escape' && this.cursor !== undefined) {
       this.leave();
       return true;
     }
@@ -240,7 +241,7 @@ export class ChartView {
 }
 
 /** Outlines the search's time range. */
-function frame(start: number, end: number, height: number): readonly SVGElement[] {
+function outlineRange(start: number, end: number, height: number): readonly SVGElement[] {
   // Pad it, or the borders would hide a short range.
   const [first, last] = [start - 2, Math.max(end, start + 2) + 2];
   return [

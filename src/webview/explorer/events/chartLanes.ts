@@ -1,7 +1,7 @@
-import type { Chart } from '../../../answers/explorerModel/shown';
+import type { EventChart } from '../../../answers/explorerModel/shown';
 import { svgElement } from '../icon';
 
-type Lane = Chart['lanes'][number];
+type Lane = EventChart['lanes'][number];
 /** Maps a time to x, clamped to the chart. */
 type Scale = (time: number) => number;
 
@@ -28,7 +28,7 @@ function laneHeight(lanes: readonly Lane[]): number {
 }
 
 /** The labels of all marks, which share one row above the lanes. */
-function labelsOf(lanes: readonly Lane[]): Chart['ticks'] {
+function labelsOf(lanes: readonly Lane[]): EventChart['ticks'] {
   return lanes
     .flatMap(({ marks }) => marks)
     .flatMap(({ time, label }) => (label === undefined ? [] : { time, label }))
@@ -40,11 +40,11 @@ export function lanesHeight(lanes: readonly Lane[]): number {
 }
 
 /** Draws a lane per HSM, with its marks and labels. */
-export function laneParts(lanes: readonly Lane[], x: Scale, top: number): readonly SVGElement[] {
+export function renderLanes(lanes: readonly Lane[], x: Scale, top: number): readonly SVGElement[] {
   const step = laneHeight(lanes);
   const first = top + lanesHeight(lanes) - (lanes.length - 0.5) * step;
   return [
-    ...textsInRow(labelsOf(lanes), x, top + 10, 'label'),
+    ...renderLabelRow(labelsOf(lanes), x, top + 10, 'label'),
     ...lanes.map((lane, index) => {
       const y = first + index * step;
       const marks = lane.marks.map(({ time, title, isWarning }) =>
@@ -62,7 +62,7 @@ export function laneParts(lanes: readonly Lane[], x: Scale, top: number): readon
         {},
         svgElement('title', {}, lane.title),
         ...laneLabels(lane, x, y + 3.5),
-        ...spanParts(lane, x, y),
+        ...renderSpans(lane, x, y),
         ...marks,
       );
     }),
@@ -72,17 +72,17 @@ export function laneParts(lanes: readonly Lane[], x: Scale, top: number): readon
 function laneLabels(lane: Lane, x: Scale, y: number): readonly SVGElement[] {
   const { spans, before, after } = lane;
   const [start, end] = [x(spans[0]?.[0] ?? -Infinity) - 6, x(spans.at(-1)?.[1] ?? Infinity) + 8];
-  const words = [svgElement('text', { x: 0, y }, nameOf(lane))];
+  const labels = [svgElement('text', { x: 0, y }, nameOf(lane))];
   if (before !== undefined && start - before.length * letterWidth > x(-Infinity)) {
-    words.push(svgElement('text', { x: start, y, 'text-anchor': 'end' }, before));
+    labels.push(svgElement('text', { x: start, y, 'text-anchor': 'end' }, before));
   }
   if (after !== undefined && end + after.length * letterWidth < x(Infinity)) {
-    words.push(svgElement('text', { x: end, y }, after));
+    labels.push(svgElement('text', { x: end, y }, after));
   }
-  return words;
+  return labels;
 }
 
-function spanParts(
+function renderSpans(
   { spans, isLife = false, isInferred = false, isShared = false }: Lane,
   x: Scale,
   y: number,
@@ -106,24 +106,24 @@ function spanParts(
 }
 
 /** Draws as many texts as fit. Ticks start at their time; labels are centred on it. */
-export function textsInRow(
-  texts: Chart['ticks'],
+export function renderLabelRow(
+  texts: EventChart['ticks'],
   x: Scale,
   y: number,
   look: 'tick' | 'label',
 ): readonly SVGElement[] {
   let free = 0;
   return texts.flatMap(({ time, label }) => {
-    const long = label.length * letterWidth;
-    const start = Math.min(x(time) - (look === 'label' ? long / 2 : 0), x(Infinity) - long);
+    const width = label.length * letterWidth;
+    const start = Math.min(x(time) - (look === 'label' ? width / 2 : 0), x(Infinity) - width);
     if (start < free) return [];
-    free = start + long + 8;
+    free = start + width + 8;
     return svgElement('text', { x: start, y, class: look }, label);
   });
 }
 
 /** A hatch pattern, coloured by the style sheet. */
-export function hatching(id: string): SVGElement {
+export function hatchPattern(id: string): SVGElement {
   const turned = { patternUnits: 'userSpaceOnUse', patternTransform: 'rotate(45)' };
   return svgElement(
     'pattern',

@@ -1,7 +1,7 @@
-import type { Details, RawPart } from '../../../answers/explorerModel/shown';
-import { differs, element } from '../../rendering';
+import type { EventDetails, RawPart } from '../../../answers/explorerModel/shown';
+import { hasChangedParts, element } from '../../rendering';
 import { iconButton } from '../icon';
-import type { PageWords } from '../messages';
+import type { ExplorerStrings } from '../messages';
 import { actionButton, renderParagraph } from '../wording';
 import { FieldHover, type FieldHoverHost } from './fieldHover';
 
@@ -14,7 +14,7 @@ export class DetailsView {
   readonly hover: FieldHover;
   private readonly meaning = element('div', { class: 'meaning' });
   /** Kept to skip identical renders, which would lose the scroll position and text selection. */
-  private shown: Details | undefined;
+  private displayed: EventDetails | undefined;
   private readonly wideFacts = element('dl', { class: 'wide' });
   private readonly header = element('header');
   private readonly text = element('pre', { tabindex: '0' });
@@ -22,14 +22,14 @@ export class DetailsView {
   private isFocusDue = false;
 
   constructor(
-    words: PageWords,
+    strings: ExplorerStrings,
     private readonly host: FieldHoverHost,
     close: () => void,
   ) {
     this.hover = new FieldHover(this.text, host);
-    this.text.setAttribute('aria-description', words.rawTextHelp);
+    this.text.setAttribute('aria-description', strings.rawTextHelp);
     const raw = element('div', { class: 'raw' }, this.header, this.text, this.hover.root);
-    const closer = iconButton('close', words.closeDetails, close);
+    const closer = iconButton('close', strings.closeDetails, close);
     closer.className = 'close';
     this.root = element(
       'section',
@@ -37,28 +37,28 @@ export class DetailsView {
       element('div', { class: 'parts' }, this.meaning, this.wideFacts, raw),
       closer,
     );
-    this.root.setAttribute('aria-label', words.details);
+    this.root.setAttribute('aria-label', strings.details);
   }
 
   get hasFocus(): boolean {
     return this.root.contains(document.activeElement);
   }
 
-  show(details: Details | undefined): void {
+  show(details: EventDetails | undefined): void {
     this.root.hidden = details === undefined;
-    if (details && JSON.stringify(details) !== JSON.stringify(this.shown)) this.draw(details);
-    this.shown = details;
+    if (details && JSON.stringify(details) !== JSON.stringify(this.displayed)) this.draw(details);
+    this.displayed = details;
     if (this.isFocusDue) this.text.focus();
     this.isFocusDue = false;
   }
 
-  private draw(details: Details): void {
+  private draw(details: EventDetails): void {
     const { host } = this;
     const hasFocus = [this.meaning, this.wideFacts, this.header].some((part) =>
       part.contains(document.activeElement),
     );
     const { title, paragraphs, facts, rawTitle, raw, actions = [] } = details;
-    const renderFact = ({ label, value }: Details['facts'][number]): HTMLElement[] => [
+    const renderFact = ({ label, value }: EventDetails['facts'][number]): HTMLElement[] => [
       element('dt', {}, label),
       element('dd', {}, ...renderParagraph(value, host)),
     ];
@@ -71,7 +71,7 @@ export class DetailsView {
       ...facts.filter(({ isWide }) => isWide === true).flatMap(renderFact),
     );
     // A live log redraws the details, which should not close an open hover.
-    if (differs(this.shown, details, 'id', 'raw')) {
+    if (hasChangedParts(this.displayed, details, 'id', 'raw')) {
       this.text.replaceChildren(...raw.flatMap(renderRawLine));
       const labels = raw.flat().filter(({ look }) => look === 'label');
       const longest = labels.reduce((most, { text }) => Math.max(most, text.length), 0);

@@ -13,7 +13,7 @@ export interface DrawnLine<Content> {
 
 /** The visible rows. Unchanged rows are only moved, which keeps layout cheap while scrolling. */
 export class DrawnRows<ScreenLine extends DrawnLine<unknown>> {
-  private drawn = new Map<number, { readonly of: ScreenLine; readonly row: HTMLElement }>();
+  private drawn = new Map<number, { readonly source: ScreenLine; readonly row: HTMLElement }>();
 
   constructor(
     private readonly root: HTMLElement,
@@ -23,16 +23,16 @@ export class DrawnRows<ScreenLine extends DrawnLine<unknown>> {
   show(lines: readonly ScreenLine[]): void {
     const before = this.drawn;
     this.drawn = new Map(
-      lines.map((of) => {
-        const old = before.get(of.line);
-        const row = old !== undefined && isSame(old.of, of) ? old.row : this.draw(of);
-        return [of.line, { of, row }];
+      lines.map((source) => {
+        const old = before.get(source.line);
+        const row = old !== undefined && isSame(old.source, source) ? old.row : this.draw(source);
+        return [source.line, { source: source, row }];
       }),
     );
     for (const [line, { row }] of before) if (this.drawn.get(line)?.row !== row) row.remove();
     let next = this.root.firstChild;
-    for (const { of, row } of this.drawn.values()) {
-      row.style.transform = `translateY(${of.y}px)`;
+    for (const { source, row } of this.drawn.values()) {
+      row.style.transform = `translateY(${source.y}px)`;
       if (row === next) next = row.nextSibling;
       else this.root.insertBefore(row, next);
     }

@@ -1,11 +1,11 @@
 import type { Overview } from '../../../answers/explorerModel/shown';
-import { button, differs, element, fillPlaceholders } from '../../rendering';
-import { icon } from '../icon';
+import { button, hasChangedParts, element, fillPlaceholders } from '../../rendering';
+import { svgIcon } from '../icon';
 import type { PageState, ToPage } from '../messages';
 import type { PageView } from '../pageView';
-import { actionButton, renderWords } from '../wording';
+import { actionButton, renderRichText } from '../wording';
 import { Banners, type BannerHost } from './banners';
-import { ChartView } from './chart';
+import { HistogramView } from './chart';
 import bannersStyle from './banners.css';
 import chartStyle from './chart.css';
 import { DetailsView } from './details';
@@ -13,14 +13,15 @@ import detailsStyle from './details.css';
 import style from './events.css';
 import { FacetsView, type FacetHost } from './facets';
 import { Splitter } from './splitter';
-import { Table, type TableHost } from './table';
+import { EventGrid, type EventGridHost } from './table';
 import tableStyle from './table.css';
 
 export const eventsStyles = [bannersStyle, style, chartStyle, tableStyle, detailsStyle];
 
-export interface EventsHost extends BannerHost, FacetHost, Omit<TableHost, 'placed' | 'openText'> {
-  readonly kept: PageState;
-  readonly keep: (change: Partial<PageState>) => void;
+export interface EventsHost
+  extends BannerHost, FacetHost, Omit<EventGridHost, 'savePosition' | 'openText'> {
+  readonly savedState: PageState;
+  readonly saveState: (change: Partial<PageState>) => void;
 }
 
 type EventsMessage = Extract<
@@ -34,53 +35,62 @@ export class EventsView implements PageView<EventsMessage> {
   /** Opens the filters where there is no room for them. */
   readonly tools: HTMLButtonElement;
   private readonly banners: Banners;
-  private readonly chart: ChartView;
+  private readonly chart: HistogramView;
   private readonly facets: FacetsView;
-  private readonly table: Table;
+  private readonly table: EventGrid;
   private readonly empty = element('div', { class: 'empty', hidden: '' });
-  private readonly fresh: HTMLButtonElement;
+  private readonly newEventsButton: HTMLButtonElement;
   private readonly details: DetailsView;
   private overview: Overview | undefined;
   /** The event count before the new events that `fresh` announces. */
   private seen = 0;
 
   constructor(private readonly host: EventsHost) {
-    const { words, send } = host;
-    this.chart = new ChartView({ words, choose: (from, to) => send({ type: 'range', from, to }) });
+    const { strings, send } = host;
+    this.chart = new HistogramView({
+      strings,
+      choose: (from, to) => send({ type: 'range', from, to }),
+    });
     this.facets = new FacetsView(host);
-    this.tools = button(icon('filter'), () => this.showFilters(), {
+    this.tools = button(svgIcon('filter'), () => this.showFilters(), {
       class: 'filterButton',
-      title: words.filters,
-      'aria-label': words.filters,
+      title: strings.filters,
+      'aria-label': strings.filters,
       'aria-expanded': 'false',
       'aria-controls': 'facets',
     });
-    this.details = new DetailsView(words, host, () => this.closeDetails());
-    this.table = new Table({
+    this.details = new DetailsView(strings, host, () => this.closeDetails());
+    this.table = new EventGrid({
       ...host,
-      placed: host.keep,
+      savePosition: host.saveState,
       openText: () => this.details.focusText(),
     });
     const toTop = (): void => {
-      this.fresh.hidden = true;
+      this.newEventsButton.hidden = true;
       this.table.toTop();
     };
-    this.fresh = button('', toTop, { class: 'fresh', hidden: '' });
-    this.banners = new Banners(words.matters, host);
-    const lines = element('div', { class: 'lines' }, this.table.root, this.empty, this.fresh);
+    this.newEventsButton = button('', toTop, { class: 'fresh', hidden: '' });
+    this.banners = new Banners(strings.matters, host);
+    const lines = element(
+      'div',
+      { class: 'lines' },
+      this.table.root,
+      this.empty,
+      this.newEventsButton,
+    );
     const main = element('div', { class: 'main' }, lines, this.details.root);
     const splitter = new Splitter(
-      words.resizeDetails,
+      strings.resizeDetails,
       main,
       this.details.root,
-      host.kept.detailsSize ?? {},
-      (detailsSize) => host.keep({ detailsSize }),
+      host.savedState.detailsSize ?? {},
+      (detailsSize) => host.saveState({ detailsSize }),
     );
     this.details.root.prepend(splitter.root);
     const body = element('div', { class: 'body' }, this.facets.root, main);
     this.root = element('div', { class: 'events' }, this.banners.root, this.chart.root, body);
     for (const part of [this.root, this.tools])
-      part.addEventListener('keydown', (event) => this.key(event));
+      part.addEventListener('keydown', (event) => this.handleKey(event));
   }
 
   focus(): void {
@@ -97,7 +107,7 @@ export class EventsView implements PageView<EventsMessage> {
         break;
       case 'details':
         this.details.show(message.details);
-        this.host.keep({ isDetailsClosed: message.details === undefined });
+        this.host.saveState({ isDetailsClosed: message.details === undefined });
         break;
       case 'hover':
         this.details.hover.show(message);
@@ -114,15 +124,15 @@ export class EventsView implements PageView<EventsMessage> {
     const before = this.overview;
     const { search, coverage, chart, facets, live, empty } = overview;
     this.overview = overview;
-    if (differs(before, overview, 'findings', 'search')) this.banners.show(overview);
-    if (differs(before, overview, 'chart')) this.chart.show(chart);
-    if (differs(before, overview, 'facets')) this.facets.show(facets);
+    if (hasChangedParts(before, overview, 'findings', 'search')) this.banners.show(overview);
+    if (hasChangedParts(before, overview, 'chart')) this.chart.show(chart);
+    if (hasChangedParts(before, overview, 'facets')) this.facets.show(facets);
     this.table.show({ ...overview, top, selected });
-    if (this.fresh.hidden) this.seen = before?.coverage.shown ?? 0;
+    if (this.newEventsButton.hidden) this.seen = before?.coverage.shown ?? 0;
     const count = coverage.shown - this.seen;
     const isFollowed = live === 'on' && overview.order === 'newest' && before?.search === search;
-    this.fresh.hidden = top === 0 || count <= 0 || !isFollowed;
-    this.fresh.textContent = `↑ ${fillPlaceholders(this.host.words.newEvents, count)}`;
+    this.newEventsButton.hidden = top === 0 || count <= 0 || !isFollowed;
+    this.newEventsButton.textContent = `↑ ${fillPlaceholders(this.host.strings.newEvents, count)}`;
     this.showEmpty(empty);
   }
 
@@ -135,7 +145,7 @@ export class EventsView implements PageView<EventsMessage> {
     this.empty.hidden = empty === undefined;
     if (empty === undefined) return;
     this.empty.replaceChildren(
-      element('p', {}, ...renderWords(empty.words, this.host)),
+      element('p', {}, ...renderRichText(empty.words, this.host)),
       element('div', {}, ...empty.actions.map((action) => actionButton(action, this.host))),
     );
   }
@@ -144,12 +154,12 @@ export class EventsView implements PageView<EventsMessage> {
     return this.root.classList.contains('showsFilters');
   }
 
-  private showFilters(isShown = !this.showsFilters): void {
-    this.root.classList.toggle('showsFilters', isShown);
-    this.tools.setAttribute('aria-expanded', String(isShown));
+  private showFilters(isVisible = !this.showsFilters): void {
+    this.root.classList.toggle('showsFilters', isVisible);
+    this.tools.setAttribute('aria-expanded', String(isVisible));
   }
 
-  private key(event: KeyboardEvent): void {
+  private handleKey(event: KeyboardEvent): void {
     if (event.key !== 'Escape') return;
     if (this.details.hasFocus) this.table.focus();
     else if (this.showsFilters) {

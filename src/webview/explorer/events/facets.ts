@@ -1,10 +1,10 @@
 import type { Facet } from '../../../answers/explorerModel/shown';
-import { element, fillPlaceholders, countText, button } from '../../rendering';
-import type { PageWords } from '../messages';
+import { element, fillPlaceholders, formatPageCount, button } from '../../rendering';
+import type { ExplorerStrings } from '../messages';
 import type { LinkHost } from '../wording';
 
 export interface FacetHost extends LinkHost {
-  readonly words: PageWords;
+  readonly strings: ExplorerStrings;
   /** Starts a term in the search box, for values that are not listed. */
   beginTerm(field: string): void;
 }
@@ -13,24 +13,24 @@ export interface FacetHost extends LinkHost {
 export class FacetsView {
   readonly root: HTMLElement;
   /** The term of the value that is the tab stop. */
-  private stop: string | undefined;
+  private tabStop: string | undefined;
   private scrollTop = 0;
 
   constructor(private readonly host: FacetHost) {
-    const { words } = host;
+    const { strings } = host;
     this.root = element('section', { class: 'facets', id: 'facets' });
-    this.root.setAttribute('aria-label', words.filters);
+    this.root.setAttribute('aria-label', strings.filters);
     this.root.addEventListener('scroll', () => (this.scrollTop = this.root.scrollTop));
-    this.root.addEventListener('keydown', (event) => this.key(event));
+    this.root.addEventListener('keydown', (event) => this.handleKey(event));
     this.root.addEventListener('focusin', ({ target }) => {
-      this.stop = (target as HTMLElement).dataset.term;
+      this.tabStop = (target as HTMLElement).dataset.term;
       this.markStop();
     });
   }
 
   show(facets: readonly Facet[]): void {
     const hadFocus = this.root.contains(document.activeElement);
-    this.root.replaceChildren(...facets.flatMap((facet) => this.facet(facet)));
+    this.root.replaceChildren(...facets.flatMap((facet) => this.renderFacet(facet)));
     // Use the saved offset, and only if needed: reading or setting `scrollTop` forces a layout.
     if (this.scrollTop > 0) this.root.scrollTop = this.scrollTop;
     this.markStop();
@@ -41,23 +41,23 @@ export class FacetsView {
     return [...this.root.querySelectorAll('button')];
   }
 
-  private facet({ title, values, more }: Facet): readonly HTMLElement[] {
+  private renderFacet({ title, values, more }: Facet): readonly HTMLElement[] {
     const { host } = this;
-    const { words } = host;
+    const { strings } = host;
     const list = element('div', { role: 'group', 'aria-label': title });
     for (const { label, count, term, state, isFailed } of values) {
-      const made = button(element('span', {}, label), ({ altKey }) => host.term(term, altKey), {
+      const item = button(element('span', {}, label), ({ altKey }) => host.term(term, altKey), {
         class: isFailed === true ? `${state} isFailed` : state,
         'aria-pressed': String(state !== 'none'),
         'data-term': term,
-        title: `${label}\n${words.filterHelp}`,
+        title: `${label}\n${strings.filterHelp}`,
       });
-      made.append(element('span', {}, count));
-      list.append(made);
+      item.append(element('span', {}, count));
+      list.append(item);
     }
     const field = /^-?[^:"\s]+:/.exec(values[0]?.term ?? '')?.[0];
     if (more > 0 && field !== undefined) {
-      const label = fillPlaceholders(words.more, countText(more));
+      const label = fillPlaceholders(strings.more, formatPageCount(more));
       list.append(
         button(label, () => host.beginTerm(field), { class: 'link', 'data-term': `${field}…` }),
       );
@@ -67,21 +67,21 @@ export class FacetsView {
 
   private markStop(): void {
     const { buttons } = this;
-    const stop = buttons.find(({ dataset }) => dataset.term === this.stop) ?? buttons[0];
+    const stop = buttons.find(({ dataset }) => dataset.term === this.tabStop) ?? buttons[0];
     for (const each of buttons) each.tabIndex = each === stop ? 0 : -1;
   }
 
-  private key(event: KeyboardEvent): void {
+  private handleKey(event: KeyboardEvent): void {
     const { buttons } = this;
     const at = buttons.indexOf(event.target as HTMLButtonElement);
-    const there = buttons[at];
-    if (there === undefined) return;
+    const focused = buttons[at];
+    if (focused === undefined) return;
     const last = buttons.length - 1;
     const to = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: last }[event.key];
     if (to !== undefined) buttons[Math.min(last, Math.max(0, to))]?.focus();
     // The browser's synthetic click may lose the Alt key.
     else if (event.altKey && (event.key === 'Enter' || event.key === ' '))
-      there.dispatchEvent(new MouseEvent('click', { altKey: true, bubbles: true }));
+      focused.dispatchEvent(new MouseEvent('click', { altKey: true, bubbles: true }));
     else return;
     event.preventDefault();
   }

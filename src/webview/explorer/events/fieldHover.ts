@@ -1,4 +1,4 @@
-import type { Words } from '../../../answers/explorerModel/shown';
+import type { RichText } from '../../../answers/explorerModel/shown';
 import { element } from '../../rendering';
 import type { HoverRequest, ToPage } from '../messages';
 import { renderParagraph, type LinkHost } from '../wording';
@@ -47,12 +47,12 @@ export class FieldHover {
 
   show({ event, field, hover }: Extract<ToPage, { type: 'hover' }>): void {
     if (event !== this.eventId || String(field) !== this.field?.dataset.field) return;
-    const render = (paragraphs: readonly Words[]): HTMLElement[] =>
+    const render = (paragraphs: readonly RichText[]): HTMLElement[] =>
       paragraphs
         .filter(({ length }) => length > 0)
         .map((words) => element('p', {}, ...renderParagraph(words, this.host)));
     const { title, paragraphs, page } = hover;
-    const reference: Words[] = hover.reference.filter(({ length }) => length > 0);
+    const reference: RichText[] = hover.reference.filter(({ length }) => length > 0);
     if (page !== undefined)
       reference.push([
         ...(reference.pop() ?? []),

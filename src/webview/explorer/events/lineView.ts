@@ -1,13 +1,13 @@
 import {
-  type EventLine,
-  type Line,
+  type EventLineView,
+  type TableLine,
   type Overview,
-  textOf,
-  type Words,
+  toPlainText,
+  type RichText,
 } from '../../../answers/explorerModel/shown';
 import { element } from '../../rendering';
-import { icon, shape } from '../icon';
-import { actionButton, renderWords, type LinkHost } from '../wording';
+import { svgIcon, levelIcon } from '../icon';
+import { actionButton, renderRichText, type LinkHost } from '../wording';
 
 export interface LineState {
   /** Its index in the table. */
@@ -22,8 +22,8 @@ export function lineId(line: number): string {
 }
 
 /** Renders a line as a row, or a placeholder while it loads. */
-export function lineView(
-  line: Line | undefined,
+export function renderTableLine(
+  line: TableLine | undefined,
   { line: number, isActive, isSelected, columns }: LineState,
   host: LinkHost,
 ): HTMLElement {
@@ -34,12 +34,14 @@ export function lineView(
       break;
     case 'day':
       row.className = 'row day';
-      row.append(element('span', { role: 'rowheader' }, ...renderWords(line.words, host, false)));
+      row.append(
+        element('span', { role: 'rowheader' }, ...renderRichText(line.words, host, false)),
+      );
       break;
     case 'note':
       row.className = 'row note';
       row.append(
-        ...['', line.time, '', textOf(line.words)].map((text) =>
+        ...['', line.time, '', toPlainText(line.words)].map((text) =>
           element('span', { role: 'gridcell', title: text }, text),
         ),
       );
@@ -47,18 +49,18 @@ export function lineView(
     case 'gap':
       row.className = 'row gap';
       row.append(
-        element('span', { role: 'gridcell' }, ...renderWords(line.words, host, false)),
+        element('span', { role: 'gridcell' }, ...renderRichText(line.words, host, false)),
         element(
           'span',
           { role: 'gridcell' },
           ...line.actions.map((action) => {
-            const made = actionButton(action, host);
-            made.tabIndex = -1;
-            return made;
+            const link = actionButton(action, host);
+            link.tabIndex = -1;
+            return link;
           }),
         ),
       );
-      row.setAttribute('aria-label', textOf(line.words));
+      row.setAttribute('aria-label', toPlainText(line.words));
       break;
     case 'event':
       row.className = `row event${line.isFailed ? ' isFailed' : ''} ${line.fold}`;
@@ -70,7 +72,9 @@ export function lineView(
       }
       row.append(
         ...eventCells(line, host),
-        ...columns.map(({ width }, at) => addedCell('gridcell', line.cells?.[at] ?? '', width)),
+        ...columns.map(({ width }, at) =>
+          renderExtraCell('gridcell', line.cells?.[at] ?? '', width),
+        ),
       );
   }
   row.dataset.line = String(number);
@@ -84,24 +88,35 @@ export function lineView(
  * A cell in an extra column from the settings.
  * @param width in characters
  */
-export function addedCell(role: string, text: string, width: number): HTMLElement {
+export function renderExtraCell(role: string, text: string, width: number): HTMLElement {
   const cell = element('span', { role, class: 'added', title: text }, text);
   cell.style.width = `min(${width}ch, ${width / 2}vw)`;
   return cell;
 }
 
 function eventCells(
-  { fold, isFailed, time, fullTime, who, what, repeated, hsms, missing = [], incident }: EventLine,
+  {
+    fold,
+    isFailed,
+    time,
+    fullTime,
+    who,
+    what,
+    repeated,
+    hsms,
+    missing = [],
+    incident,
+  }: EventLineView,
   host: LinkHost,
 ): readonly HTMLElement[] {
   const cell = (name: string, title: string, ...children: readonly (Node | string)[]) =>
     element('span', { role: 'gridcell', class: name, ...(title && { title }) }, ...children);
   const mark =
-    fold === 'closed' || fold === 'open' ? [icon('right')] : isFailed ? [icon('failed')] : [];
+    fold === 'closed' || fold === 'open' ? [svgIcon('right')] : isFailed ? [svgIcon('failed')] : [];
   const flag =
     incident === undefined
       ? []
-      : [element('span', { class: 'flag', title: incident.title }, shape(incident.level))];
+      : [element('span', { class: 'flag', title: incident.title }, levelIcon(incident.level))];
   const times =
     repeated === undefined
       ? []
@@ -112,8 +127,8 @@ function eventCells(
   return [
     cell('mark', '', ...mark),
     cell('time', fullTime, time, ...flag),
-    cell('who', textOf(who), ...renderWords(who, host, false)),
-    cell('what', textOf(what), ...sentenceSpans(what, host), ...times),
+    cell('who', toPlainText(who), ...renderRichText(who, host, false)),
+    cell('what', toPlainText(what), ...sentenceSpans(what, host), ...times),
     cell(
       'hsms',
       [...hsms, ...missing].map(({ title }) => title).join('\n'),
@@ -124,9 +139,9 @@ function eventCells(
 }
 
 /** A failure's reason has a span of its own, which keeps its width. */
-function sentenceSpans(what: Words, host: LinkHost): readonly HTMLElement[] {
-  const span = (name: string, words: Words): HTMLElement =>
-    element('span', { class: name }, ...renderWords(words, host, false));
+function sentenceSpans(what: RichText, host: LinkHost): readonly HTMLElement[] {
+  const span = (name: string, words: RichText): HTMLElement =>
+    element('span', { class: name }, ...renderRichText(words, host, false));
   const at = what.findIndex(({ isReason }) => isReason === true);
   if (at < 0) return [span('', what)];
   return [

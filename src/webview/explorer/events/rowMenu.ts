@@ -1,4 +1,4 @@
-import type { EventLine } from '../../../answers/explorerModel/shown';
+import type { EventLineView } from '../../../answers/explorerModel/shown';
 import { type FromPage, rowFields, type RowItem } from '../messages';
 
 export interface RowMenuHost {
@@ -10,7 +10,7 @@ export interface RowMenuHost {
 
 /** A row's context menu. VS Code draws it, from the `webview/context` items of package.json. */
 export class RowMenu {
-  private line: EventLine | undefined;
+  private line: EventLineView | undefined;
   private terms: readonly string[] = [];
 
   constructor(private readonly host: RowMenuHost) {}
@@ -19,7 +19,7 @@ export class RowMenu {
    * Remembers the row, and returns the `data-vscode-context` that chooses the menu's items.
    * @param clicked the text of the link under the pointer: of two users or keys, that one is meant
    */
-  open(line: EventLine | undefined, clicked: string | undefined): string {
+  open(line: EventLineView | undefined, clicked: string | undefined): string {
     const parts = [...(line?.who ?? []), ...(line?.what ?? [])];
     this.line = line;
     this.terms = [...parts.filter(({ text }) => text === clicked), ...parts]

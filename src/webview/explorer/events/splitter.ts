@@ -5,8 +5,8 @@ import type { DetailsSize } from '../messages';
 const besideQuery = '(width >= 1400px)';
 /** In CSS pixels. */
 const keyStep = 22;
-const least = { height: 66, width: 260 };
-const leastTable = { height: 90, width: 480 };
+const minSize = { height: 66, width: 260 };
+const minTableSize = { height: 90, width: 480 };
 
 /** The edge between the table and the details. It is moved by dragging, or with the arrow keys. */
 export class Splitter {
@@ -19,7 +19,7 @@ export class Splitter {
     private readonly area: HTMLElement,
     private readonly pane: HTMLElement,
     private size: DetailsSize,
-    private readonly keep: (size: DetailsSize) => void,
+    private readonly saveSize: (size: DetailsSize) => void,
   ) {
     const { root } = this;
     root.setAttribute('aria-label', label);
@@ -32,8 +32,8 @@ export class Splitter {
       this.resize(this.beside.matches ? right - clientX : bottom - clientY);
     });
     root.addEventListener('dblclick', () => this.resize(undefined));
-    root.addEventListener('keydown', (event) => this.key(event));
-    new ResizeObserver(() => this.describe()).observe(pane);
+    root.addEventListener('keydown', (event) => this.handleKey(event));
+    new ResizeObserver(() => this.updateAria()).observe(pane);
     this.apply();
   }
 
@@ -44,31 +44,33 @@ export class Splitter {
   /** @param pixels undefined for the default */
   private resize(pixels: number | undefined): void {
     const { side } = this;
-    const most = this.area.getBoundingClientRect()[side] - leastTable[side];
+    const maxSize = this.area.getBoundingClientRect()[side] - minTableSize[side];
     const size =
-      pixels === undefined ? pixels : Math.round(Math.max(least[side], Math.min(most, pixels)));
+      pixels === undefined
+        ? pixels
+        : Math.round(Math.max(minSize[side], Math.min(maxSize, pixels)));
     this.size = { ...this.size, [side]: size };
     this.apply();
-    this.keep(this.size);
+    this.saveSize(this.size);
   }
 
   private apply(): void {
     for (const side of ['height', 'width'] as const) {
       const pixels = this.size[side];
       // The window may have shrunk since.
-      const size = `min(${pixels}px, 100cq${side[0]} - ${leastTable[side]}px)`;
+      const size = `min(${pixels}px, 100cq${side[0]} - ${minTableSize[side]}px)`;
       this.area.style.setProperty(`--details-${side}`, pixels === undefined ? '' : size);
     }
   }
 
-  private describe(): void {
+  private updateAria(): void {
     const { root, side } = this;
     const share = this.pane.getBoundingClientRect()[side] / this.area.getBoundingClientRect()[side];
     root.setAttribute('aria-orientation', side === 'width' ? 'vertical' : 'horizontal');
     root.setAttribute('aria-valuenow', String(Math.round(100 * share) || 0));
   }
 
-  private key(event: KeyboardEvent): void {
+  private handleKey(event: KeyboardEvent): void {
     const now = this.pane.getBoundingClientRect()[this.side];
     const [larger, smaller] = [now + keyStep, now - keyStep];
     const pixels = {

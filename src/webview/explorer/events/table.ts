@@ -1,9 +1,9 @@
-import { type Line, type Overview, textOf } from '../../../answers/explorerModel/shown';
+import { type TableLine, type Overview, toPlainText } from '../../../answers/explorerModel/shown';
 import { element, oncePerFrame } from '../../rendering';
 import { DrawnRows, type DrawnLine } from './drawnRows';
-import type { FromPage, PageWords, RowItem } from '../messages';
+import type { FromPage, ExplorerStrings, RowItem } from '../messages';
 import { LineStore } from './lineStore';
-import { lineId, type LineState, lineView } from './lineView';
+import { lineId, type LineState, renderTableLine } from './lineView';
 import { RowMenu } from './rowMenu';
 import { TableHead } from './tableHead';
 import { ScrollBar } from '../scrollBar';
@@ -15,15 +15,15 @@ const lineHeight = 22;
 /** The delay before the scroll position is reported. */
 const debounceMs = 150;
 
-type ScreenLine = DrawnLine<Line> & LineState;
+type ScreenLine = DrawnLine<TableLine> & LineState;
 
-export interface TableHost extends LinkHost {
-  readonly words: PageWords;
+export interface EventGridHost extends LinkHost {
+  readonly strings: ExplorerStrings;
   readonly send: (message: FromPage) => void;
   /** Follows a link to a search, and selects an event. */
   readonly showEvents: (search: string, event: string) => void;
   /** Called when the top or selected event changes. */
-  placed(place: {
+  savePosition(position: {
     readonly top?: string | undefined;
     readonly selected?: string | undefined;
   }): void;
@@ -42,7 +42,7 @@ export interface TableContent extends Pick<
 }
 
 /** A virtualised table: only visible rows exist in the DOM. */
-export class Table {
+export class EventGrid {
   readonly root: HTMLElement;
   private readonly grid: HTMLElement;
   private readonly rows = element('div', { class: 'rows', role: 'rowgroup' });
@@ -51,8 +51,8 @@ export class Table {
   private readonly head: TableHead;
   private readonly menu: RowMenu;
   private readonly scroller = new Scroller(lineHeight);
-  private readonly bar = new ScrollBar(this.scroller, () => this.moved());
-  private readonly store: LineStore<Line>;
+  private readonly bar = new ScrollBar(this.scroller, () => this.onScroll());
+  private readonly store: LineStore<TableLine>;
   private readonly drawn: DrawnRows<ScreenLine>;
   private content: TableContent | undefined;
   /** The focused line. */
@@ -66,11 +66,11 @@ export class Table {
   private readonly draw = oncePerFrame(() => this.paint());
   private debounceTimer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(private readonly host: TableHost) {
-    const { words } = host;
+  constructor(private readonly host: EventGridHost) {
+    const { strings } = host;
     this.store = new LineStore((request) => host.send(request));
-    this.drawn = new DrawnRows(this.rows, (line) => lineView(line.content, line, host));
-    this.head = new TableHead(words, host.send);
+    this.drawn = new DrawnRows(this.rows, (line) => renderTableLine(line.content, line, host));
+    this.head = new TableHead(strings, host.send);
     this.menu = new RowMenu({ ...host, copy: () => this.copy() });
     this.grid = element(
       'div',
@@ -78,7 +78,7 @@ export class Table {
       this.head.root,
       this.rows,
     );
-    this.grid.setAttribute('aria-label', words.events);
+    this.grid.setAttribute('aria-label', strings.events);
     this.root = element('div', { class: 'table' }, this.grid, this.day, this.bar.root, this.marks);
     this.root.addEventListener('wheel', (event) => this.wheel(event), { passive: false });
     // Keep focus on the grid, because rows are replaced while scrolling.
@@ -87,12 +87,12 @@ export class Table {
     this.rows.addEventListener('dblclick', () => this.enter());
     this.grid.addEventListener('contextmenu', (event) => this.openMenu(event));
     this.grid.addEventListener('keydown', (event) => {
-      if (event.target === this.grid && this.key(event)) event.preventDefault();
+      if (event.target === this.grid && this.handleKey(event)) event.preventDefault();
     });
     new ResizeObserver(() => this.resize()).observe(this.rows);
   }
 
-  get selected(): Line | undefined {
+  get selected(): TableLine | undefined {
     return this.active === undefined ? undefined : this.store.get(this.active);
   }
 
@@ -103,33 +103,33 @@ export class Table {
 
   show(content: TableContent): void {
     const { version, lines, top, selected } = content;
-    const isOther = version !== this.store.version;
+    const isNewVersion = version !== this.store.version;
     this.content = content;
     this.grid.setAttribute('aria-rowcount', String(this.hasEnd ? lines + 1 : -1));
     this.head.show(content);
     this.marks.replaceChildren(
-      ...content.marks.map((place) => {
+      ...content.marks.map((position) => {
         const mark = element('i');
-        mark.style.top = `${place * 100}%`;
+        mark.style.top = `${position * 100}%`;
         return mark;
       }),
     );
-    const beside = this.scroller.offset % lineHeight;
+    const partialLine = this.scroller.offset % lineHeight;
     this.store.resize(lines);
     this.resize();
-    if (!isOther) {
-      for (const event of this.waitingKeys.splice(0)) this.key(event);
+    if (!isNewVersion) {
+      for (const event of this.waitingKeys.splice(0)) this.handleKey(event);
       return;
     }
     this.waitingKeys = [];
-    this.store.begin(version);
+    this.store.reset(version);
     this.isStale = lines > 0;
     this.active = selected;
     this.anchor = selected;
-    this.scroller.moveTo(top === 0 ? 0 : top * lineHeight + beside);
+    this.scroller.moveTo(top === 0 ? 0 : top * lineHeight + partialLine);
   }
 
-  add(version: number, first: number, lines: readonly Line[]): void {
+  add(version: number, first: number, lines: readonly TableLine[]): void {
     if (!this.store.add(version, first, lines)) return;
     this.isStale = false;
     this.draw();
@@ -138,9 +138,9 @@ export class Table {
   /** Selects a line. If it is off screen, scrolls it to a third of the way down. */
   reveal(version: number, line: number): void {
     if (version !== this.store.version) return;
-    const { first, end } = this.scroller.shown;
+    const { first, end } = this.scroller.visible;
     if (line <= first || line >= end - 1) {
-      this.scroller.moveTo((line - this.scroller.page / 3) * lineHeight);
+      this.scroller.moveTo((line - this.scroller.pageLines / 3) * lineHeight);
     }
     this.select(line);
   }
@@ -155,15 +155,15 @@ export class Table {
 
   toTop(): void {
     this.scroller.moveTo(0);
-    this.moved();
+    this.onScroll();
   }
 
   private paint(): void {
     const { scroller, store } = this;
-    const { first, end } = scroller.shown;
-    store.want(first, end);
+    const { first, end } = scroller.visible;
+    store.request(first, end);
     if (this.hasEnd) this.bar.paint();
-    this.marks.hidden = (this.content?.lines ?? 0) <= scroller.page;
+    this.marks.hidden = (this.content?.lines ?? 0) <= scroller.pageLines;
     if (this.isStale) return;
     const lines: ScreenLine[] = [];
     for (let line = first; line < end; line++) {
@@ -190,7 +190,8 @@ export class Table {
   private paintDay(first: number): void {
     const { offset } = this.scroller;
     const line = this.store.get(first);
-    const day = line?.kind === 'event' ? line.day : line?.kind === 'day' ? textOf(line.words) : '';
+    const day =
+      line?.kind === 'event' ? line.day : line?.kind === 'day' ? toPlainText(line.words) : '';
     this.day.hidden = offset === 0 || day === '';
     if (this.day.hidden) return;
     this.day.replaceChildren(element('span', {}, day));
@@ -203,41 +204,41 @@ export class Table {
     this.bar.wheel(event);
   }
 
-  private moved(): void {
+  private onScroll(): void {
     this.draw();
     clearTimeout(this.debounceTimer);
     this.debounceTimer = setTimeout(() => this.reportTop(), debounceMs);
   }
 
   private reportTop(): void {
-    const { offset, shown } = this.scroller;
+    const { offset, visible } = this.scroller;
     let top: string | undefined;
-    for (let line = shown.first; offset > 0 && top === undefined && line < shown.end; line++) {
-      const there = this.store.get(line);
-      if (there?.kind === 'event') top = there.id;
+    for (let line = visible.first; offset > 0 && top === undefined && line < visible.end; line++) {
+      const content = this.store.get(line);
+      if (content?.kind === 'event') top = content.id;
     }
     const { selected } = this; // it may have loaded after it was selected
-    this.host.placed({ top, ...(selected?.kind === 'event' && { selected: selected.id }) });
+    this.host.savePosition({ top, ...(selected?.kind === 'event' && { selected: selected.id }) });
     this.sendTop();
   }
 
   /** Sends the scroll position as a line number, not an event id, because the lines may not have arrived yet. */
   private sendTop(): void {
-    const { offset, shown } = this.scroller;
-    const line = offset > 0 ? shown.first : undefined;
+    const { offset, visible } = this.scroller;
+    const line = offset > 0 ? visible.first : undefined;
     this.host.send({ type: 'top', version: this.store.version, line });
   }
 
   /** Updates the viewport. Keeps the selected row in view when the details pane shrinks the table. */
   private resize(): void {
     const { scroller, active = -1 } = this;
-    const { first, end } = scroller.shown;
-    const { page } = scroller;
+    const { first, end } = scroller.visible;
+    const { pageLines } = scroller;
     const height = this.rows.clientHeight;
     scroller.resize(this.content?.lines ?? 0, height);
-    if (height > 0 && scroller.page < page && active > first && active < end) {
+    if (height > 0 && scroller.pageLines < pageLines && active > first && active < end) {
       scroller.reveal(active);
-      this.moved();
+      this.onScroll();
     }
     this.draw();
   }
@@ -254,9 +255,9 @@ export class Table {
     if (!isRange) this.anchor = line;
     // Keep the line clear of the sticky day heading.
     this.scroller.reveal(line, line === 0 ? 0 : lineHeight);
-    this.moved();
-    const there = this.store.get(line);
-    if (there?.kind === 'event') this.host.placed({ selected: there.id });
+    this.onScroll();
+    const content = this.store.get(line);
+    if (content?.kind === 'event') this.host.savePosition({ selected: content.id });
     this.sendTop(); // at once, or the next overview would scroll back
     this.host.send({ type: 'select', version, line });
   }
@@ -285,9 +286,9 @@ export class Table {
     const line = Number(row.dataset.line);
     this.focus();
     if (!this.isSelected(line)) this.select(line);
-    const there = this.store.get(line);
+    const content = this.store.get(line);
     this.grid.dataset.vscodeContext = this.menu.open(
-      there?.kind === 'event' ? there : undefined,
+      content?.kind === 'event' ? content : undefined,
       target.closest('.link')?.textContent,
     );
   }
@@ -300,20 +301,23 @@ export class Table {
     const row = document.getElementById(lineId(this.active));
     if (row === null) return;
     const { left, width, bottom } = row.getBoundingClientRect();
-    const place = { clientX: left + width / 3, clientY: bottom };
-    row.dispatchEvent(new MouseEvent('contextmenu', { ...place, bubbles: true, cancelable: true }));
+    const position = { clientX: left + width / 3, clientY: bottom };
+    row.dispatchEvent(
+      new MouseEvent('contextmenu', { ...position, bubbles: true, cancelable: true }),
+    );
   }
 
   private fold(line: number, isOpen?: boolean): boolean {
-    const there = this.store.get(line);
-    if (there?.kind !== 'event' || (there.fold !== 'open' && there.fold !== 'closed')) return false;
-    const next = isOpen ?? there.fold === 'closed';
-    if (next === (there.fold === 'open')) return false;
+    const content = this.store.get(line);
+    if (content?.kind !== 'event' || (content.fold !== 'open' && content.fold !== 'closed'))
+      return false;
+    const next = isOpen ?? content.fold === 'closed';
+    if (next === (content.fold === 'open')) return false;
     this.host.send({ type: 'fold', version: this.store.version, line, isOpen: next });
     return true;
   }
 
-  private key(event: KeyboardEvent): boolean {
+  private handleKey(event: KeyboardEvent): boolean {
     const { key, shiftKey, ctrlKey, metaKey, altKey } = event;
     const lines = this.content?.lines ?? 0;
     if ((lines === 0 && key !== 'Escape') || altKey) return false;
@@ -323,7 +327,7 @@ export class Table {
       return needsEnd;
     }
     const { active, scroller } = this;
-    const from = active ?? scroller.shown.first - 1;
+    const from = active ?? scroller.visible.first - 1;
     const go = (line: number): true => {
       this.select(Math.min(lines - 1, Math.max(0, line)), shiftKey);
       return true;
@@ -352,9 +356,9 @@ export class Table {
       case 'ArrowUp':
         return go(this.next(from, -1));
       case 'PageDown':
-        return go(from + scroller.page);
+        return go(from + scroller.pageLines);
       case 'PageUp':
-        return go(from - scroller.page);
+        return go(from - scroller.pageLines);
       case 'Home':
         return go(0);
       case 'End':
@@ -362,7 +366,7 @@ export class Table {
       case 'ArrowRight':
         return active !== undefined && this.fold(active, true);
       case 'ArrowLeft':
-        return active !== undefined && (this.fold(active, false) || this.toFold(active));
+        return active !== undefined && (this.fold(active, false) || this.selectFoldHeader(active));
       case 'Enter':
         if (active === undefined) return false;
         this.enter();
@@ -398,10 +402,10 @@ export class Table {
   }
 
   /** Moves from an event inside a fold to the fold's header. */
-  private toFold(line: number): boolean {
+  private selectFoldHeader(line: number): boolean {
     const isInner = (at: number): boolean => {
-      const there = this.store.get(at);
-      return there?.kind === 'event' && there.fold === 'inner';
+      const content = this.store.get(at);
+      return content?.kind === 'event' && content.fold === 'inner';
     };
     if (!isInner(line)) return false;
     let fold = line;

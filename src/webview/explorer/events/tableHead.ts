@@ -1,8 +1,8 @@
 import type { Overview } from '../../../answers/explorerModel/shown';
 import { button, element } from '../../rendering';
-import type { FromPage, PageWords } from '../messages';
+import type { FromPage, ExplorerStrings } from '../messages';
 import { ZoneSwitch } from '../zoneSwitch';
-import { addedCell } from './lineView';
+import { renderExtraCell } from './lineView';
 
 /** The table's column headers, with the switches for the time zone and the order. */
 export class TableHead {
@@ -15,19 +15,19 @@ export class TableHead {
   private order: Overview['order'] = 'newest';
 
   constructor(
-    private readonly words: PageWords,
+    private readonly strings: ExplorerStrings,
     send: (message: FromPage) => void,
   ) {
-    this.zones = new ZoneSwitch(words, (zone) => send({ type: 'zone', zone }));
+    this.zones = new ZoneSwitch(strings, (zone) => send({ type: 'zone', zone }));
     this.sorter = button('', () =>
       send({ type: 'order', order: this.order === 'newest' ? 'oldest' : 'newest' }),
     );
     this.hint = element('span', { class: 'hint inferred', 'aria-hidden': 'true', hidden: '' });
-    this.hint.textContent = words.inferred;
+    this.hint.textContent = strings.inferred;
     const header = { role: 'columnheader' };
     this.time = element(
       'span',
-      { ...header, class: 'when', 'aria-label': words.time },
+      { ...header, class: 'when', 'aria-label': strings.time },
       this.sorter,
       this.zones.root,
     );
@@ -35,8 +35,8 @@ export class TableHead {
       'div',
       { class: 'row head', role: 'row', 'aria-rowindex': '1' },
       this.time,
-      element('span', header, words.who),
-      element('span', header, words.what, this.hint),
+      element('span', header, strings.who),
+      element('span', header, strings.what, this.hint),
       this.hsm,
     );
   }
@@ -47,15 +47,17 @@ export class TableHead {
   }
 
   show({ zone, order, columns }: Pick<Overview, 'zone' | 'order' | 'columns'>): void {
-    const { words, sorter } = this;
+    const { strings, sorter } = this;
     const isNewest = (this.order = order) === 'newest';
     this.zones.show(zone);
     sorter.textContent = isNewest ? '↓' : '↑';
-    sorter.title = isNewest ? words.newestFirst : words.oldestFirst;
+    sorter.title = isNewest ? strings.newestFirst : strings.oldestFirst;
     sorter.setAttribute('aria-label', sorter.title);
     this.time.setAttribute('aria-sort', isNewest ? 'descending' : 'ascending');
     for (const head of this.root.querySelectorAll('.added')) head.remove();
-    this.hsm.after(...columns.map(({ title, width }) => addedCell('columnheader', title, width)));
+    this.hsm.after(
+      ...columns.map(({ title, width }) => renderExtraCell('columnheader', title, width)),
+    );
   }
 
   /** Shows the hint and the HSM header only if the drawn rows need them. */

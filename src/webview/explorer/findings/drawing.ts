@@ -1,19 +1,22 @@
-import type { Listed, ListName } from '../../../answers/explorerModel/findings/shownFindings';
-import type { Words } from '../../../answers/explorerModel/shown';
+import type {
+  TruncatedList,
+  FindingsListName,
+} from '../../../answers/explorerModel/findings/shownFindings';
+import type { RichText } from '../../../answers/explorerModel/shown';
 import { button, element } from '../../rendering';
-import { icon } from '../icon';
+import { svgIcon } from '../icon';
 import { renderParagraph, type LinkHost } from '../wording';
-import type { FindingsWords, FromFindings } from './findingsMessages';
+import type { FindingsStrings, FromFindings } from './findingsMessages';
 
 /** The strings, state and callbacks that the parts of the Findings view share. */
-export interface Drawing {
-  readonly words: FindingsWords;
+export interface RenderContext {
+  readonly strings: FindingsStrings;
   readonly links: LinkHost;
   isExpanded(key: string, byDefault: boolean): boolean;
   setExpanded(key: string, isExpanded: boolean): void;
-  isLengthened(list: ListName): boolean;
+  isLengthened(list: FindingsListName): boolean;
   /** @param length undefined for the list's first length */
-  setLength(list: ListName, length: number | undefined): void;
+  setLength(list: FindingsListName, length: number | undefined): void;
   send(message: FromFindings): void;
 }
 
@@ -21,8 +24,8 @@ export interface Drawing {
  * A heading whose button shows and hides a body. The body is drawn when it is first shown.
  * @param key names it in the saved state, and after a redraw
  */
-export function disclosure(
-  drawing: Drawing,
+export function renderDisclosure(
+  context: RenderContext,
   key: string,
   options: { readonly class: string; readonly isExpanded: boolean; readonly heading: 'h2' | 'h3' },
   title: readonly Node[],
@@ -36,39 +39,43 @@ export function disclosure(
   };
   const pressed = (): void => {
     show(body.hidden === true);
-    drawing.setExpanded(key, body.hidden === false);
+    context.setExpanded(key, body.hidden === false);
   };
-  const toggle = button(icon('right'), pressed, { class: 'disclosure' });
+  const toggle = button(svgIcon('right'), pressed, { class: 'disclosure' });
   toggle.append(...title);
-  show(drawing.isExpanded(key, options.isExpanded));
+  show(context.isExpanded(key, options.isExpanded));
   const heading = element(options.heading, {}, toggle);
   return element('div', { class: options.class, 'data-key': key }, heading, body);
 }
 
 /** The links that lengthen a list, and shorten it again. */
-export function lengthLinks(
-  drawing: Drawing,
-  list: ListName,
-  { more }: Listed<unknown>,
+export function renderLengthLinks(
+  context: RenderContext,
+  list: FindingsListName,
+  { more }: TruncatedList<unknown>,
 ): readonly HTMLElement[] {
   const link = (label: string, length?: number): HTMLElement =>
-    button(label, () => drawing.setLength(list, length), { class: 'link' });
+    button(label, () => context.setLength(list, length), { class: 'link' });
   const links = [
     ...(more === undefined ? [] : [link(more.label, more.length)]),
-    ...(drawing.isLengthened(list) ? [link(drawing.words.fewer)] : []),
+    ...(context.isLengthened(list) ? [link(context.strings.fewer)] : []),
   ];
   if (links.length === 0) return [];
   return [element('p', { class: 'lengths', 'data-key': `lengths ${list}` }, ...links)];
 }
 
 /** Renders a finding's sentence. If it is inferred, “(inferred)” is visible unless a dotted name shows that. */
-export function sentence(drawing: Drawing, words: Words, isInferred: boolean): HTMLElement {
+export function renderSentence(
+  context: RenderContext,
+  words: RichText,
+  isInferred: boolean,
+): HTMLElement {
   const isDotted = words.some(({ look }) => look === 'inferred');
   const mark = element(
     'span',
     { class: isDotted ? 'said' : 'quiet' },
-    ` ${drawing.words.inferred}`,
+    ` ${context.strings.inferred}`,
   );
-  const parts = renderParagraph(words, drawing.links);
+  const parts = renderParagraph(words, context.links);
   return element('span', { class: 'sentence' }, ...parts, ...(isInferred ? [mark] : []));
 }

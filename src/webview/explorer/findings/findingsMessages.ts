@@ -1,15 +1,15 @@
 /** The messages between the Findings view and the extension. */
 import type {
   ListLengths,
-  ShownFindings,
+  FindingsViewModel,
 } from '../../../answers/explorerModel/findings/shownFindings';
-import type { findingsWords } from './findingsWords';
+import type { findingsStrings } from './findingsWords';
 
-export type FindingsWords = Readonly<ReturnType<typeof findingsWords>>;
+export type FindingsStrings = Readonly<ReturnType<typeof findingsStrings>>;
 
 export interface ToFindings {
-  readonly words: FindingsWords;
-  readonly findings: ShownFindings;
+  readonly words: FindingsStrings;
+  readonly findings: FindingsViewModel;
 }
 
 export type FromFindings =

@@ -1,19 +1,19 @@
 import type {
-  ShownFindings,
-  ShownVerdict,
+  FindingsViewModel,
+  VerdictView,
 } from '../../../answers/explorerModel/findings/shownFindings';
-import { type Note, type Overview, textOf } from '../../../answers/explorerModel/shown';
+import { type PageNote, type Overview, toPlainText } from '../../../answers/explorerModel/shown';
 import { button, element, fillPlaceholders } from '../../rendering';
 import type { PageView, PageViewModule, ViewHost } from '../pageView';
 import { renderNote } from '../wording';
-import { disclosure, lengthLinks, type Drawing } from './drawing';
-import { shape } from '../icon';
+import { renderDisclosure, renderLengthLinks, type RenderContext } from './drawing';
+import { levelIcon } from '../icon';
 import style from './findings.css';
 import type { FindingsState, FromFindings, ToFindings } from './findingsMessages';
-import { incidentCard } from './incidentCard';
-import { quietSections } from './sections';
+import { renderIncidentCard } from './incidentCard';
+import { renderSections } from './sections';
 import sectionsStyle from './sections.css';
-import { Ticks } from './ticks';
+import { ReviewCheckboxes } from './ticks';
 
 /** From this width on, all but the changes to confirm are expanded. Must match the style sheets. */
 const wideQuery = '(width >= 1400px)';
@@ -26,30 +26,32 @@ class FindingsView implements PageView<ToFindings> {
   readonly tools: HTMLElement;
   private readonly wide = matchMedia(wideQuery);
   private state: FindingsState;
-  private shown: ToFindings | undefined;
-  private readonly ticks = new Ticks();
+  private displayed: ToFindings | undefined;
+  private readonly ticks = new ReviewCheckboxes();
   private announced = '';
   private revealed: string | undefined;
   /** The key of the last focused part, to restore the focus on coming back from the Events view. */
   private focusedKey: string | undefined;
   /** Why no events could be read. */
-  private failure: Note | undefined;
+  private failure: PageNote | undefined;
 
   constructor(private readonly host: ViewHost<FromFindings, FindingsState>) {
-    this.state = host.kept ?? {};
-    this.tools = button(host.words.writeReport, () => host.act('writeReport'));
+    this.state = host.savedState ?? {};
+    this.tools = button(host.strings.writeReport, () => host.act('writeReport'));
     this.wide.addEventListener('change', () => this.draw());
-    this.root.addEventListener('keydown', (event) => this.key(event));
+    this.root.addEventListener('keydown', (event) => this.handleKey(event));
     this.root.addEventListener('focusin', ({ target }) => {
       this.focusedKey = (target as HTMLElement).closest<HTMLElement>('[data-key]')?.dataset.key;
     });
-    this.root.addEventListener('scrollend', () => this.keep({ scrollTop: this.root.scrollTop }));
+    this.root.addEventListener('scrollend', () =>
+      this.saveState({ scrollTop: this.root.scrollTop }),
+    );
   }
 
   receive(message: ToFindings): void {
-    if (JSON.stringify(message) === JSON.stringify(this.shown)) return;
-    const isFirst = this.shown?.findings.verdict === undefined;
-    this.shown = message;
+    if (JSON.stringify(message) === JSON.stringify(this.displayed)) return;
+    const isFirst = this.displayed?.findings.verdict === undefined;
+    this.displayed = message;
     this.draw();
     if (isFirst) this.root.scrollTop = this.state.scrollTop ?? 0;
     this.reveal(message.findings);
@@ -57,7 +59,7 @@ class FindingsView implements PageView<ToFindings> {
   }
 
   /** Expands and scrolls to the searched incident, once. This is how a link to an incident opens it. */
-  private reveal({ chosen, verdict }: ShownFindings): void {
+  private reveal({ chosen, verdict }: FindingsViewModel): void {
     if (chosen === this.revealed) return;
     const expand = (key: string | undefined): void =>
       this.partOf(key)?.querySelector<HTMLElement>(':scope > * > [aria-expanded="false"]')?.click();
@@ -88,39 +90,39 @@ class FindingsView implements PageView<ToFindings> {
   }
 
   private draw(): void {
-    if (this.shown === undefined) return;
-    const { verdict } = this.shown.findings;
-    const notes = this.failure === undefined ? this.shown.findings.notes : [this.failure];
-    const drawing = this.drawing(this.shown);
+    if (this.displayed === undefined) return;
+    const { verdict } = this.displayed.findings;
+    const notes = this.failure === undefined ? this.displayed.findings.notes : [this.failure];
+    const context = this.createContext(this.displayed);
     const refocus = this.rememberFocus();
     const first = [
-      element('div', { class: 'notices' }, ...notes.map((note) => this.note(note))),
-      ...this.open(drawing, this.shown.findings),
-      ...(verdict === undefined ? [] : this.closed(drawing, verdict)),
+      element('div', { class: 'notices' }, ...notes.map((note) => this.renderNotice(note))),
+      ...this.renderOpen(context, this.displayed.findings),
+      ...(verdict === undefined ? [] : this.renderClosed(context, verdict)),
     ];
     this.root.replaceChildren(
       element('div', { class: 'urgent' }, ...first),
-      element('div', { class: 'rest' }, ...(verdict ? quietSections(drawing, verdict) : [])),
+      element('div', { class: 'rest' }, ...(verdict ? renderSections(context, verdict) : [])),
     );
     refocus();
   }
 
-  private drawing({ words }: ToFindings): Drawing {
+  private createContext({ words }: ToFindings): RenderContext {
     const { host } = this;
     return {
-      words,
+      strings: words,
       links: host,
       isExpanded: (key, byDefault) =>
         this.state.toggled?.find(([one]) => one === key)?.[1] ?? byDefault,
       setExpanded: (key, isExpanded) => {
         const others = (this.state.toggled ?? []).filter(([one]) => one !== key);
-        this.keep({ toggled: [...others.slice(1 - maxToggled), [key, isExpanded]] });
+        this.saveState({ toggled: [...others.slice(1 - maxToggled), [key, isExpanded]] });
       },
       isLengthened: (list) => this.state.lengths?.[list] !== undefined,
       setLength: (list, length) => {
         const { [list]: _before, ...others } = this.state.lengths ?? {};
         const lengths = length === undefined ? others : { ...others, [list]: length };
-        this.keep({ lengths });
+        this.saveState({ lengths });
         host.send({ type: 'lengths', lengths });
         this.draw();
       },
@@ -128,34 +130,34 @@ class FindingsView implements PageView<ToFindings> {
     };
   }
 
-  private note(note: Note): HTMLElement {
+  private renderNotice(note: PageNote): HTMLElement {
     const look = note.isWarning ? 'notice isWarning' : 'notice';
     const attributes = { class: look, 'data-key': note.action?.id ?? '' };
     return element('p', attributes, ...renderNote(note, this.host));
   }
 
-  private open(drawing: Drawing, findings: ShownFindings): readonly HTMLElement[] {
+  private renderOpen(context: RenderContext, findings: FindingsViewModel): readonly HTMLElement[] {
     const { verdict, failures, groups, chosen } = findings;
     const all = [...(verdict?.incidents.items ?? []), ...failures.items];
     const idsOf = (group: string): readonly string[] =>
       all.filter((one) => one.group === group && one.isOfVerdict).map(({ id }) => id);
-    this.ticks.list(
-      drawing,
+    this.ticks.reset(
+      context,
       groups.flatMap(({ group }) => idsOf(group)),
     );
     const sections = groups.map(({ group, title, note }) => {
       const header = element('header', { 'data-key': group }, element('h2', {}, title));
       if (idsOf(group).length > 0)
         header.prepend(
-          this.ticks.box(fillPlaceholders(drawing.words.tickAll, title), idsOf(group)),
+          this.ticks.createBox(fillPlaceholders(context.strings.tickAll, title), idsOf(group)),
         );
-      if (group === 'confirm') header.append(drawing.words.confirmHelp);
+      if (group === 'confirm') header.append(context.strings.confirmHelp);
       const own = all.filter((one) => one.group === group);
       const cards = own.map((one, rank) => {
         const isExpanded = group !== 'confirm' && (rank === 0 || this.wide.matches);
-        const card = incidentCard(drawing, one, isExpanded);
+        const card = renderIncidentCard(context, one, isExpanded);
         card.classList.toggle('isChosen', one.id === chosen);
-        if (one.isOfVerdict) card.prepend(this.ticks.box(one.headline, [one.id]));
+        if (one.isOfVerdict) card.prepend(this.ticks.createBox(one.headline, [one.id]));
         return card;
       });
       const list = cards.length > 0 ? element('div', { class: 'cards' }, ...cards) : '';
@@ -163,15 +165,18 @@ class FindingsView implements PageView<ToFindings> {
     });
     return [
       ...sections,
-      ...(verdict === undefined ? [] : lengthLinks(drawing, 'incidents', verdict.incidents)),
-      ...lengthLinks(drawing, 'failures', failures),
+      ...(verdict === undefined ? [] : renderLengthLinks(context, 'incidents', verdict.incidents)),
+      ...renderLengthLinks(context, 'failures', failures),
       this.ticks.bar,
     ];
   }
 
   /** Renders the all-clear message, if any, and the reviewed incidents. */
-  private closed(drawing: Drawing, { allClear, reviewed }: ShownVerdict): readonly HTMLElement[] {
-    const { words } = drawing;
+  private renderClosed(
+    context: RenderContext,
+    { allClear, reviewed }: VerdictView,
+  ): readonly HTMLElement[] {
+    const { strings } = context;
     const none = [allClear ?? []]
       .flat()
       .map(({ title, text }) =>
@@ -179,19 +184,19 @@ class FindingsView implements PageView<ToFindings> {
       );
     if (reviewed.items.length === 0) return none;
     const title = [
-      element('span', { class: 'level' }, shape('tick'), words.reviewed),
+      element('span', { class: 'level' }, levelIcon('tick'), strings.reviewed),
       element('span', {}, reviewed.total),
     ];
     const list = () => [
       element(
         'div',
         { class: 'cards' },
-        ...reviewed.items.map((one) => incidentCard(drawing, one, false)),
+        ...reviewed.items.map((one) => renderIncidentCard(context, one, false)),
       ),
-      ...lengthLinks(drawing, 'reviewed', reviewed),
+      ...renderLengthLinks(context, 'reviewed', reviewed),
     ];
     const options = { class: 'reviewed', isExpanded: false, heading: 'h2' } as const;
-    return [...none, disclosure(drawing, 'reviewed', options, title, list)];
+    return [...none, renderDisclosure(context, 'reviewed', options, title, list)];
   }
 
   /** Returns a function that focuses the same button after a redraw, or else the nearest heading. */
@@ -220,7 +225,7 @@ class FindingsView implements PageView<ToFindings> {
   }
 
   /** The arrow keys move among the headings, and expand and collapse them, as in a tree. */
-  private key(event: KeyboardEvent): void {
+  private handleKey(event: KeyboardEvent): void {
     const toggles = this.toggles();
     const at = toggles.findIndex((toggle) => toggle === event.target);
     const toggle = toggles[at];
@@ -237,16 +242,16 @@ class FindingsView implements PageView<ToFindings> {
   private announce({ words, findings: { notes, verdict, failures } }: ToFindings): void {
     const count =
       verdict && (verdict.allClear?.title ?? `${words.incidents}: ${verdict.incidents.total}`);
-    const sentences = notes.map((note) => textOf(note.words));
+    const sentences = notes.map((note) => toPlainText(note.words));
     const counts = [count ?? [], failures.items.length === 0 ? [] : failures.total].flat();
     const text = [...counts.map((one) => `${one}.`), ...sentences].join(' ');
-    if (text !== this.announced) this.host.say(text);
+    if (text !== this.announced) this.host.announce(text);
     this.announced = text;
   }
 
-  private keep(change: FindingsState): void {
+  private saveState(change: FindingsState): void {
     this.state = { ...this.state, ...change };
-    this.host.keep(this.state);
+    this.host.saveState(this.state);
   }
 }
 

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 
 /** The labels of the Findings view. The extension sends them, because a webview has no translations. */
-export function findingsWords() {
+export function findingsStrings() {
   return {
     incidents: l10n.t('Open incidents'),
     steps: l10n.t('Steps'),

@@ -1,18 +1,21 @@
 /** The sections that follow the incidents. */
 import type {
-  Listed,
-  ShownChange,
-  ShownRoutine,
-  ShownUntested,
-  ShownVerdict,
+  TruncatedList,
+  ChangeView,
+  RoutineView,
+  UntestedView,
+  VerdictView,
 } from '../../../answers/explorerModel/findings/shownFindings';
 import { button, element, fillPlaceholders } from '../../rendering';
-import { renderWords } from '../wording';
-import { barChart } from './barChart';
-import { disclosure, lengthLinks, sentence, type Drawing } from './drawing';
+import { renderRichText } from '../wording';
+import { renderBarChart } from './barChart';
+import { renderDisclosure, renderLengthLinks, renderSentence, type RenderContext } from './drawing';
 
-export function quietSections(drawing: Drawing, verdict: ShownVerdict): readonly HTMLElement[] {
-  const { words } = drawing;
+export function renderSections(
+  context: RenderContext,
+  verdict: VerdictView,
+): readonly HTMLElement[] {
+  const { strings } = context;
   const { changes, excepted, routine, notTested } = verdict;
   const section = (
     name: 'changes' | 'excepted' | 'routine' | 'notTested',
@@ -20,59 +23,62 @@ export function quietSections(drawing: Drawing, verdict: ShownVerdict): readonly
   ): readonly HTMLElement[] => {
     const list = verdict[name];
     if (list.items.length === 0) return [];
-    const heading = element('h2', {}, words[name], ' ', element('small', {}, list.total));
-    const links = name === 'notTested' ? [] : lengthLinks(drawing, name, list);
-    const attributes = { class: name, 'data-key': name, 'aria-label': words[name] };
+    const heading = element('h2', {}, strings[name], ' ', element('small', {}, list.total));
+    const links = name === 'notTested' ? [] : renderLengthLinks(context, name, list);
+    const attributes = { class: name, 'data-key': name, 'aria-label': strings[name] };
     return [element('section', attributes, heading, element('div', {}, ...content(), ...links))];
   };
   return [
-    ...section('changes', () => [changeList(drawing, changes)]),
-    ...section('excepted', () => [changeList(drawing, excepted)]),
+    ...section('changes', () => [changeList(context, changes)]),
+    ...section('excepted', () => [changeList(context, excepted)]),
     ...section('routine', () => [
-      routineTable(drawing, routine),
-      element('p', { class: 'help' }, words.routineHelp),
+      routineTable(context, routine),
+      element('p', { class: 'help' }, strings.routineHelp),
     ]),
     ...section('notTested', () => [untestedList(notTested.items)]),
-    ...lookedFor(drawing, verdict),
-    assumed(drawing, verdict),
+    ...renderLookedFor(context, verdict),
+    renderAssumptions(context, verdict),
   ];
 }
 
-function changeList(drawing: Drawing, { items }: Listed<ShownChange>): HTMLElement {
-  const item = ({ day, fullTime, search, words, isInferred }: ShownChange): HTMLElement => {
-    const title = `${drawing.words.showEvents}: ${fullTime}`;
+function changeList(context: RenderContext, { items }: TruncatedList<ChangeView>): HTMLElement {
+  const item = ({ day, fullTime, search, words, isInferred }: ChangeView): HTMLElement => {
+    const title = `${context.strings.showEvents}: ${fullTime}`;
     const date =
       search === undefined
         ? element('span', { class: 'date' }, day)
-        : button(day, () => drawing.links.follow(search), { class: 'date', title });
-    return element('li', {}, date, sentence(drawing, words, isInferred));
+        : button(day, () => context.links.follow(search), { class: 'date', title });
+    return element('li', {}, date, renderSentence(context, words, isInferred));
   };
   return element('ul', { class: 'changeList' }, ...items.map(item));
 }
 
-function routineTable({ words, links }: Drawing, { items }: Listed<ShownRoutine>): HTMLElement {
-  const titles = [words.who, words.what, words.howOften, words.when, words.perDay];
-  const row = (one: ShownRoutine): HTMLElement =>
+function routineTable(
+  { strings, links }: RenderContext,
+  { items }: TruncatedList<RoutineView>,
+): HTMLElement {
+  const titles = [strings.who, strings.what, strings.howOften, strings.when, strings.perDay];
+  const row = (one: RoutineView): HTMLElement =>
     element(
       'tr',
       {},
-      element('th', { scope: 'row' }, ...renderWords(one.who, links)),
+      element('th', { scope: 'row' }, ...renderRichText(one.who, links)),
       element('td', {}, one.what),
       element('td', {}, one.howOften),
       element('td', { class: 'quiet' }, one.when),
-      element('td', { title: one.perDayText }, barChart(one.perDay, one.perDayText, 12)),
+      element('td', { title: one.perDayText }, renderBarChart(one.perDay, one.perDayText, 12)),
     );
   const head = titles.map((title) => element('th', { scope: 'col' }, title));
   return element(
     'table',
-    { 'aria-label': words.routine },
+    { 'aria-label': strings.routine },
     element('thead', {}, element('tr', {}, ...head)),
     element('tbody', {}, ...items.map(row)),
   );
 }
 
-function untestedList(items: readonly ShownUntested[]): HTMLElement {
-  const item = ({ titles, reason, isWarning }: ShownUntested): HTMLElement =>
+function untestedList(items: readonly UntestedView[]): HTMLElement {
+  const item = ({ titles, reason, isWarning }: UntestedView): HTMLElement =>
     element(
       'div',
       {},
@@ -83,12 +89,15 @@ function untestedList(items: readonly ShownUntested[]): HTMLElement {
 }
 
 /** Lists the rules that found nothing. Expanded by default if no incident is open. */
-function lookedFor(drawing: Drawing, { lookedFor: rules, allClear }: ShownVerdict): HTMLElement[] {
+function renderLookedFor(
+  context: RenderContext,
+  { lookedFor: rules, allClear }: VerdictView,
+): HTMLElement[] {
   if (rules.items.length === 0) return [];
-  const { words } = drawing;
+  const { strings } = context;
   const title = [
-    element('strong', { class: 'level' }, words.lookedFor),
-    element('span', {}, fillPlaceholders(words.notFound, rules.total)),
+    element('strong', { class: 'level' }, strings.lookedFor),
+    element('span', {}, fillPlaceholders(strings.notFound, rules.total)),
   ];
   const options = {
     class: 'lookedFor',
@@ -96,14 +105,16 @@ function lookedFor(drawing: Drawing, { lookedFor: rules, allClear }: ShownVerdic
     heading: 'h2',
   } as const;
   const list = () => [element('ul', {}, ...rules.items.map((rule) => element('li', {}, rule)))];
-  return [disclosure(drawing, 'lookedFor', options, title, list)];
+  return [renderDisclosure(context, 'lookedFor', options, title, list)];
 }
 
-function assumed(drawing: Drawing, verdict: ShownVerdict): HTMLElement {
+function renderAssumptions(context: RenderContext, verdict: VerdictView): HTMLElement {
   const title = [
-    element('strong', { class: 'level' }, drawing.words.assumed),
+    element('strong', { class: 'level' }, context.strings.assumed),
     element('span', {}, verdict.assumptions),
   ];
   const options = { class: 'assumed', isExpanded: false, heading: 'h2' } as const;
-  return disclosure(drawing, 'assumed', options, title, () => [untestedList(verdict.assumed)]);
+  return renderDisclosure(context, 'assumed', options, title, () => [
+    untestedList(verdict.assumed),
+  ]);
 }

@@ -1,8 +1,8 @@
 import { button, element, fillPlaceholders } from '../../rendering';
-import type { Drawing } from './drawing';
+import type { RenderContext } from './drawing';
 
 /** The checkboxes of the open incidents, and the bar that reviews the ticked ones together. */
-export class Ticks {
+export class ReviewCheckboxes {
   private ticked: ReadonlySet<string> = new Set();
   /** The incidents that can be ticked, in the order of the page. */
   private listed: readonly string[] = [];
@@ -11,17 +11,17 @@ export class Ticks {
   /** Where a Shift-click's range begins. */
   private anchor = '';
   readonly bar = element('div', { class: 'tickBar', 'data-key': 'ticks' });
-  private drawing: Drawing | undefined;
+  private context: RenderContext | undefined;
 
   /** Begins a redraw. An incident that is no longer listed loses its tick, so that none is reviewed unseen. */
-  list(drawing: Drawing, ids: readonly string[]): void {
-    [this.drawing, this.listed] = [drawing, ids];
+  reset(context: RenderContext, ids: readonly string[]): void {
+    [this.context, this.listed] = [context, ids];
     this.boxes.clear();
     this.set([], false);
   }
 
   /** A box for one incident, or for all of a group. */
-  box(label: string, ids: readonly string[]): HTMLElement {
+  createBox(label: string, ids: readonly string[]): HTMLElement {
     const box = element('input', { type: 'checkbox', 'aria-label': label });
     this.boxes.set(box, ids);
     this.show(box, ids);
@@ -46,7 +46,7 @@ export class Ticks {
     const isKept = (id: string): boolean => (ids.includes(id) ? isTicked : this.ticked.has(id));
     this.ticked = new Set(this.listed.filter(isKept));
     for (const [box, own] of this.boxes) this.show(box, own);
-    const label = fillPlaceholders(this.drawing?.words.reviewTicked ?? '', this.ticked.size);
+    const label = fillPlaceholders(this.context?.strings.reviewTicked ?? '', this.ticked.size);
     const review = button(label, () => this.send(), { class: 'action primary' });
     this.bar.replaceChildren(this.ticked.size > 0 ? review : '');
   }
@@ -57,6 +57,6 @@ export class Ticks {
   }
 
   private send(): void {
-    if (this.ticked.size > 0) this.drawing?.send({ type: 'review', incidents: [...this.ticked] });
+    if (this.ticked.size > 0) this.context?.send({ type: 'review', incidents: [...this.ticked] });
   }
 }

@@ -2,17 +2,17 @@
 import type { LinesRequest, LinesResponse } from '../messages';
 import type {
   InventoryLine,
-  ShownInventory,
+  InventoryViewModel,
   Sorting,
 } from '../../../answers/explorerModel/inventory/shownInventory';
-import type { inventoryWords } from './inventoryWords';
+import type { inventoryStrings } from './inventoryWords';
 
-export type InventoryWords = Readonly<ReturnType<typeof inventoryWords>>;
+export type InventoryStrings = Readonly<ReturnType<typeof inventoryStrings>>;
 
-export interface ShownTable {
+export interface InventoryUpdate {
   readonly type: 'inventory';
-  readonly words: InventoryWords;
-  readonly inventory: ShownInventory;
+  readonly words: InventoryStrings;
+  readonly inventory: InventoryViewModel;
   /** Whether it has the same search and sorting as before, so that the table stays where it is. */
   readonly isSame: boolean;
   /** The line of the selected row, if it is still listed. */
@@ -21,7 +21,7 @@ export interface ShownTable {
   readonly top: readonly InventoryLine[];
 }
 
-export type ToInventory = ShownTable | LinesResponse<InventoryLine>;
+export type ToInventory = InventoryUpdate | LinesResponse<InventoryLine>;
 
 export type FromInventory =
   | LinesRequest

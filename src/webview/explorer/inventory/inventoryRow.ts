@@ -1,24 +1,27 @@
 import type {
-  Cell,
+  CellView,
   InventoryLine,
-  ShownColumn,
+  ColumnView,
 } from '../../../answers/explorerModel/inventory/shownInventory';
-import { textOf, type Words } from '../../../answers/explorerModel/shown';
+import { toPlainText, type RichText } from '../../../answers/explorerModel/shown';
 import { element } from '../../rendering';
-import { icon, shape } from '../icon';
-import { type LinkHost, renderWords } from '../wording';
-import type { InventoryWords } from './inventoryMessages';
+import { svgIcon, levelIcon } from '../icon';
+import { type LinkHost, renderRichText } from '../wording';
+import type { InventoryStrings } from './inventoryMessages';
 
-export interface RowDrawing {
-  readonly words: InventoryWords;
+export interface InventoryRowContext {
+  readonly strings: InventoryStrings;
   readonly links: LinkHost;
-  readonly columns: readonly ShownColumn[];
+  readonly columns: readonly ColumnView[];
   /** The columns that the table has no room for. Screen readers and the tooltip still have them. */
   readonly dropped: ReadonlySet<string>;
 }
 
 /** @param line undefined while it loads */
-export function inventoryRow(line: InventoryLine | undefined, drawing: RowDrawing): HTMLElement {
+export function renderInventoryRow(
+  line: InventoryLine | undefined,
+  context: InventoryRowContext,
+): HTMLElement {
   const row = element('div', { class: 'entry', role: 'row' });
   if (line === undefined) return row;
   if (line.kind === 'heading') {
@@ -27,36 +30,40 @@ export function inventoryRow(line: InventoryLine | undefined, drawing: RowDrawin
     return row;
   }
   const { incident, cells } = line;
-  const { columns, dropped } = drawing;
+  const { columns, dropped } = context;
   const mark = element('span', { role: 'gridcell', class: incident?.level ?? '' });
   if (incident !== undefined) {
     mark.title = incident.label;
-    mark.append(shape(incident.level), element('span', { class: 'said' }, incident.label));
+    mark.append(levelIcon(incident.level), element('span', { class: 'said' }, incident.label));
   }
-  const shown = cells.map((cell, at) =>
-    cellView(cell, dropped.has(columns[at]?.id ?? ''), drawing),
+  const rendered = cells.map((cell, at) =>
+    renderCell(cell, dropped.has(columns[at]?.id ?? ''), context),
   );
   const rest = cells.flatMap((cell, at) =>
     dropped.has(columns[at]?.id ?? '') ? `${columns[at]?.title}: ${cellText(cell, ', ')}` : [],
   );
-  const [name] = shown;
+  const [name] = rendered;
   if (name !== undefined) name.title = [name.title, ...rest].join('\n');
-  row.append(mark, ...shown);
+  row.append(mark, ...rendered);
   return row;
 }
 
-function cellText({ words, below }: Cell, separator: string): string {
-  return [words, ...(below === undefined ? [] : [below])].map(textOf).join(separator);
+function cellText({ words, below }: CellView, separator: string): string {
+  return [words, ...(below === undefined ? [] : [below])].map(toPlainText).join(separator);
 }
 
-function cellView(cell: Cell, isDropped: boolean, { words, links }: RowDrawing): HTMLElement {
-  const lineOf = (parts: Words, name: string): HTMLElement => {
+function renderCell(
+  cell: CellView,
+  isDropped: boolean,
+  { strings, links }: InventoryRowContext,
+): HTMLElement {
+  const lineOf = (parts: RichText, name: string): HTMLElement => {
     const isInferred = parts.some(({ look }) => look === 'inferred');
-    const nodes = renderWords(parts, links).map((node) =>
+    const nodes = renderRichText(parts, links).map((node) =>
       node instanceof Text ? element('span', {}, node) : node,
     );
-    const said = isInferred ? [element('span', { class: 'said' }, words.inferred)] : [];
-    return element('span', { class: name }, ...nodes, ...said);
+    const spoken = isInferred ? [element('span', { class: 'said' }, strings.inferred)] : [];
+    return element('span', { class: name }, ...nodes, ...spoken);
   };
   const lines = [
     lineOf(cell.words, 'first'),
@@ -66,8 +73,8 @@ function cellView(cell: Cell, isDropped: boolean, { words, links }: RowDrawing):
   if (cell.tone !== undefined) last?.classList.add('toned', cell.tone);
   if (cell.tone === 'warning')
     last?.append(
-      icon('warning'),
-      element('span', { class: 'said' }, `${words.warning}. ${cell.title ?? ''}`),
+      svgIcon('warning'),
+      element('span', { class: 'said' }, `${strings.warning}. ${cell.title ?? ''}`),
     );
   const title = [cellText(cell, '\n'), cell.title ?? []].flat().join('\n');
   return element('span', { role: 'gridcell', class: isDropped ? 'said' : 'cell', title }, ...lines);

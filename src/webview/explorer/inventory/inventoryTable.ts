@@ -1,17 +1,17 @@
 import type {
   InventoryLine,
   InventoryRow,
-  ShownColumn,
+  ColumnView,
   Sorting,
 } from '../../../answers/explorerModel/inventory/shownInventory';
-import { button, differs, element, oncePerFrame } from '../../rendering';
+import { button, hasChangedParts, element, oncePerFrame } from '../../rendering';
 import { DrawnRows, type DrawnLine } from '../events/drawnRows';
 import { LineStore } from '../events/lineStore';
 import { ScrollBar } from '../scrollBar';
 import { Scroller } from '../scroller';
 import type { LinkHost } from '../wording';
-import type { FromInventory, ShownTable } from './inventoryMessages';
-import { inventoryRow, type RowDrawing } from './inventoryRow';
+import type { FromInventory, InventoryUpdate } from './inventoryMessages';
+import { renderInventoryRow, type InventoryRowContext } from './inventoryRow';
 
 /** In CSS pixels; must match the style sheet. */
 const headHeight = 24;
@@ -45,8 +45,8 @@ export class InventoryTable {
   private readonly bar: ScrollBar;
   private readonly store: LineStore<InventoryLine>;
   private readonly drawn: DrawnRows<DrawnLine<InventoryLine>>;
-  private shown: ShownTable | undefined;
-  private drawing: RowDrawing | undefined;
+  private displayed: InventoryUpdate | undefined;
+  private rowContext: InventoryRowContext | undefined;
   private active: number | undefined;
   /** Whether the active line was chosen before its row had arrived. */
   private isUnreported = false;
@@ -56,7 +56,7 @@ export class InventoryTable {
     this.scroller = new Scroller(host.lineHeight);
     this.bar = new ScrollBar(this.scroller, () => this.draw());
     this.store = new LineStore((request) => host.send(request));
-    this.drawn = new DrawnRows(this.rows, (line) => this.row(line));
+    this.drawn = new DrawnRows(this.rows, (line) => this.renderRow(line));
     const attributes = { class: 'grid', role: 'grid', tabindex: '0', 'aria-label': host.label };
     this.grid = element('div', attributes, this.head, this.rows);
     this.root = element('div', { class: 'entries' }, this.grid, this.bar.root);
@@ -71,36 +71,36 @@ export class InventoryTable {
       this.open();
     });
     this.grid.addEventListener('keydown', (event) => {
-      if (event.target === this.grid && !event.altKey && this.key(event.key))
+      if (event.target === this.grid && !event.altKey && this.handleKey(event.key))
         event.preventDefault();
     });
     new ResizeObserver(() => this.layOut()).observe(this.rows);
   }
 
-  show(shown: ShownTable): void {
-    const { inventory, words, top, selected, isSame } = shown;
+  show(update: InventoryUpdate): void {
+    const { inventory, words, top, selected, isSame } = update;
     const { version, lines } = inventory;
-    const before = this.shown?.inventory;
-    this.shown = shown;
+    const before = this.displayed?.inventory;
+    this.displayed = update;
     this.root.hidden = lines === 0;
     this.root.style.flexBasis = `${headHeight + lines * this.host.lineHeight}px`;
     this.root.style.minHeight = `${headHeight + Math.min(lines, 3) * this.host.lineHeight}px`;
     this.grid.setAttribute('aria-rowcount', String(lines + 1));
     this.grid.setAttribute('aria-description', words.help);
     this.store.resize(lines);
-    this.store.begin(version);
+    this.store.reset(version);
     this.store.add(version, 0, top);
     // The extension may not have heard of a row that was selected a moment ago.
     const isKept = isSame && (this.active ?? lines) < lines;
     this.active = selected ?? (isKept ? this.active : undefined);
-    this.layOut(differs(before, inventory, 'columns', 'sorting'));
+    this.layOut(hasChangedParts(before, inventory, 'columns', 'sorting'));
     if (!isSame) this.scroller.moveTo(0);
     if (before === undefined && selected !== undefined) this.scroller.reveal(selected);
   }
 
   add(version: number, first: number, lines: readonly InventoryLine[]): void {
     if (!this.store.add(version, first, lines)) return;
-    if (this.isUnreported) this.report();
+    if (this.isUnreported) this.reportSelection();
     this.draw();
   }
 
@@ -110,17 +110,17 @@ export class InventoryTable {
 
   private layOut(hasOtherColumns = false): void {
     const { clientWidth, clientHeight } = this.rows;
-    if (this.shown === undefined) return;
-    const { words, inventory } = this.shown;
+    if (this.displayed === undefined) return;
+    const { words, inventory } = this.displayed;
     const { columns, sorting, lines } = inventory;
     const dropped =
       clientWidth === 0
-        ? (this.drawing?.dropped ?? new Set<string>())
+        ? (this.rowContext?.dropped ?? new Set<string>())
         : droppedColumns(columns, clientWidth);
     this.scroller.resize(lines, clientHeight);
     this.draw();
-    if (!hasOtherColumns && dropped.size === this.drawing?.dropped.size) return;
-    this.drawing = { words, links: this.host, columns, dropped };
+    if (!hasOtherColumns && dropped.size === this.rowContext?.dropped.size) return;
+    this.rowContext = { strings: words, links: this.host, columns, dropped };
     const tracks = columns
       .filter(({ id }) => !dropped.has(id))
       .map(({ width, grow }) => (grow ? `minmax(${width}px, ${grow}fr)` : `${width}px`));
@@ -128,7 +128,7 @@ export class InventoryTable {
     const focused = this.head.querySelector<HTMLElement>(':focus')?.dataset.column;
     this.head.replaceChildren(
       element('span', { role: 'columnheader' }, element('span', { class: 'said' }, words.incident)),
-      ...columns.map((column) => this.title(column, sorting, dropped.has(column.id))),
+      ...columns.map((column) => this.renderHeader(column, sorting, dropped.has(column.id))),
     );
     if (focused !== undefined)
       this.head.querySelector<HTMLElement>(`[data-column="${focused}"]`)?.focus();
@@ -137,8 +137,8 @@ export class InventoryTable {
   }
 
   /** A click sorts by the column, a second turns the order round, and a third goes back to the default. */
-  private title(
-    column: ShownColumn,
+  private renderHeader(
+    column: ColumnView,
     sorting: Sorting | undefined,
     isDropped: boolean,
   ): HTMLElement {
@@ -154,8 +154,8 @@ export class InventoryTable {
     return element('span', attributes, isDropped ? title : sort);
   }
 
-  private row({ line, content, isActive }: DrawnLine<InventoryLine>): HTMLElement {
-    const row = this.drawing ? inventoryRow(content, this.drawing) : element('div');
+  private renderRow({ line, content, isActive }: DrawnLine<InventoryLine>): HTMLElement {
+    const row = this.rowContext ? renderInventoryRow(content, this.rowContext) : element('div');
     row.id = `${this.host.id}-${line}`;
     row.dataset.line = String(line);
     row.setAttribute('aria-rowindex', String(line + 2));
@@ -165,8 +165,8 @@ export class InventoryTable {
 
   private paint(): void {
     const { scroller, store, active, grid, host } = this;
-    const { first, end } = scroller.shown;
-    store.want(first, end);
+    const { first, end } = scroller.visible;
+    store.request(first, end);
     this.bar.paint();
     const lines = Array.from({ length: Math.max(0, end - first) }, (_, at) => {
       const line = first + at;
@@ -182,11 +182,11 @@ export class InventoryTable {
   private select(line: number): void {
     this.active = line;
     this.scroller.reveal(line, line === 1 ? this.host.lineHeight : 0);
-    this.report();
+    this.reportSelection();
     this.draw();
   }
 
-  private report(): void {
+  private reportSelection(): void {
     const line = this.store.get(this.active ?? -1);
     this.isUnreported = line === undefined;
     if (line?.kind === 'row') this.host.select(line);
@@ -197,15 +197,15 @@ export class InventoryTable {
     if (line?.kind === 'row') this.host.follow(line.search);
   }
 
-  private key(key: string): boolean {
+  private handleKey(key: string): boolean {
     const { scroller, store } = this;
-    const lines = this.shown?.inventory.lines ?? 0;
-    const from = this.active ?? scroller.shown.first - 1;
+    const lines = this.displayed?.inventory.lines ?? 0;
+    const from = this.active ?? scroller.visible.first - 1;
     const steps: Partial<Record<string, number>> = {
       ArrowDown: 1,
       ArrowUp: -1,
-      PageDown: scroller.page,
-      PageUp: -scroller.page,
+      PageDown: scroller.pageLines,
+      PageUp: -scroller.pageLines,
       Home: -lines,
       End: lines,
     };
@@ -219,7 +219,7 @@ export class InventoryTable {
   }
 }
 
-function droppedColumns(columns: readonly ShownColumn[], room: number): ReadonlySet<string> {
+function droppedColumns(columns: readonly ColumnView[], room: number): ReadonlySet<string> {
   let width = columns.reduce((sum, column) => sum + column.width + columnGap, fixedWidth);
   const dropped = new Set<string>();
   for (const column of columns.toSorted((one, other) => (other.drop ?? 0) - (one.drop ?? 0))) {

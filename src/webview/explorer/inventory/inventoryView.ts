@@ -1,18 +1,18 @@
 import type {
   InventoryKind,
-  ShownGroup,
+  GroupView,
 } from '../../../answers/explorerModel/inventory/shownInventory';
-import type { Note } from '../../../answers/explorerModel/shown';
-import { button, differs, element } from '../../rendering';
-import { icon } from '../icon';
+import type { PageNote } from '../../../answers/explorerModel/shown';
+import { button, hasChangedParts, element } from '../../rendering';
+import { svgIcon } from '../icon';
 import type { PageView, PageViewModule, ViewHost } from '../pageView';
-import { actionButton, renderNote, renderWords, type LinkHost } from '../wording';
+import { actionButton, renderNote, renderRichText, type LinkHost } from '../wording';
 import style from './inventory.css';
 import type {
   FromInventory,
   InventoryState,
-  InventoryWords,
-  ShownTable,
+  InventoryStrings,
+  InventoryUpdate,
   ToInventory,
 } from './inventoryMessages';
 import { InventoryTable } from './inventoryTable';
@@ -33,25 +33,25 @@ class InventoryView implements PageView<ToInventory> {
   /** Sends the actions on listings to this view's `TabView`, instead of the explorer's general handler. */
   private readonly listingLinks: LinkHost;
   private state: InventoryState;
-  private shown: ShownTable | undefined;
+  private displayed: InventoryUpdate | undefined;
 
   constructor(
     private readonly kind: InventoryKind,
     private readonly host: ViewHost<FromInventory, InventoryState>,
   ) {
-    this.state = host.kept ?? {};
+    this.state = host.savedState ?? {};
     this.listingLinks = { ...host, act: (action) => host.send({ type: 'listing', action }) };
     this.table = new InventoryTable({
       ...host,
-      label: host.words[kind],
+      label: host.strings[kind],
       id: kind,
       lineHeight: lineHeights[kind],
       sort: (sorting) => {
-        this.keep({ sorting });
+        this.saveState({ sorting });
         host.send({ type: 'sort', sorting });
       },
       select: ({ search }) => {
-        this.keep({ selected: search });
+        this.saveState({ selected: search });
         host.send({ type: 'select', row: search });
       },
     });
@@ -66,24 +66,26 @@ class InventoryView implements PageView<ToInventory> {
       return;
     }
     const { inventory, words } = message;
-    const before = this.shown?.inventory;
+    const before = this.displayed?.inventory;
     const hadFocus = [this.empty, this.table.root].some((one) =>
       one.contains(document.activeElement),
     );
-    this.shown = message;
-    if (before === undefined || differs(before, inventory, 'asOf'))
+    this.displayed = message;
+    if (before === undefined || hasChangedParts(before, inventory, 'asOf'))
       this.showTime(inventory.asOf, words);
-    if (differs(before, inventory, 'notes', 'listings', 'command')) this.showNotes(message);
-    if (differs(before, inventory, 'empty'))
+    if (hasChangedParts(before, inventory, 'notes', 'listings', 'command')) this.showNotes(message);
+    if (hasChangedParts(before, inventory, 'empty'))
       this.empty.replaceChildren(
-        ...(inventory.empty ? [noteView(inventory.empty, this.host)] : []),
+        ...(inventory.empty ? [renderNoteLine(inventory.empty, this.host)] : []),
       );
-    if (differs(before, inventory, 'groups'))
-      this.groups.replaceChildren(...inventory.groups.map((group) => this.group(group, words)));
+    if (hasChangedParts(before, inventory, 'groups'))
+      this.groups.replaceChildren(
+        ...inventory.groups.map((group) => this.renderGroup(group, words)),
+      );
     this.table.show(message);
     if (hadFocus && (before?.lines ?? 0) * inventory.lines === 0) this.focus();
-    if (differs(before, inventory, 'count') && inventory.count !== '')
-      this.host.say(inventory.count);
+    if (hasChangedParts(before, inventory, 'count') && inventory.count !== '')
+      this.host.announce(inventory.count);
   }
 
   focus(): void {
@@ -91,66 +93,69 @@ class InventoryView implements PageView<ToInventory> {
     else this.table.focus();
   }
 
-  private keep(change: InventoryState): void {
+  private saveState(change: InventoryState): void {
     this.state = { ...this.state, ...change };
-    this.host.keep(this.state);
+    this.host.saveState(this.state);
   }
 
-  private showTime(asOf: string | undefined, words: InventoryWords): void {
+  private showTime(asOf: string | undefined, strings: InventoryStrings): void {
     const { tools, host } = this;
     const focused = [...tools.querySelectorAll('button')].findIndex((one) => one.matches(':focus'));
     const buttons = [
-      button(words.now, () => host.send({ type: 'now' }), {
-        title: words.nowTitle,
+      button(strings.now, () => host.send({ type: 'now' }), {
+        title: strings.nowTitle,
         'aria-pressed': String(asOf === undefined),
       }),
-      button(asOf ?? words.chooseTime, () => host.send({ type: 'chooseTime' }), {
+      button(asOf ?? strings.chooseTime, () => host.send({ type: 'chooseTime' }), {
         'aria-pressed': String(asOf !== undefined),
       }),
     ];
-    tools.setAttribute('aria-label', words.asOf);
+    tools.setAttribute('aria-label', strings.asOf);
     tools.replaceChildren(
-      element('span', { 'aria-hidden': 'true' }, words.asOf),
+      element('span', { 'aria-hidden': 'true' }, strings.asOf),
       element('div', {}, ...buttons),
     );
     buttons[focused]?.focus();
   }
 
-  private showNotes({ inventory: { notes, listings, command, add }, words }: ShownTable): void {
+  private showNotes({
+    inventory: { notes, listings, command, add },
+    words,
+  }: InventoryUpdate): void {
     const { host, listingLinks } = this;
-    const lines = listings.map((note) => noteView(note, listingLinks));
+    const lines = listings.map((note) => renderNoteLine(note, listingLinks));
     if (command !== undefined) {
       const copy = (): void => host.send({ type: 'copyCommand' });
       const link = button(words.copy, copy, { class: 'link', 'aria-label': words.copyTitle });
       lines.push(element('p', { class: 'command' }, element('code', {}, command), link));
     }
-    lines[0]?.prepend(icon('file'));
+    lines[0]?.prepend(svgIcon('file'));
     lines.at(-1)?.append(' ', actionButton(add, listingLinks));
     this.notes.replaceChildren(
       ...(lines.length === 0 ? [] : [element('span', { class: 'legend inferred' }, words.dotted)]),
       ...lines,
-      ...notes.map((note) => noteView(note, host)),
+      ...notes.map((note) => renderNoteLine(note, host)),
     );
   }
 
-  private group(
-    { id, title, summary, items, isCompact, search }: ShownGroup,
-    words: InventoryWords,
+  private renderGroup(
+    { id, title, summary, items, isCompact, search }: GroupView,
+    strings: InventoryStrings,
   ): HTMLElement {
     const { host } = this;
     const list = element(
       'ul',
       { class: isCompact === true ? 'chips' : '' },
-      ...items.map((item) => element('li', {}, ...renderWords(item, host))),
+      ...items.map((item) => element('li', {}, ...renderRichText(item, host))),
     );
     const show = (isExpanded: boolean): void => {
       list.hidden = !isExpanded;
       toggle.setAttribute('aria-expanded', String(isExpanded));
     };
-    const toggle = button(icon('right'), () => {
+    const toggle = button(svgIcon('right'), () => {
       const isExpanded = list.hidden === true;
       show(isExpanded);
-      this.keep({ expanded: { ...this.state.expanded, [id]: isExpanded } });
+      this.saveState({ expanded: { ...this.state.expanded, [id]: isExpanded } });
     });
     toggle.append(
       element('strong', {}, title),
@@ -158,12 +163,12 @@ class InventoryView implements PageView<ToInventory> {
     );
     show(this.state.expanded?.[id] ?? expandedAtFirst[this.kind].includes(id));
     const events =
-      search === undefined ? [] : renderWords([{ text: words.showEvents, search }], host);
+      search === undefined ? [] : renderRichText([{ text: strings.showEvents, search }], host);
     return element('section', {}, element('h2', {}, toggle, ...events), list);
   }
 }
 
-function noteView(note: Note, links: LinkHost): HTMLElement {
+function renderNoteLine(note: PageNote, links: LinkHost): HTMLElement {
   return element('p', { class: note.isWarning ? 'isWarning' : '' }, ...renderNote(note, links));
 }
 

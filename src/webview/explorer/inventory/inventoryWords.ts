@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 
 /** The fixed strings of the Users and Keys views. The extension localises them. */
-export function inventoryWords() {
+export function inventoryStrings() {
   return {
     asOf: l10n.t('As of'),
     now: l10n.t('Now'),

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
-import { unwrappedText } from '../../../../src/answers/input/unwrappedText';
+import { unwrapDocument } from '../../../../src/answers/input/unwrappedText';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import {
   addedColumns,
@@ -11,7 +11,10 @@ import {
   defaultColumns,
   mergedColumns,
 } from '../../../../src/log/export/decodedColumns';
-import { decodedSteps, type ViewRequest } from '../../../../src/answers/decoded/decodedSteps';
+import {
+  buildDecodedView,
+  type DecodedViewRequest,
+} from '../../../../src/answers/decoded/decodedSteps';
 import type { DecodedView } from '../../../../src/answers/decoded/decodedView';
 import { auditLogs } from '../../../fixtures/auditLogs';
 import { sampleEvents } from '../../../fixtures/containers/storedEvents';
@@ -20,7 +23,7 @@ import { caseCount } from '../../../host/caseCount';
 
 function view(
   texts: readonly string[],
-  { filter = {}, ...more }: Partial<ViewRequest> & { filter?: StoredFilter } = {},
+  { filter = {}, ...more }: Partial<DecodedViewRequest> & { filter?: StoredFilter } = {},
   previous?: DecodedView,
 ) {
   const logs = texts.map((text, index) => ({ log: AuditLog.of(text), name: `hsm-${index}` }));
@@ -31,7 +34,7 @@ function view(
     maxCharacters: Infinity,
     ...more,
   };
-  const steps = decodedSteps(request, previous);
+  const steps = buildDecodedView(request, previous);
   for (;;) {
     const step = steps.next();
     if (step.done === true) return step.value;
@@ -259,13 +262,13 @@ describe('the columns of a decoded view', () => {
   });
 
   it('shows the new stream of an event whose record was edited', () => {
-    const request = (logStreamName: string): Partial<ViewRequest> => {
+    const request = (logStreamName: string): Partial<DecodedViewRequest> => {
       const events = sampleEvents(1, 3).map(({ message }) => ({
         logStreamName,
         timestamp: 1,
         message,
       }));
-      const { log } = unwrappedText(JSON.stringify({ events }))!;
+      const { log } = unwrapDocument(JSON.stringify({ events }))!;
       return { logs: [{ log, name: undefined }], columns: ['time', 'hsm'] };
     };
     const before = view([], request('hsm-aaaaaaaaaaa'));

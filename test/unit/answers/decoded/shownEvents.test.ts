@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import { defaultColumns } from '../../../../src/log/export/decodedColumns';
-import { decodedSteps } from '../../../../src/answers/decoded/decodedSteps';
-import { hasFailed, ShownEvents } from '../../../../src/answers/decoded/shownEvents';
+import { buildDecodedView } from '../../../../src/answers/decoded/decodedSteps';
+import { hasFailed, VisibleEvents } from '../../../../src/answers/decoded/shownEvents';
 import { atOnce } from '../../../../src/log/slices';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { searchedBy, type StoredFilter } from '../../../fixtures/filters';
@@ -26,10 +26,10 @@ function log(...logins: readonly Login[]): AuditLog {
   return AuditLog.of(texts.join(''));
 }
 
-function view(logs: readonly AuditLog[], filter: StoredFilter = {}): ShownEvents {
-  return ShownEvents.ofView(
+function view(logs: readonly AuditLog[], filter: StoredFilter = {}): VisibleEvents {
+  return VisibleEvents.fromView(
     atOnce(
-      decodedSteps({
+      buildDecodedView({
         logs: logs.map((one, index) => ({ log: one, name: `hsm-${index}` })),
         search: searchedBy(filter),
         columns: defaultColumns,
@@ -51,52 +51,52 @@ const other = log(
 
 describe('the events that an editor shows', () => {
   it('are a log’s events in file order', () => {
-    const events = new ShownEvents([one]);
-    assert.equal(events.neighbour(-1, 'next', hasFailed), 1);
-    assert.equal(events.neighbour(1, 'next', hasFailed), 2);
-    assert.equal(events.neighbour(2, 'next', hasFailed), undefined);
-    assert.equal(events.neighbour(2, 'previous', hasFailed), 1);
+    const events = new VisibleEvents([one]);
+    assert.equal(events.findNeighbour(-1, 'next', hasFailed), 1);
+    assert.equal(events.findNeighbour(1, 'next', hasFailed), 2);
+    assert.equal(events.findNeighbour(2, 'next', hasFailed), undefined);
+    assert.equal(events.findNeighbour(2, 'previous', hasFailed), 1);
     assert.equal(events.at(-1), undefined);
     assert.equal(events.at(3), undefined);
   });
 
   it('exclude those that a filter hides', () => {
     const events = view([one], { users: ['bob'] });
-    assert.equal(events.neighbour(0, 'next', hasFailed), 1);
-    assert.deepEqual(events.at(1), { log: 0, row: 2, of: one });
-    assert.equal(events.atTime(start + 1), 1, 'the hidden event is nearer');
-    assert.equal(events.ofSequence({ sequence: 1n, reboot: undefined }, 0), undefined);
+    assert.equal(events.findNeighbour(0, 'next', hasFailed), 1);
+    assert.deepEqual(events.at(1), { log: 0, row: 2, auditLog: one });
+    assert.equal(events.findByTime(start + 1), 1, 'the hidden event is nearer');
+    assert.equal(events.findBySequence({ sequence: 1n, reboot: undefined }, 0), undefined);
   });
 
   it('come from all logs of a merged view, in time order', () => {
     const events = view([one, other]);
     const failures = [];
     for (let at: number | undefined = -1; at !== undefined;) {
-      at = events.neighbour(at, 'next', hasFailed);
+      at = events.findNeighbour(at, 'next', hasFailed);
       if (at !== undefined) failures.push(at);
     }
     assert.deepEqual(failures, [1, 2, 4]);
-    assert.equal(events.atTime(start + 1.5e6), 2, 'of the other log');
-    assert.equal(events.atTime(start + 5e6), undefined);
-    assert.deepEqual(events.ends(), [0, 4]);
-    const ofBob = events.about({ kind: 'user', name: 'bob' }, 0);
-    assert.equal(events.neighbour(0, 'next', ofBob), 2);
+    assert.equal(events.findByTime(start + 1.5e6), 2, 'of the other log');
+    assert.equal(events.findByTime(start + 5e6), undefined);
+    assert.deepEqual(events.findTimeEnds(), [0, 4]);
+    const ofBob = events.matchSubject({ kind: 'user', name: 'bob' }, 0);
+    assert.equal(events.findNeighbour(0, 'next', ofBob), 2);
   });
 
   it('belong to a session only within its own log', () => {
     const events = view([one, other]);
-    const session = events.about({ kind: 'session', handle: 0x7014006n, row: 0 }, 0);
-    assert.equal(events.neighbour(1, 'next', session), 4);
+    const session = events.matchSubject({ kind: 'session', handle: 0x7014006n, row: 0 }, 0);
+    assert.equal(events.findNeighbour(1, 'next', session), 4);
   });
 
   it('are found by sequence number, preferring the HSM and the boot at the cursor', () => {
     const events = view([one, other]);
     const asked = { sequence: 1n, reboot: undefined };
-    assert.equal(events.ofSequence(asked, 0), 1);
-    assert.equal(events.ofSequence(asked, 2), 2);
-    assert.equal(events.ofSequence(asked, 3), 3, 'the later start of the other HSM');
-    assert.equal(events.ofSequence(asked, -1), 1);
-    assert.equal(events.ofSequence({ sequence: 1n, reboot: 2n }, 0), 3);
-    assert.equal(events.ofSequence({ sequence: 9n, reboot: undefined }, 0), undefined);
+    assert.equal(events.findBySequence(asked, 0), 1);
+    assert.equal(events.findBySequence(asked, 2), 2);
+    assert.equal(events.findBySequence(asked, 3), 3, 'the later start of the other HSM');
+    assert.equal(events.findBySequence(asked, -1), 1);
+    assert.equal(events.findBySequence({ sequence: 1n, reboot: 2n }, 0), 3);
+    assert.equal(events.findBySequence({ sequence: 9n, reboot: undefined }, 0), undefined);
   });
 });

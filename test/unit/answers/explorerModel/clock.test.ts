@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
-import { Clock } from '../../../../src/answers/explorerModel/clock';
+import { TimeFormatter } from '../../../../src/answers/explorerModel/clock';
 import { textOf } from '../../../fixtures/exploredCluster';
 
 const usecs = (time: string): number => Date.parse(time) * 1000;
 
-function clockAt(now: string, zone?: string): Clock {
-  return new Clock({ now: () => Date.parse(now), locale: 'en-GB', zone });
+function clockAt(now: string, zone?: string): TimeFormatter {
+  return new TimeFormatter({ now: () => Date.parse(now), locale: 'en-GB', zone });
 }
 
 describe('the clock of the explorer', () => {
@@ -42,7 +42,7 @@ describe('the clock of the explorer', () => {
           [usecs(from), usecs(to)],
           zone,
         );
-        assert.match(clock.dated(time), /^yesterday at/);
+        assert.match(clock.dayAndTime(time), /^yesterday at/);
       }
     }
     const clock = clockAt('2027-01-01T12:00Z', 'Europe/Berlin');

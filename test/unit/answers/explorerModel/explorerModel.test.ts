@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { ShownEvents, hasFailed } from '../../../../src/answers/decoded/shownEvents';
-import { idOfRow } from '../../../../src/answers/explorerModel/columns/eventIds';
-import { exploredLog } from '../../../../src/answers/explorerModel/exploredLog';
+import { VisibleEvents, hasFailed } from '../../../../src/answers/decoded/shownEvents';
+import { eventIdOfRow } from '../../../../src/answers/explorerModel/columns/eventIds';
+import { toExploredLog } from '../../../../src/answers/explorerModel/exploredLog';
 import { parseSearch } from '../../../../src/log/search/parseSearch';
 import { clockOfNow } from '../../../../src/log/search/searchTimes';
 import { atOnce } from '../../../../src/log/slices';
@@ -90,8 +90,8 @@ describe('the explorer', () => {
       for (const zone of [undefined, 'Europe/Berlin']) {
         const model = emptyExplorer(smallCluster());
         model.setZone(zone);
-        atOnce(model.setLogs([{ name: 'hsm-a', log: AuditLog.of(text) }].map(exploredLog)));
-        atOnce(model.explain());
+        atOnce(model.setLogs([{ name: 'hsm-a', log: AuditLog.of(text) }].map(toExploredLog)));
+        atOnce(model.replay());
         atOnce(model.checkRules());
         assert.match(model.details(1)?.title ?? '', /^[A-Z]/, text);
         assert.notEqual(textOf(eventLinesOf(model)[0]?.what), '', text);
@@ -132,7 +132,7 @@ describe('the explorer', () => {
       const times = [someTime, someTime + BigInt(seconds) * 1_000_000n];
       const events = times.map((usecs, sequence) => loginOf('alice', { usecs, sequence }));
       atOnce(
-        model.setLogs([{ name: 'a', log: AuditLog.of(auditLog(...events)) }].map(exploredLog)),
+        model.setLogs([{ name: 'a', log: AuditLog.of(auditLog(...events)) }].map(toExploredLog)),
       );
       const { length } = model.overview.chart!.ticks;
       assert.ok(length >= 4 && length <= 9, `${length} times in ${seconds} s`);
@@ -214,9 +214,9 @@ describe('the explorer', () => {
     const parts = logs.reverse();
     for (let count = 3; count < parts.length; count += 3)
       atOnce(model.setLogs(parts.slice(0, count)));
-    atOnce(model.explain());
+    atOnce(model.replay());
     atOnce(model.setLogs(parts));
-    atOnce(model.explain());
+    atOnce(model.replay());
     const lines = (one: typeof model): string =>
       one.copy(Array.from({ length: one.overview.lines }, (_, line) => line));
     assert.equal(lines(model), lines(whole));
@@ -230,7 +230,7 @@ describe('the explorer', () => {
     const [first, second] = logs;
     if (first === undefined || second === undefined) return assert.fail();
     atOnce(model.setLogs([...logs, { ...first, name: 'copy.log' }, second]));
-    atOnce(model.explain());
+    atOnce(model.replay());
     const repeats = first.events.length + second.events.length;
     assert.equal(model.overview.coverage.count, whole.overview.coverage.count);
     assert.deepEqual(eventLinesOf(model).map(sentenceOf), eventLinesOf(whole).map(sentenceOf));
@@ -244,7 +244,7 @@ describe('the explorer', () => {
     const model = exploredCluster(old);
     atOnce(model.setLogs(recordLogs(cluster.events).slice(0, 2)));
     atOnce(model.setLogs(recordLogs(cluster.events)));
-    atOnce(model.explain());
+    atOnce(model.replay());
     const whole = exploredCluster(cluster);
     assert.deepEqual(eventLinesOf(model).map(sentenceOf), eventLinesOf(whole).map(sentenceOf));
   });
@@ -262,7 +262,7 @@ describe('the explorer', () => {
         return { ...one, log, table: log.table };
       });
       atOnce(model.setLogs(grown));
-      atOnce(model.explain());
+      atOnce(model.replay());
     }
     const whole = exploredCluster(cluster);
     assert.deepEqual(eventLinesOf(model).map(sentenceOf), eventLinesOf(whole).map(sentenceOf));
@@ -347,20 +347,20 @@ describe('a line of the explorer', () => {
     const once = recordLogs(cluster.events).map(({ log, name }) => ({ log, name }));
     const logs = [...once, once[0]!];
     const model = emptyExplorer(cluster);
-    atOnce(model.setLogs(logs.map(exploredLog)));
-    atOnce(model.explain());
+    atOnce(model.setLogs(logs.map(toExploredLog)));
+    atOnce(model.replay());
     const set = new LogSet(logs);
     for (const text of ['', 'failed', 'by:security_officer', '-user:admin key', '"CN_LOGIN"']) {
       atOnce(model.search(text));
-      const listed = (events: ShownEvents) =>
+      const listed = (events: VisibleEvents) =>
         Array.from({ length: events.length }, (_, at) => events.at(at)!)
-          .map(({ of, row }) => of.eventText(row))
+          .map(({ auditLog, row }) => auditLog.eventText(row))
           .sort();
       const order = atOnce(set.timeline({ search: model.parse(text), duplicates: 'drop' }));
       assert.ok(order.length > 0, text);
       assert.deepEqual(
         listed(
-          new ShownEvents(
+          new VisibleEvents(
             logs.map(({ log }) => log),
             order,
           ),
@@ -380,8 +380,8 @@ describe('a line of the explorer', () => {
     for (let line = failed[0]; line !== undefined;) {
       met.push(line);
       const { events, at } = model.events(line);
-      const next = events.at(events.neighbour(at, 'next', hasFailed) ?? -1);
-      line = next && model.lineOf(idOfRow(next.of.table, next.row));
+      const next = events.at(events.findNeighbour(at, 'next', hasFailed) ?? -1);
+      line = next && model.lineOf(eventIdOfRow(next.auditLog.table, next.row));
     }
     assert.ok(met.length > 1);
     assert.deepEqual(met, failed);

@@ -15,8 +15,8 @@ function opcodesOf(model: ExplorerModel, rule: string): Record<string, number> {
   const counts: Record<string, number> = {};
   const { events } = model.events(undefined);
   for (let at = 0; at < events.length; at++) {
-    const { of, row } = events.at(at)!;
-    const opcode = /Opcode\s*:\s*(\w+)/.exec(of.eventText(row))?.[1] ?? '';
+    const { auditLog, row } = events.at(at)!;
+    const opcode = /Opcode\s*:\s*(\w+)/.exec(auditLog.eventText(row))?.[1] ?? '';
     counts[opcode] = (counts[opcode] ?? 0) + 1;
   }
   return counts;

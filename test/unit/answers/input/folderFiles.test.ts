@@ -3,7 +3,7 @@ import { mkdtemp, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { FileReading } from '../../../../src/answers/reading/fileReading';
-import { remark } from '../../../../src/answers/reading/readableLogs';
+import { plainNote } from '../../../../src/answers/reading/readableLogs';
 import { compoundFile, finderFile, noiseOf } from '../../../fixtures/binaryFiles';
 import { logFiles, smallCluster } from '../../../fixtures/cluster/clusterStory';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
@@ -47,8 +47,8 @@ describe('a binary file beside the logs', () => {
       }
       const explored = new FileReading(new AbortController().signal);
       await explored.read([folder]);
-      assert.deepEqual(explored.shownNotes, [
-        remark('other: skipped: there is no complete audit event in it.'),
+      assert.deepEqual(explored.pageNotes, [
+        plainNote('other: skipped: there is no complete audit event in it.'),
       ]);
     });
   }

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { LogPlaces } from '../../../../src/answers/input/logPlaces';
+import { ExpectedLogs } from '../../../../src/answers/input/logPlaces';
 import { smallCluster } from '../../../fixtures/cluster/clusterStory';
 import { runCommand } from '../../cli/fakeIo';
 import { daily, visit } from '../../cluster/findings/scenarios/scenario';
@@ -42,7 +42,7 @@ describe('a file without events among daily logs', () => {
 
   it('is judged without parsing the names of all logs again', () => {
     let looks = 0;
-    const places = new LogPlaces(
+    const places = new ExpectedLogs(
       Array.from({ length: 100 }, (_, at) => ({
         get file() {
           looks++;
@@ -52,7 +52,9 @@ describe('a file without events among daily logs', () => {
       })),
     );
     looks = 0;
-    const lacking = ['9.log', '199.log'].filter((file) => places.lacks(file, file, 'failure'));
+    const lacking = ['9.log', '199.log'].filter((file) =>
+      places.isMissingLog(file, file, 'failure'),
+    );
     assert.deepEqual([lacking, looks], [['199.log'], 0]);
   });
 });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { gunzipSync } from 'node:zlib';
 import * as yaml from 'js-yaml';
-import { unwrappedText } from '../../../../src/answers/input/unwrappedText';
+import { unwrapDocument } from '../../../../src/answers/input/unwrappedText';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
 import { recordForms } from '../../../fixtures/containers/recordForms';
 import { sampleEvents } from '../../../fixtures/containers/storedEvents';
@@ -14,15 +14,15 @@ describe('a log taken out of its container', () => {
   for (const { title, container, says, write, reread } of recordForms) {
     it(`${title}: has one row per event, with its stream and its original position`, () => {
       const text = write(events) as string;
-      const unwrapped = unwrappedText(text, { gunzip, yaml });
+      const unwrapped = unwrapDocument(text, { gunzip, yaml });
       assert.ok(unwrapped);
-      const { log, rawOffset, placeOf } = unwrapped;
+      const { log, rawOffset, locationOf } = unwrapped;
       assert.equal(log.length, events.length);
       events.forEach(({ message, stream }, row) => {
         assert.equal(log.eventText(row), message);
         assert.equal(log.table.stream(row), says.stream ? stream : undefined);
         const start = rawOffset(row);
-        assert.equal(placeOf(row).line === undefined, start === undefined);
+        assert.equal(locationOf(row).line === undefined, start === undefined);
         if (reread === undefined) {
           assert.equal(start, undefined);
           return;
@@ -42,7 +42,7 @@ describe('a log taken out of its container', () => {
     const message = events[0]?.message ?? '';
     const streams = Array.from({ length: 50_000 }, (_, index) => `hsm-${index}`);
     const records = streams.map((logStreamName) => ({ logStreamName, timestamp: 1, message }));
-    const { log } = unwrappedText(JSON.stringify({ events: records }))!;
+    const { log } = unwrapDocument(JSON.stringify({ events: records }))!;
     assert.ok(streams.every((stream, row) => log.table.stream(row) === stream));
     assert.ok(streams.every((_, row) => log.eventText(row) === message));
     assert.equal(log.table.opcode(streams.length - 1), log.table.opcode(0));
@@ -57,7 +57,7 @@ describe('a log taken out of its container', () => {
         message,
         ...(isNamed(index) && { logStreamName: stream }),
       }));
-      const { table } = unwrappedText(JSON.stringify({ events: records }))!.log;
+      const { table } = unwrapDocument(JSON.stringify({ events: records }))!.log;
       return new ClusterRecord([{ table, name: 'file' }]).hsms.map(({ name }) => name);
     };
 
@@ -80,7 +80,7 @@ describe('a log taken out of its container', () => {
       { timestamp: 4, message },
     ]);
     for (const content of [text, `\ufeff${text}`]) {
-      const unwrapped = unwrappedText(content);
+      const unwrapped = unwrapDocument(content);
       assert.ok(unwrapped);
       // Ask for the later row first: the order must not matter.
       assert.equal(unwrapped.rawOffset(1), content.lastIndexOf('"Time'));
@@ -93,7 +93,7 @@ describe('a log taken out of its container', () => {
     const answer = (message: string): string =>
       JSON.stringify({ events: [{ timestamp: 1, message }] });
     const parts = [answer(events[0]?.message ?? ''), answer('GET /\u001b[2J'), '{"events": [x}'];
-    const unwrapped = unwrappedText([...parts, control].join('\n'));
+    const unwrapped = unwrapDocument([...parts, control].join('\n'));
     assert.ok(unwrapped);
     const { notes } = unwrapped;
     assert.equal(notes[0], 'line 2 is not an audit event: GET /\\u001b[2J');
@@ -106,7 +106,7 @@ describe('a log taken out of its container', () => {
     const texts = Array.from({ length: 103 }, (_, index) => `junk ${index}`);
     const messages = [events[0]?.message ?? '', ...texts];
     const text = JSON.stringify({ events: messages.map((message) => ({ timestamp: 1, message })) });
-    const { notes } = unwrappedText(text)!;
+    const { notes } = unwrapDocument(text)!;
     assert.deepEqual(
       [notes.length, notes.at(-1)],
       [101, 'More places with text that is not an audit event: 3.'],
@@ -114,7 +114,7 @@ describe('a log taken out of its container', () => {
   });
 
   it('is not created if the events can be read in place', () => {
-    for (const { write } of textForms) assert.equal(unwrappedText(write(events)), undefined);
-    for (const text of ['', 'hello\n', '{"a":1}']) assert.equal(unwrappedText(text), undefined);
+    for (const { write } of textForms) assert.equal(unwrapDocument(write(events)), undefined);
+    for (const text of ['', 'hello\n', '{"a":1}']) assert.equal(unwrapDocument(text), undefined);
   });
 });

@@ -1,25 +1,25 @@
 import assert from 'node:assert/strict';
 import { LogSet } from '../../../../src/answers/logSet';
-import { clusterName } from '../../../../src/sources/sample/sampleFiles';
+import { sampleClusterName } from '../../../../src/sources/sample/sampleFiles';
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
 import { AuditLog } from '../../../../src/log/table/auditLog';
-import { ClusterWithClients } from '../../../../src/answers/reading/clusterWithClients';
-import { FileLogs } from '../../../../src/answers/reading/fileLogs';
-import { exploredLog } from '../../../../src/answers/explorerModel/exploredLog';
-import { missingIn } from '../../../../src/answers/explorerModel/missingEvents';
+import { LoaderWithClients } from '../../../../src/answers/reading/clusterWithClients';
+import { FileLoader } from '../../../../src/answers/reading/fileLogs';
+import { toExploredLog } from '../../../../src/answers/explorerModel/exploredLog';
+import { findMissingEvents } from '../../../../src/answers/explorerModel/missingEvents';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
 import { atOnce } from '../../../../src/log/slices';
-import { eventTexts } from '../../../../src/sources/eventOrder';
+import { joinMessages } from '../../../../src/sources/eventOrder';
 import {
-  ClusterLogs,
-  type ClusterLogsHost,
+  ClusterLoader,
+  type ClusterLoaderHost,
   type ClusterMemory,
 } from '../../../../src/answers/reading/clusterLogs';
 import { tailNotes } from '../../../../src/answers/reading/clusterNotes';
 import {
-  type ReadLogs,
+  type LoadedLogs,
   ReadAction,
-  type ReadableLogs,
+  type LogLoader,
 } from '../../../../src/answers/reading/readableLogs';
 import { RangeReader } from '../../../../src/sources/fetch/rangeReader';
 import { HumanError } from '../../../../src/sources/humanError';
@@ -28,13 +28,13 @@ import type { ListPage } from '../../../../src/sources/listPage';
 import type { LogStream, StoredEvent } from '../../../../src/sources/logGroup';
 import { systemClock } from '../../../../src/sources/clock';
 import type { TailState } from '../../../../src/sources/tail/tail';
-import { searchedRange, allTime, endOfTime } from '../../../../src/sources/timeRange';
+import { toMsRange, allTime, endOfTime } from '../../../../src/sources/timeRange';
 import { clientRecord } from '../../../fixtures/clientLines';
 import { textOf } from '../../../fixtures/exploredCluster';
 import { searched } from '../../../fixtures/filters';
 import { tellStory } from '../../../fixtures/sample/story';
 import { MemorySource } from '../../sources/fetch/memorySource';
-import { scratchSpool, stream, type ScratchSpool } from '../../sources/fetch/scratchSpool';
+import { scratchCache, stream, type ScratchCache } from '../../sources/fetch/scratchSpool';
 
 const { signal } = new AbortController();
 
@@ -56,32 +56,32 @@ class OneHsm extends MemorySource {
 }
 
 describe('the logs of a cluster in the explorer', () => {
-  let scratch: ScratchSpool;
+  let scratch: ScratchCache;
   let memory: ClusterMemory;
   beforeEach(() => (memory = {}));
-  beforeEach(async () => (scratch = await scratchSpool(systemClock)));
+  beforeEach(async () => (scratch = await scratchCache(systemClock)));
   afterEach(() => scratch.remove());
 
   const stored = tellStory(1)[0]!.events;
   const all = searched('');
   /** A tenth of the log. */
-  const little = eventTexts(stored).length / 10;
-  const storedText = ({ logs }: ReadLogs): string => logs[0]!.log.text;
-  const said = (logs: ReadableLogs, search = all): string =>
+  const little = joinMessages(stored).length / 10;
+  const storedText = ({ logs }: LoadedLogs): string => logs[0]!.log.text;
+  const said = (logs: LogLoader, search = all): string =>
     logs
       .notes(search)
       .map(({ words, action }) => `${textOf(words)} [${action?.label ?? ''}]`)
       .join(' ');
 
   const readerOf = (source: LogSource) =>
-    new RangeReader(scratch.spool, systemClock, () => 0.5).group({
+    new RangeReader(scratch.cache, systemClock, () => 0.5).openGroup({
       source,
       cluster: stream.cluster,
       alias: ({ name }) => [name],
     });
 
-  function logsOf(source: LogSource, more: Partial<ClusterLogsHost> = {}): ClusterLogs {
-    return new ClusterLogs({
+  function logsOf(source: LogSource, more: Partial<ClusterLoaderHost> = {}): ClusterLoader {
+    return new ClusterLoader({
       cluster: stream.cluster,
       source: () => source,
       reader: () => readerOf(source),
@@ -94,7 +94,7 @@ describe('the logs of a cluster in the explorer', () => {
 
   it('include the sample’s lists of keys and users', async () => {
     const source = new SampleSource();
-    const cluster = { ...stream.cluster, logGroup: `/aws/cloudhsm/${clusterName}` };
+    const cluster = { ...stream.cluster, logGroup: `/aws/cloudhsm/${sampleClusterName}` };
     let set = new LogSet([]);
     await logsOf(source, { cluster, listings: await source.listings() }).read(
       all,
@@ -105,15 +105,15 @@ describe('the logs of a cluster in the explorer', () => {
     assert.equal(names.text(262155, last), 'release-signing 262155');
   });
 
-  function longLogs(): ClusterLogs {
+  function longLogs(): ClusterLoader {
     memory = { allowance: little };
     return logsOf(new OneHsm(stored));
   }
 
-  async function read(logs: ReadableLogs, search = all, told: ReadLogs[] = []): Promise<ReadLogs> {
-    assert.ok(logs.needs(search));
+  async function read(logs: LogLoader, search = all, told: LoadedLogs[] = []): Promise<LoadedLogs> {
+    assert.ok(logs.needsRead(search));
     await logs.read(search, (now) => told.push(now), signal);
-    assert.ok(!logs.needs(search));
+    assert.ok(!logs.needsRead(search));
     return told.at(-1)!;
   }
 
@@ -131,21 +131,21 @@ describe('the logs of a cluster in the explorer', () => {
 
   it('are shown with client logs even if the HSMs cannot be listed', async () => {
     const document = { log: AuditLog.of(clientRecord()), name: undefined, origin: 'untitled:1' };
-    const files = new FileLogs(() => [() => Promise.resolve(document)]);
+    const files = new FileLoader(() => [() => Promise.resolve(document)]);
     const denied = () => Promise.reject(new HumanError('Access denied.'));
-    const both = new ClusterWithClients(logsOf(new OneHsm(stored)), files, denied, signal);
+    const both = new LoaderWithClients(logsOf(new OneHsm(stored)), files, denied, signal);
     const soFar = await read(both);
-    assert.equal(storedText(soFar), eventTexts(stored));
+    assert.equal(storedText(soFar), joinMessages(stored));
     assert.equal(soFar.clients?.[0]?.log.length, 1);
     assert.equal(said(both), 'Addresses are not linked to HSMs. Access denied. []');
   });
 
   it('arrive newest first, and end up exactly as stored', async () => {
     const logs = logsOf(new OneHsm(stored));
-    const told: ReadLogs[] = [];
-    assert.equal(storedText(await read(logs, all, told)), eventTexts(stored));
+    const told: LoadedLogs[] = [];
+    assert.equal(storedText(await read(logs, all, told)), joinMessages(stored));
     const first = storedText(told.find((one) => one.logs.length > 0)!);
-    assert.ok(eventTexts(stored).endsWith(first) && first !== eventTexts(stored));
+    assert.ok(joinMessages(stored).endsWith(first) && first !== joinMessages(stored));
     assert.equal(said(logs), '');
   });
 
@@ -154,10 +154,10 @@ describe('the logs of a cluster in the explorer', () => {
     let now = await read(logs);
     assert.match(said(logs), /^Not read: before 2026-04-\d\d \d\d:\d\d\. \[Read more\]$/);
     while (said(logs) !== '') {
-      logs.want(ReadAction.more, all);
+      logs.request(ReadAction.more, all);
       now = await read(logs);
     }
-    assert.equal(storedText(now), eventTexts(stored));
+    assert.equal(storedText(now), joinMessages(stored));
   });
 
   it('read the rest on request, whatever time is searched @slow', async () => {
@@ -165,8 +165,8 @@ describe('the logs of a cluster in the explorer', () => {
     const search = searched('since:2026-04-17');
     await read(logs, search);
     assert.notDeepEqual(logs.unread(), []);
-    logs.want(ReadAction.rest, search);
-    assert.equal(storedText(await read(logs, search)), eventTexts(stored));
+    logs.request(ReadAction.rest, search);
+    assert.equal(storedText(await read(logs, search)), joinMessages(stored));
   });
 
   it('read the searched time, and do not report the unread time in between as missing', async () => {
@@ -174,14 +174,14 @@ describe('the logs of a cluster in the explorer', () => {
     await read(logs);
     const search = searched('since:2026-03-12T03:00Z until:2026-03-12T04:00Z');
     const now = await read(logs, search);
-    const { from, to } = searchedRange(search.time);
+    const { from, to } = toMsRange(search.time);
     const wanted = stored.filter(({ timestamp }) => timestamp >= from && timestamp < to);
-    assert.ok(wanted.length > 0 && storedText(now).startsWith(eventTexts(wanted)));
+    assert.ok(wanted.length > 0 && storedText(now).startsWith(joinMessages(wanted)));
     assert.equal(said(logs, search), '');
-    const record = atOnce(ClusterRecord.inSteps(now.logs.map(exploredLog)));
-    assert.notDeepEqual(missingIn(record), []);
+    const record = atOnce(ClusterRecord.buildInSteps(now.logs.map(toExploredLog)));
+    assert.notDeepEqual(findMissingEvents(record), []);
     assert.deepEqual(
-      missingIn(record, () => now.logs[0]!.unread!),
+      findMissingEvents(record, () => now.logs[0]!.unread!),
       [],
     );
   });
@@ -195,19 +195,19 @@ describe('the logs of a cluster in the explorer', () => {
       const search = searched(text);
       await read(logs);
       if (isOffered) {
-        assert.ok(!logs.needs(search));
+        assert.ok(!logs.needsRead(search));
         assert.match(said(logs, search), /Search that time/);
-        logs.want(ReadAction.search, search);
+        logs.request(ReadAction.search, search);
       }
       const failures = (log: string) => log.match(/HSM Error/g)?.length;
-      assert.equal(failures(storedText(await read(logs, search))), failures(eventTexts(stored)));
+      assert.equal(failures(storedText(await read(logs, search))), failures(joinMessages(stored)));
       assert.match(said(logs, search), /^Searched by event text only/);
       const nextWindow = await read(logsOf(new OneHsm(stored)), search);
-      assert.equal(failures(storedText(nextWindow)), failures(eventTexts(stored)));
-      assert.equal(logs.unbroken(stream.name, allTime), undefined);
+      assert.equal(failures(storedText(nextWindow)), failures(joinMessages(stored)));
+      assert.equal(logs.contiguousText(stream.name, allTime), undefined);
       const { text: newest = '?' } =
-        logs.unbroken(stream.name, { from: stored.at(-1)!.timestamp, to: endOfTime }) ?? {};
-      assert.ok(eventTexts(stored).endsWith(newest), 'evidence has no search results in it');
+        logs.contiguousText(stream.name, { from: stored.at(-1)!.timestamp, to: endOfTime }) ?? {};
+      assert.ok(joinMessages(stored).endsWith(newest), 'evidence has no search results in it');
     });
   }
 
@@ -224,7 +224,7 @@ describe('the logs of a cluster in the explorer', () => {
       });
     };
     const logs = logsOf(source, { reader: () => Promise.resolve(reader) });
-    assert.equal(storedText(await read(logs)), eventTexts(stored));
+    assert.equal(storedText(await read(logs)), joinMessages(stored));
   });
 
   it('fill a gap that is fetched again, or say that CloudWatch lacks its events too', async () => {
@@ -232,13 +232,13 @@ describe('the logs of a cluster in the explorer', () => {
     const logs = logsOf(source);
     const { edition } = await read(logs);
     const gap = `fetch ${stored[99]!.timestamp} ${stored[104]!.timestamp + 1} ${stream.name}`;
-    logs.want(gap, all);
+    logs.request(gap, all);
     await read(logs);
     assert.match(said(logs), /missing in CloudWatch, too/);
     source.add(stored.slice(100, 104));
-    logs.want(gap, all);
+    logs.request(gap, all);
     const now = await read(logs);
-    assert.equal(storedText(now), eventTexts(stored));
+    assert.equal(storedText(now), joinMessages(stored));
     assert.notEqual(now.edition, edition);
     assert.equal(said(logs), '');
   });
@@ -248,9 +248,9 @@ describe('the logs of a cluster in the explorer', () => {
     await read(logsOf(source));
     const { asked } = source;
     source.failure = new HumanError('No network.');
-    const told: ReadLogs[] = [];
+    const told: LoadedLogs[] = [];
     await assert.rejects(read(logsOf(source), all, told), /No network/);
-    assert.equal(storedText(told.at(-1)!), eventTexts(stored));
+    assert.equal(storedText(told.at(-1)!), joinMessages(stored));
     assert.deepEqual([told.at(-1)!.readTo, source.asked], ['As fetched earlier', asked]);
   });
 
@@ -265,7 +265,7 @@ describe('the logs of a cluster in the explorer', () => {
     let text = '';
     let notes = '';
     await logs.follow(
-      { isAsked: () => true, isShown: () => true },
+      { wantsLive: () => true, isVisible: () => true },
       (now) => {
         if (stopping.signal.aborted || storedText(now) === before) return;
         [text, notes] = [storedText(now), said(logs)];
@@ -273,7 +273,7 @@ describe('the logs of a cluster in the explorer', () => {
       },
       stopping.signal,
     );
-    assert.equal(text, eventTexts(stored));
+    assert.equal(text, joinMessages(stored));
     assert.match(notes, /^Polling\. There is no Live Tail here/);
   });
 
@@ -290,7 +290,7 @@ describe('the logs of a cluster in the explorer', () => {
     now += 3_600_000;
     const stopping = new AbortController();
     await logs.follow(
-      { isAsked: () => true, isShown: () => true },
+      { wantsLive: () => true, isVisible: () => true },
       ({ logs: [log] }) => log?.readAt === now + clockAhead && stopping.abort(),
       stopping.signal,
     );
@@ -299,7 +299,7 @@ describe('the logs of a cluster in the explorer', () => {
 
 describe('the notes on a tail', () => {
   const live: TailState = { way: 'live', reason: undefined, trouble: undefined, isSampled: false };
-  const audience = { isAsked: () => true, isShown: () => true };
+  const audience = { wantsLive: () => true, isVisible: () => true };
   for (const [what, following, words] of [
     ['its cost', { state: live }, /AWS charges for each minute/],
     [

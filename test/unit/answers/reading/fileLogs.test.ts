@@ -3,9 +3,9 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { exploredLog } from '../../../../src/answers/explorerModel/exploredLog';
-import { FileLogs } from '../../../../src/answers/reading/fileLogs';
-import { ReadAction, type ReadLogs } from '../../../../src/answers/reading/readableLogs';
+import { toExploredLog } from '../../../../src/answers/explorerModel/exploredLog';
+import { FileLoader } from '../../../../src/answers/reading/fileLogs';
+import { ReadAction, type LoadedLogs } from '../../../../src/answers/reading/readableLogs';
 import { ChangedFile } from '../../../../src/sources/files/fileBytes';
 import { zipOf } from '../../../fixtures/archives';
 import { clientRecord } from '../../../fixtures/clientLines';
@@ -28,14 +28,14 @@ describe('files in the explorer', () => {
     return file;
   }
 
-  async function read(...given: string[]): Promise<ReadLogs & { notes: readonly string[] }> {
-    let read: ReadLogs = { logs: [], edition: 0, readTo: '' };
-    const logs = new FileLogs(() => given);
+  async function read(...given: string[]): Promise<LoadedLogs & { notes: readonly string[] }> {
+    let read: LoadedLogs = { logs: [], edition: 0, readTo: '' };
+    const logs = new FileLoader(() => given);
     await logs.read(searched(''), (now) => (read = now), new AbortController().signal);
     return { ...read, notes: logs.notes().map(({ words }) => textOf(words)) };
   }
 
-  const countOf = ({ logs }: ReadLogs): number =>
+  const countOf = ({ logs }: LoadedLogs): number =>
     logs.reduce((sum, { log }) => sum + log.length, 0);
 
   it('may be client logs, beside audit logs', async () => {
@@ -51,10 +51,10 @@ describe('files in the explorer', () => {
 
   it('free an unpacked archive on a reload and on closing, unless it is held @slow', async () => {
     const archive = write('logs.zip', zipOf({ 'audit.log': Buffer.alloc(6e6, raw) }));
-    const [files, tab] = [new FileLogs(() => [archive]), new AbortController()];
-    const editions: ReadLogs[] = [];
+    const [files, tab] = [new FileLoader(() => [archive]), new AbortController()];
+    const editions: LoadedLogs[] = [];
     const reload = (): Promise<void> => {
-      files.want(ReadAction.reload);
+      files.request(ReadAction.reload);
       return files.read(searched(''), (now) => (editions[now.edition] = now), tab.signal);
     };
     const readText = (edition: number, row: number) =>
@@ -89,7 +89,7 @@ describe('files in the explorer', () => {
   it('say which HSM wrote an event: by its record, or by the name of the file', async () => {
     const form = recordForms.find(({ says }) => says.stream)!;
     const [{ log }] = (await read(write('events.json', form.write(events)))).logs as [
-      ReadLogs['logs'][number],
+      LoadedLogs['logs'][number],
     ];
     assert.deepEqual(
       events.map((_, row) => log.table.stream(row)),
@@ -107,7 +107,7 @@ describe('files in the explorer', () => {
     }));
     const { logs } = await read(write('events.json', JSON.stringify({ events: records })));
     assert.deepEqual(
-      new ClusterRecord(logs.map(exploredLog)).hsms.map(({ name }) => name),
+      new ClusterRecord(logs.map(toExploredLog)).hsms.map(({ name }) => name),
       [own[0]!.stream],
     );
   });
@@ -134,7 +134,7 @@ describe('files in the explorer', () => {
   it('of one name in two folders are not taken for one HSM', async () => {
     write('one/audit.log', raw);
     write('two/audit.log', raw);
-    const names = (await read(folder)).logs.map(exploredLog).map(({ name }) => name);
+    const names = (await read(folder)).logs.map(toExploredLog).map(({ name }) => name);
     assert.deepEqual(names, [path.join('one', 'audit.log'), path.join('two', 'audit.log')]);
   });
 

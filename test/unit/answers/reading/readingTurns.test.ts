@@ -1,18 +1,18 @@
 import assert from 'node:assert/strict';
 import { setImmediate as settled } from 'node:timers/promises';
-import { ReadingTurns } from '../../../../src/answers/reading/readingTurns';
+import { LoadQueue } from '../../../../src/answers/reading/readingTurns';
 
 describe('the turns of tabs', () => {
-  let turns: ReadingTurns;
+  let turns: LoadQueue;
   let shown: readonly string[];
   /** The tabs that are reading, each with a function that finishes it. */
   let reading: Map<string, () => void>;
   beforeEach(() => {
-    turns = new ReadingTurns();
+    turns = new LoadQueue();
     reading = new Map();
   });
 
-  function open(tab: string, logs: object): Promise<void> {
+  function open(tab: string, loader: object): Promise<void> {
     const read = async (interrupted: AbortSignal): Promise<void> => {
       await new Promise<void>((end) => {
         reading.set(tab, end);
@@ -20,7 +20,7 @@ describe('the turns of tabs', () => {
       });
       reading.delete(tab);
     };
-    return turns.take({ logs, read, isShown: () => shown.includes(tab) });
+    return turns.enqueue({ loader, read, isVisible: () => shown.includes(tab) });
   }
 
   async function readingWith(...visible: readonly string[]): Promise<string[]> {

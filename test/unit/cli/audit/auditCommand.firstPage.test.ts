@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { parseCommandLine } from '../../../../src/cli/commandLine';
-import { commands } from '../../../../src/cli/commands';
+import { cliCommands } from '../../../../src/cli/commands';
 import { logFiles } from '../../../fixtures/cluster/clusterStory';
 import { projectRoot } from '../../../host/projectPaths';
 import { play, visit } from '../../cluster/findings/scenarios/scenario';
@@ -128,7 +128,7 @@ describe('the first page of a report on the sample', () => {
       [['2026-Q5'], /is not a period/],
       [['2026-Q1', '--since', '2d'], /use either --period/],
     ] as const) {
-      const asked = parseCommandLine(['audit', '--period', ...words, oldest], commands);
+      const asked = parseCommandLine(['audit', '--period', ...words, oldest], cliCommands);
       assert.match(JSON.stringify(asked), mistake);
     }
   });

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { tellStory } from '../../../fixtures/sample/story';
-import { nodeDisk } from '../../../../src/answers/input/disk';
+import { createNodeDisk } from '../../../../src/answers/input/disk';
 import { runCommand, runOnDisk } from '../fakeIo';
 
 describe('the text of an audit @slow', () => {
   /** Without a width, the output is a pipe. */
   async function sample(width: number | undefined, ...words: string[]): Promise<string> {
-    const io = { ...nodeDisk(), ...(width !== undefined && { width, isTerminal: true }) };
+    const io = { ...createNodeDisk(), ...(width !== undefined && { width, isTerminal: true }) };
     return (await runCommand(['audit', '--sample', ...words], {}, io)).output;
   }
 

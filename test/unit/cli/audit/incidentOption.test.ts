@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { namedIncidents, shortId } from '../../../../src/cli/audit/incidentOption';
+import { findNamedIncidents, shortId } from '../../../../src/cli/audit/incidentOption';
 import type { Verdict } from '../../../../src/cluster/findings/verdict';
 
 const ids = ['20260416-234109-00d8', '20260310-102552-00d8', 'not-audited-25c3307b'];
@@ -10,7 +10,7 @@ const verdict = {
 function named(...incident: string[]): readonly string[] | string {
   let complaint = '';
   const io = { complain: (text: string) => (complaint += text) };
-  const found = namedIncidents({ values: { incident }, words: [] }, verdict, io);
+  const found = findNamedIncidents({ values: { incident }, operands: [] }, verdict, io);
   return found?.map(({ id }) => id) ?? complaint;
 }
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import * as fs from 'node:fs';
 import * as path from 'node:path';
 import { parseCommandLine } from '../../../../src/cli/commandLine';
-import { commands } from '../../../../src/cli/commands';
+import { cliCommands } from '../../../../src/cli/commands';
 import { tellStory } from '../../../fixtures/sample/story';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
 import { runOnDisk } from '../fakeIo';
@@ -91,7 +91,7 @@ describe('review @slow', () => {
 
   it('answers an id in place of a file with the line that works', () => {
     const answer = (...words: string[]) => {
-      const asked = parseCommandLine(['review', ...words], commands);
+      const asked = parseCommandLine(['review', ...words], cliCommands);
       return asked.kind === 'mistake' ? asked.message : '';
     };
     assert.match(
@@ -139,7 +139,7 @@ describe('review @slow', () => {
   });
 
   it('names the options that are missing or blank', () => {
-    const line = parseCommandLine(['review', '--sample', '--reason', ' '], commands);
+    const line = parseCommandLine(['review', '--sample', '--reason', ' '], cliCommands);
     assert.ok(line.kind === 'mistake');
     assert.equal(line.message, 'review: specify --incident, --reason and --rules');
   });

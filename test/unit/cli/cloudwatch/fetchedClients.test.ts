@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { Readable } from 'node:stream';
 import { EventPrinter } from '../../../../src/cli/cloudwatch/eventPrinter';
-import { withRecognisedStart } from '../../../../src/cli/cloudwatch/fetchedClients';
+import { bufferUntilRecognised } from '../../../../src/cli/cloudwatch/fetchedClients';
 import type { PrintedEvent } from '../../../../src/answers/input/fetchedBatch';
 import type { Io } from '../../../../src/cli/io';
 import { startEndpoint, type Endpoint } from '../../../endpoint/server';
@@ -112,7 +112,7 @@ describe('client logs in CloudWatch', () => {
     const sizesOf = async (...messages: readonly string[]): Promise<readonly number[]> => {
       const batches = messages.map((message) => [{ stream, event: { timestamp: 0, message } }]);
       const sizes: number[] = [];
-      for await (const batch of withRecognisedStart(Readable.from(batches)))
+      for await (const batch of bufferUntilRecognised(Readable.from(batches)))
         sizes.push(batch.length);
       return sizes;
     };
@@ -127,7 +127,10 @@ describe('client logs in CloudWatch', () => {
       output += Buffer.from(text).toString();
       return Promise.resolve();
     };
-    const printer = new EventPrinter({ write, isTerminal: true } as Io, { values: {}, words: [] });
+    const printer = new EventPrinter({ write, isTerminal: true } as Io, {
+      values: {},
+      operands: [],
+    });
     const stream = { cluster: { name: group, logGroup: group }, name: 'a' };
     for (const message of [clientRecord(), auditEvent, clientRecord()]) {
       await printer.print([{ stream, event: { timestamp: 0, message } } as PrintedEvent]);

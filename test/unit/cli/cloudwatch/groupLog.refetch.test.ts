@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { audit as auditCommand } from '../../../../src/cli/audit/auditCommand';
+import { auditCommand } from '../../../../src/cli/audit/auditCommand';
 import { parseCommandLine } from '../../../../src/cli/commandLine';
 import { type Endpoint, startEndpoint } from '../../../endpoint/server';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { parseCommandLine } from '../../../../src/cli/commandLine';
-import { commands } from '../../../../src/cli/commands';
+import { cliCommands } from '../../../../src/cli/commands';
 import { type Endpoint, startEndpoint } from '../../../endpoint/server';
 import { clusterStory } from '../../../fixtures/cluster/clusterStory';
 import { makeAwsFiles, type AwsFiles } from '../../sources/cloudwatch/awsFiles';
@@ -88,7 +88,7 @@ describe('the record of a cluster in CloudWatch', () => {
   });
 
   it('suggests decode --sample --where for search --sample', () => {
-    const asked = parseCommandLine(['search', '--sample', '--failed'], commands);
+    const asked = parseCommandLine(['search', '--sample', '--failed'], cliCommands);
     assert.ok(asked.kind === 'mistake');
     assert.match(asked.message, /cloudhsm-logs decode --sample --where/);
   });

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import * as os from 'node:os';
 import * as path from 'node:path';
 import { parseCommandLine } from '../../../../src/cli/commandLine';
-import { commands as allCommands } from '../../../../src/cli/commands';
+import { cliCommands as allCommands } from '../../../../src/cli/commands';
 import { type Endpoint, startEndpoint } from '../../../endpoint/server';
 import { clusterStory } from '../../../fixtures/cluster/clusterStory';
 import { makeAwsFiles, type AwsFiles } from '../../sources/cloudwatch/awsFiles';

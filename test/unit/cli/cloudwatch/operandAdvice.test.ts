@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { parseCommandLine } from '../../../../src/cli/commandLine';
-import { commands } from '../../../../src/cli/commands';
+import { cliCommands } from '../../../../src/cli/commands';
 import { useGroupEndpoint } from './groupEndpoint';
 import type { Endpoint } from '../../../endpoint/server';
 
@@ -21,10 +21,10 @@ describe('a command for CloudWatch with other operands than one log group', () =
     'fetch ./sample --format csv': 'decode ./sample --format csv',
   })) {
     it(`answers “${typed}” with a line that works`, () => {
-      const asked = parseCommandLine(wordsOf(typed), commands);
+      const asked = parseCommandLine(wordsOf(typed), cliCommands);
       assert.ok(asked.kind === 'mistake');
       assert.equal(asked.message.split('\n').at(-1), `  cloudhsm-logs ${meant}`);
-      assert.equal(parseCommandLine(wordsOf(meant), commands).kind, 'run');
+      assert.equal(parseCommandLine(wordsOf(meant), cliCommands).kind, 'run');
     });
   }
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { parseCommandLine } from '../../../../src/cli/commandLine';
-import { commands } from '../../../../src/cli/commands';
+import { cliCommands } from '../../../../src/cli/commands';
 import type { Io } from '../../../../src/cli/io';
 import { queryLibrary } from '../../../../src/sources/insights/queryLibrary';
 import { type Endpoint, type EndpointOptions, startEndpoint } from '../../../endpoint/server';
@@ -249,7 +249,7 @@ describe('the query command', () => {
 
 describe('the arguments of the query command', () => {
   const mistake = (...words: string[]): string => {
-    const asked = parseCommandLine(['query', ...words], commands);
+    const asked = parseCommandLine(['query', ...words], cliCommands);
     return asked.kind === 'mistake' ? asked.message : asked.kind;
   };
 
@@ -270,7 +270,7 @@ describe('the arguments of the query command', () => {
   });
 
   it('are explained in the help, with every library query', () => {
-    const help = parseCommandLine(['query', '--help'], commands);
+    const help = parseCommandLine(['query', '--help'], cliCommands);
     assert.ok(help.kind === 'help');
     for (const { id } of queryLibrary()) assert.ok(help.text.includes(` ${id},`), id);
     assert.ok(help.text.split('\n').every((line) => line.length <= 100));

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { parseCommandLine } from '../../../../src/cli/commandLine';
-import { commands } from '../../../../src/cli/commands';
+import { cliCommands } from '../../../../src/cli/commands';
 import { type Endpoint, startEndpoint } from '../../../endpoint/server';
 import { filteredRows, type StoredFilter } from '../../../fixtures/filters';
 import { insightsStreams } from '../../../fixtures/insightsLogs';
@@ -182,7 +182,7 @@ describe('the search command', () => {
 
   it('explains invalid arguments', () => {
     const mistake = (...words: string[]): string => {
-      const asked = parseCommandLine(['search', ...words], commands);
+      const asked = parseCommandLine(['search', ...words], cliCommands);
       return asked.kind === 'mistake' ? asked.message : asked.kind;
     };
     assert.match(mistake('--failed'), /specify a log group/);
@@ -197,7 +197,7 @@ describe('the search command', () => {
     assert.match(mistake('cluster-a', '--category', 'keys'), /category is one of .*key export/);
     assert.match(mistake('cluster-a', '--pattern', 'x'.repeat(1025)), /1024 characters at most/);
     assert.equal(mistake('cluster-a', '--failed'), 'run');
-    const help = parseCommandLine(['search', '--help'], commands);
+    const help = parseCommandLine(['search', '--help'], cliCommands);
     assert.ok(help.kind === 'help');
     assert.ok(help.text.split('\n').every((line) => line.length <= 100));
   });

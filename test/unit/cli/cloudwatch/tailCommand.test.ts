@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { parseCommandLine } from '../../../../src/cli/commandLine';
-import { commands } from '../../../../src/cli/commands';
+import { cliCommands } from '../../../../src/cli/commands';
 import type { Io } from '../../../../src/cli/io';
 import { type Endpoint, type EndpointOptions, startEndpoint } from '../../../endpoint/server';
 import { type AwsFiles, makeAwsFiles } from '../../sources/cloudwatch/awsFiles';
@@ -45,7 +45,7 @@ describe('the tail command', () => {
         ...['tail', group, ...words],
         ...['--profile', 'auditor', '--region', 'eu-central-1', '--endpoint', endpoint.url],
       ],
-      commands,
+      cliCommands,
     );
     assert.ok(asked.kind === 'run');
     const waiting = Object.entries(steps);
@@ -66,7 +66,7 @@ describe('the tail command', () => {
         return () => undefined;
       },
     };
-    assert.equal(await asked.command.run(asked.words, io as Io), 0);
+    assert.equal(await asked.command.run(asked.args, io as Io), 0);
     return { lines: output.trimEnd().split('\n'), complaints };
   }
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { validateTimeRange, timeRangeOf } from '../../../../src/cli/cloudwatch/timeOption';
+import { validateTimeRange, resolveFetchRange } from '../../../../src/cli/cloudwatch/timeOption';
 
 const now = Date.UTC(2026, 2, 12, 10, 0, 0);
 const hour = 3_600_000;
@@ -46,8 +46,8 @@ describe('a time on the command line', () => {
   ];
   for (const [text, time] of rows) {
     it(`"${text}" is ${time === undefined ? 'none' : new Date(time).toISOString()}`, () => {
-      const words = { values: { since: text }, words: [] };
-      assert.equal(validateTimeRange(words) ? undefined : timeRangeOf(words, now).from, time);
+      const words = { values: { since: text }, operands: [] };
+      assert.equal(validateTimeRange(words) ? undefined : resolveFetchRange(words, now).from, time);
     });
   }
 
@@ -61,21 +61,21 @@ describe('a time on the command line', () => {
     ['3h', '1h', '2026-03-12T07:00:00.000Z 2026-03-12T09:00:00.000Z'],
   ] as const) {
     it(`from ${since} until ${until} gives the right start and end`, () => {
-      const { from, to } = timeRangeOf({ values: { since, until }, words: [] }, now);
+      const { from, to } = resolveFetchRange({ values: { since, until }, operands: [] }, now);
       assert.equal([from, to].map((time) => new Date(time).toISOString()).join(' '), expected);
     });
   }
 
   it('keeps the default length of a range if only its end is given', () => {
     const until = (text: string, since?: number) =>
-      timeRangeOf({ values: { until: text }, words: [] }, now, since);
+      resolveFetchRange({ values: { until: text }, operands: [] }, now, since);
     const [march, day] = [Date.UTC(2026, 2, 1), 24 * hour];
     assert.deepEqual(until('2026-03-01', now - day), { from: march - day, to: march });
     assert.deepEqual(until('2026-03-01'), { from: 0, to: march });
   });
 
   it('is refused if it is invalid, or the end is before the start', () => {
-    const mistake = (values: Record<string, string>) => validateTimeRange({ values, words: [] });
+    const mistake = (values: Record<string, string>) => validateTimeRange({ values, operands: [] });
 
     assert.match(mistake({ since: 'soon' }) ?? '', /--since "soon" is not a time\. Use 2h/);
     assert.match(mistake({ since: '1h', until: '2h' }) ?? '', /--since has to be before --until/);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { execFile, spawnSync } from 'node:child_process';
 import { promisify } from 'node:util';
-import { commands } from '../../../../src/cli/commands';
+import { cliCommands } from '../../../../src/cli/commands';
 import { runCommand } from '../fakeIo';
 import { skip, skipOnWindows } from '../../../host/skips';
 
@@ -43,7 +43,7 @@ words=("$@") CURRENT=$# PREFIX=\${@[-1]}; _cloudhsm_logs`,
 describe('the completion of shells', () => {
   it('loads as its help says in the bash of macOS, which sources nothing from a pipe', async function () {
     skipOnWindows(this, 'shell');
-    const help = commands.find(({ name }) => name === 'completion')?.about() ?? '';
+    const help = cliCommands.find(({ name }) => name === 'completion')?.about() ?? '';
     const [, line] = /\.bashrc:\n(.*)/.exec(help) ?? [];
     const { output: script } = await runCommand(['completion', 'bash'], {});
     const shell = `source() { :; }; cloudhsm-logs() { echo "$0"; }; ${line}; complete -p`;
@@ -59,7 +59,7 @@ describe('the completion of shells', () => {
         (await offers(script, 'cloudhsm-logs', ...words))
           .filter((word) => word.startsWith(words.at(-1) ?? ''))
           .toSorted();
-      assert.deepEqual(await offered(''), commands.map(({ name }) => name).toSorted());
+      assert.deepEqual(await offered(''), cliCommands.map(({ name }) => name).toSorted());
       assert.deepEqual(await offered('decode', '--format', ''), ['csv', 'ndjson', 'table']);
       assert.deepEqual(await offered('search', 'cluster-a', '--ex'), ['--exit-code']);
       assert.deepEqual(await offered('query', '--query', 'key-'), ['key-exports', 'key-history']);
@@ -81,7 +81,7 @@ describe('the completion of shells', () => {
 
   it('has every command, option and value for PowerShell too, in its quotes', async () => {
     const { output: script } = await runCommand(['completion', 'powershell'], {});
-    for (const { name, options } of commands) {
+    for (const { name, options } of cliCommands) {
       const place = script.split('\n').find((line) => line.includes(`'${name} *'`)) ?? '';
       for (const option of Object.keys(options)) assert.ok(place.includes(`'--${option}'`), place);
     }

@@ -3,7 +3,7 @@ import { columnTitle, defaultColumns } from '../../../../src/log/export/decodedC
 import { textWidth } from '../../../../src/log/text/textWidth';
 import type { Io } from '../../../../src/cli/io';
 import { parseCommandLine } from '../../../../src/cli/commandLine';
-import { commands } from '../../../../src/cli/commands';
+import { cliCommands } from '../../../../src/cli/commands';
 import { runCommand } from '../fakeIo';
 
 function login(second: number, user: string, response = '0:HSM Return: SUCCESS'): string {
@@ -127,7 +127,7 @@ describe('the table on a terminal', () => {
       ],
       [['--color', 'yes'], /--color cannot be "yes"; it is one of: auto, always, never/],
     ] as const) {
-      const asked = parseCommandLine(['decode', ...words, 'a'], commands);
+      const asked = parseCommandLine(['decode', ...words, 'a'], cliCommands);
       assert.ok(asked.kind === 'mistake');
       assert.match(asked.message, message);
     }

@@ -6,10 +6,10 @@ import * as path from 'node:path';
 import { createInterface } from 'node:readline';
 import { PassThrough } from 'node:stream';
 import type { ClientOptions, JSONRPCMessage, Transport } from '@modelcontextprotocol/client';
-import { nodeDisk } from '../../../../src/answers/input/disk';
+import { createNodeDisk } from '../../../../src/answers/input/disk';
 import { parseCommandLine } from '../../../../src/cli/commandLine';
-import { commands } from '../../../../src/cli/commands';
-import { serve } from '../../../../src/cli/mcp/server';
+import { cliCommands } from '../../../../src/cli/commands';
+import { serveMcp } from '../../../../src/cli/mcp/server';
 import { unprintable } from '../../../../src/log/text/printable';
 import { type Clock, systemClock } from '../../../../src/sources/clock';
 import { type Endpoint, startEndpoint } from '../../../endpoint/server';
@@ -39,17 +39,17 @@ describe('the server for assistants', () => {
     operands: readonly string[],
     { clock = systemClock, options }: { clock?: Clock; options?: ClientOptions } = {},
   ): Promise<Assistant> {
-    const asked = parseCommandLine(['mcp', ...operands], commands);
+    const asked = parseCommandLine(['mcp', ...operands], cliCommands);
     assert.equal(asked.kind, 'run');
     const [input, output] = [new PassThrough(), new PassThrough()];
     const io = {
-      ...nodeDisk({ standardInput: () => input }),
+      ...createNodeDisk({ standardInput: () => input }),
       isTerminal: false,
       write: (text: string | Uint8Array) => Promise.resolve(void output.write(text)),
       complain: () => undefined,
       onInterrupt: () => () => undefined,
     };
-    const served = serve(asked.words, io, new AbortController(), clock);
+    const served = serveMcp(asked.args, io, new AbortController(), clock);
     const transport: Transport = {
       start: () => Promise.resolve(),
       send: (message) => Promise.resolve(void input.write(`${JSON.stringify(message)}\n`)),

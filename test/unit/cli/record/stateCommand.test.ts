@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { auditLog, certificateText } from '../../../extension/auditTexts';
 import { parseCommandLine } from '../../../../src/cli/commandLine';
-import { commands } from '../../../../src/cli/commands';
+import { cliCommands } from '../../../../src/cli/commands';
 import { isoMicroseconds } from '../../../../src/log/time/moments';
 import { clusterStory, hsmNames } from '../../../fixtures/cluster/clusterStory';
 import { hostileLog } from '../../../fixtures/hostileTexts';
@@ -299,7 +299,7 @@ describe('the life of a user or a key', () => {
     assert.equal(none.code, 1);
     assert.match(none.complaints, /no event involves "999"/);
     for (const options of [[], ['--key', '1', '--user', 'a']]) {
-      assert.equal(parseCommandLine(['life', ...options, 'a.log'], commands).kind, 'mistake');
+      assert.equal(parseCommandLine(['life', ...options, 'a.log'], cliCommands).kind, 'mistake');
     }
   });
 });

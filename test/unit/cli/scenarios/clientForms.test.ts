@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { gzipSync } from 'node:zlib';
-import { clientBatches } from '../../../../src/answers/input/clientBatch';
+import { readClientBatches } from '../../../../src/answers/input/clientBatch';
 import { looksLikeClientLog } from '../../../../src/log/client/lines/looksLikeClientLog';
-import { streamedClientLog } from '../../../../src/sources/files/clientPieces';
+import { streamClientLog } from '../../../../src/sources/files/clientPieces';
 import { openLog } from '../../../../src/sources/files/openLog';
 import { auditLogText } from '../../../bench/fixtures/auditLog';
 import { clientRecord, connected } from '../../../fixtures/clientLines';
@@ -116,7 +116,7 @@ describe('a client log', () => {
       await new Promise(() => undefined);
     }
     const opened = await openLog('-', { standardInput: pipe(), isOtherLog: looksLikeClientLog });
-    const { value } = await clientBatches(streamedClientLog(opened)).next();
+    const { value } = await readClientBatches(streamClientLog(opened)).next();
     assert.equal(value?.length, 1);
   });
 

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
-import { clockOffset } from '../../../../src/cluster/clientLinks/clockOffset';
-import { readStreams } from '../../../../src/sources/sample/sampleFiles';
+import { estimateClockOffset } from '../../../../src/cluster/clientLinks/clockOffset';
+import { readSampleStreams } from '../../../../src/sources/sample/sampleFiles';
 import { clientRecord } from '../../../fixtures/clientLines';
 import { schemaFaults } from '../../../fixtures/reportSchema';
 import { runCommand } from '../fakeIo';
 
 describe('a client log beside the audit log', () => {
-  const streams = readStreams();
+  const streams = readSampleStreams();
   const audit = Object.fromEntries(
     streams.map(({ name, events }) => [
       `${name}.log`,
@@ -110,7 +110,7 @@ describe('the offset of a client’s clock', () => {
   for (const [name, failed, refused, seconds] of cases) {
     it(name, () => {
       const ms = (times: number[]) => times.map((time) => time * 1000);
-      assert.equal(clockOffset(ms(failed), ms(refused))?.ms, seconds && seconds * 1000);
+      assert.equal(estimateClockOffset(ms(failed), ms(refused))?.ms, seconds && seconds * 1000);
     });
   }
 });

@@ -6,8 +6,8 @@ import * as path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 import { parseCommandLine } from '../../../../src/cli/commandLine';
-import { complain } from '../../../../src/cli/cloudwatch/connectionOptions';
-import { commands } from '../../../../src/cli/commands';
+import { printHumanError } from '../../../../src/cli/cloudwatch/connectionOptions';
+import { cliCommands } from '../../../../src/cli/commands';
 import { HumanError } from '../../../../src/sources/humanError';
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
 import { fillWithSample } from '../../../endpoint/sampleData';
@@ -204,7 +204,7 @@ describe('the CloudWatch commands', () => {
       assert.equal((await run('fetch', name)).output, 'x\n', name);
     }
     for (const command of ['fetch', 'streams', 'tail', 'search', 'query']) {
-      const asked = parseCommandLine([command, `${arn}:log-stream:hsm-a`], commands);
+      const asked = parseCommandLine([command, `${arn}:log-stream:hsm-a`], cliCommands);
       assert.ok(asked.kind === 'mistake');
       assert.match(
         asked.message,
@@ -392,7 +392,7 @@ describe('the CloudWatch commands', () => {
       ['--region', 'Frankfurt'],
       ['--endpoint', 'localhost:4566'],
     ] as const) {
-      const asked = parseCommandLine(['clusters', option, value], commands);
+      const asked = parseCommandLine(['clusters', option, value], cliCommands);
       assert.ok(asked.kind === 'mistake');
       assert.ok(asked.message.startsWith(`clusters: ${option} "${value}"`), asked.message);
     }
@@ -499,7 +499,7 @@ describe('a complaint of a CloudWatch command', () => {
   it('includes the cause that the editor would write to its log', () => {
     const said: string[] = [];
     const cause = new Error("Cannot find module './aws-logs.js'\nRequire stack:\n- cli.js");
-    complain(
+    printHumanError(
       { complain: (text) => said.push(text) },
       new HumanError('It failed.', 'showLog', { cause }),
     );

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { appendFileSync, mkdirSync, renameSync, truncateSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { nodeDisk } from '../../../../src/answers/input/disk';
+import { createNodeDisk } from '../../../../src/answers/input/disk';
 import { keyListFile, trailFile, userListFile } from '../../../../src/sources/sample/sampleFiles';
 import { clusterStory } from '../../../fixtures/cluster/clusterStory';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
@@ -326,7 +326,7 @@ describe('an answer on files', () => {
       const [first, last] = [hsms[0]!, hsms.at(-1)!].map(({ name }) =>
         path.join(logs, `${name}.log`),
       );
-      const disk = nodeDisk();
+      const disk = createNodeDisk();
       let isChanged = false;
       const openRaw = (file: string) => {
         if (file === last && !isChanged) change(first!);

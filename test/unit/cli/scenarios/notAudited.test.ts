@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import { nodeDisk } from '../../../../src/answers/input/disk';
+import { createNodeDisk } from '../../../../src/answers/input/disk';
 import type { Io } from '../../../../src/cli/io';
 import { readListing } from '../../../../src/log/listings/readListing';
-import { tooLarge } from '../../../../src/sources/files/listingFile';
+import { oversizedListing } from '../../../../src/sources/files/listingFile';
 import { smallCluster } from '../../../fixtures/cluster/clusterStory';
 import type { KnownEvent } from '../../../fixtures/cluster/simulatedHsm';
 import type { Sarif } from '../../../fixtures/sarif';
@@ -181,12 +181,16 @@ describe('input that could hide a command', () => {
   });
 
   it('includes a list above the limit', async () => {
-    const listing = tooLarge('{"error_code":0,"data":{"matched_keys":[');
+    const listing = oversizedListing('{"error_code":0,"data":{"matched_keys":[');
     const { code, output } = await runCommand(
       ['audit', 'logs', '--fail-on', 'high'],
       { ...logs(), 'logs/keys.json': '' },
       {
-        identify: (file) => ({ ...nodeDisk().identify?.(__filename), id: file, isPipe: false }),
+        identify: (file) => ({
+          ...createNodeDisk().identify?.(__filename),
+          id: file,
+          isPipe: false,
+        }),
         readListing: (file) => (file.endsWith('.json') ? listing : undefined),
       },
     );

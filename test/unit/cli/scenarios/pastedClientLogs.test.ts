@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { explainWords } from '../../../../src/answers/explain';
-import { clientLogOf } from '../../../../src/log/client/indexing/clientIndex';
+import { explainArguments } from '../../../../src/answers/explain';
+import { indexClientLog } from '../../../../src/log/client/indexing/clientIndex';
 import { looksLikeClientLog } from '../../../../src/log/client/lines/looksLikeClientLog';
 import { atOnce } from '../../../../src/log/slices';
 import { auditText } from '../../../extension/auditTexts';
@@ -16,7 +16,7 @@ const run = (words: readonly string[], log: string) =>
 
 function explored(text: string) {
   const model = emptyExplorer(new SimulatedCluster(1));
-  const clients = [{ log: atOnce(clientLogOf(text)), name: 'app.log' }];
+  const clients = [{ log: atOnce(indexClientLog(text)), name: 'app.log' }];
   atOnce(model.setLogs([], false, { clients }));
   return model;
 }
@@ -187,7 +187,7 @@ const wrappers: Readonly<Record<string, (line: string) => string>> = {
 
 describe('what people paste', () => {
   const explained = async (...lines: readonly string[]): Promise<readonly string[]> =>
-    (await explainWords([lines.join('\n')])).descriptions.map((one) => JSON.stringify(one));
+    (await explainArguments([lines.join('\n')])).descriptions.map((one) => JSON.stringify(one));
 
   for (const header of [
     '2026/05/04 14:30:00 [emerg] 7#7:',
@@ -260,7 +260,7 @@ describe('what people paste', () => {
           expected,
         );
 
-        const { descriptions } = await explainWords([text]);
+        const { descriptions } = await explainArguments([text]);
         assert.deepEqual(
           descriptions.map(({ title }) => title),
           client.map(({ what }) => what),
@@ -291,7 +291,7 @@ describe('what people paste', () => {
       assert.doesNotMatch(output + complaints, /Tr0ub/);
     assert.doesNotMatch(printed[3]!.output, /\*{4}/);
     for (const one of typedPasswords) {
-      const explained = await explainWords([clientRecord({ message: one })]);
+      const explained = await explainArguments([clientRecord({ message: one })]);
       assert.doesNotMatch(JSON.stringify(explained), /Tr0ub/);
     }
     const model = explored(lines.join('\n'));

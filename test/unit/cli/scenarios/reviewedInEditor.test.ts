@@ -3,9 +3,9 @@ import { writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import { LogSet } from '../../../../src/answers/logSet';
 import type { NamedLog } from '../../../../src/answers/namedLog';
-import { verdictOf } from '../../../../src/answers/questions/audit';
+import { auditLogs } from '../../../../src/answers/questions/audit';
 import { readLogs } from '../../../../src/answers/reading/fileReading';
-import { StreamLogs } from '../../../../src/answers/reading/streamLogs';
+import { StreamIndexes } from '../../../../src/answers/reading/streamLogs';
 import { withReview } from '../../../../src/cluster/findings/incidents/reviews';
 import { readRules } from '../../../../src/cluster/findings/rules/readRules';
 import { atOnce } from '../../../../src/log/slices';
@@ -40,7 +40,7 @@ describe('a fault that is reviewed in the editor', () => {
 
   /** Whether the command line has an open fault, before and after the editor's reviews. */
   async function isOpen(logs: readonly NamedLog[], ...words: string[]): Promise<boolean[]> {
-    const { incidents } = atOnce(verdictOf(new LogSet(logs), readRules('{}')));
+    const { incidents } = atOnce(auditLogs(new LogSet(logs), readRules('{}')));
     const file = path.join(folder.path, 'rules.json');
     const open = [];
     for (const rules of [
@@ -70,7 +70,7 @@ describe('a fault that is reviewed in the editor', () => {
       { name: 'hsm-ddddddddddd', events: [entry(3, 'wrap 7'), entry(2, 'wrap 8')] },
       { name: streams[0]!.name, events: [entry(2, ' ')] },
     ];
-    const fetched = new StreamLogs();
+    const fetched = new StreamIndexes();
     fetched.arn = `arn:aws:logs:us-east-1:123456789012:log-group:${group}`;
     for (const { name, events } of [...streams, ...others]) {
       if (events.length > 0) endpoint.store.seed(group, name, events);

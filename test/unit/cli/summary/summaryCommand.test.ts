@@ -7,7 +7,7 @@ import { outcomeOf } from '../../../../src/log/event/outcome';
 import { fieldOf } from '../../../../src/log/event/auditEvent';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { LogSummary } from '../../../../src/answers/questions/summary';
-import { summaryText } from '../../../../src/cli/summary/summaryText';
+import { renderSummaryText } from '../../../../src/cli/summary/summaryText';
 import { auditLogs } from '../../../fixtures/auditLogs';
 import { recordForms } from '../../../fixtures/containers/recordForms';
 import { sampleEvents } from '../../../fixtures/containers/storedEvents';
@@ -171,7 +171,7 @@ describe('the summary of logs', () => {
     for (let user = 0; user < 150_000; user++)
       summary.users.set(`u${user}`, { events: 1, failures: 0 });
     assert.match(
-      [...summaryText(summary, new ClientReport(), {}, false)].at(-1) ?? '',
+      [...renderSummaryText(summary, new ClientReport(), {}, false)].at(-1) ?? '',
       /"u149999"\n$/,
     );
   });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { parseCommandLine } from '../../../../src/cli/commandLine';
-import { commands } from '../../../../src/cli/commands';
+import { cliCommands } from '../../../../src/cli/commands';
 import { runCommand, runOnDisk } from '../fakeIo';
 
 const period = ['--since', '2026-04-16T23:44:40Z', '--until', '2026-04-17'];
@@ -189,7 +189,7 @@ describe('--since and --until', () => {
 
   it('are refused if they are not times, or conflict with another option', () => {
     const mistakeIn = (line: string): string => {
-      const asked = parseCommandLine([...line.split(' '), 'a'], commands);
+      const asked = parseCommandLine([...line.split(' '), 'a'], cliCommands);
       return asked.kind === 'mistake' ? asked.message : '';
     };
     for (const command of ['decode', 'summary', 'check', 'count --by=hsm', 'state', 'life --key=1'])

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { parseCommandLine } from '../../../../src/cli/commandLine';
-import { commands } from '../../../../src/cli/commands';
+import { cliCommands } from '../../../../src/cli/commands';
 import { runCommand, runOnDisk } from '../fakeIo';
 
 describe('a first guess at the arguments', () => {
@@ -18,7 +18,7 @@ describe('a first guess at the arguments', () => {
   });
 
   it('may be tail -f', () => {
-    assert.equal(parseCommandLine(['tail', '-f', 'cluster-2kzrxm4nwde'], commands).kind, 'run');
+    assert.equal(parseCommandLine(['tail', '-f', 'cluster-2kzrxm4nwde'], cliCommands).kind, 'run');
   });
 
   it('may be state --key or --user @slow', async () => {

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { load } from 'js-yaml';
 import type { AlarmPlan } from '../../../../src/cluster/alarms/alarmPlan';
-import { awsCli } from '../../../../src/cluster/alarms/awsCli';
-import { cloudFormation } from '../../../../src/cluster/alarms/cloudFormation';
-import { terraform } from '../../../../src/cluster/alarms/terraform';
+import { writeAwsCliScript } from '../../../../src/cluster/alarms/awsCli';
+import { writeCloudFormation } from '../../../../src/cluster/alarms/cloudFormation';
+import { writeTerraform } from '../../../../src/cluster/alarms/terraform';
 import { cluster, hostileValues } from './alarmPlans';
 import { skipOnWindows } from '../../../host/skips';
 
@@ -16,7 +16,7 @@ function planOf(query: string): AlarmPlan {
     notes: [],
     logGroup: cluster.logGroup,
     prefix: 'cloudhsm-a',
-    place: { region: 'eu-central-1', account: undefined, profile: undefined },
+    target: { region: 'eu-central-1', account: undefined, profile: undefined },
     filters: [],
     alarms: [
       {
@@ -57,7 +57,7 @@ const configuration = (query: string, roleArn: unknown) => ({
 describe('an alarm on a query', () => {
   it('is a CloudFormation resource, whatever its query contains', () => {
     for (const query of hostileValues) {
-      const { Resources, Parameters } = load(cloudFormation(planOf(query))) as Template;
+      const { Resources, Parameters } = load(writeCloudFormation(planOf(query))) as Template;
       assert.equal(Resources.SearchAlarm?.Type, 'AWS::CloudWatch::LogAlarm');
       assert.deepEqual(
         Resources.SearchAlarm.Properties.ScheduledQueryConfiguration,
@@ -75,7 +75,7 @@ describe('an alarm on a query', () => {
         encoding: 'utf8',
         env: { PATH: process.env.PATH, ...env },
       });
-    const scripts = hostileValues.map((query) => awsCli(planOf(query)));
+    const scripts = hostileValues.map((query) => writeAwsCliScript(planOf(query)));
     const calls = run(scripts.join('\n'), { QUERY_ROLE: role }).stdout.split('\u0001\0');
     for (const [index, query] of hostileValues.entries()) {
       const words = calls[index]?.split('\0') ?? [];
@@ -89,7 +89,7 @@ describe('an alarm on a query', () => {
   });
 
   it('is a stack of CloudFormation for Terraform, in which nothing is a template', () => {
-    const text = terraform(planOf('${var.x} %{ if }'));
+    const text = writeTerraform(planOf('${var.x} %{ if }'));
     assert.match(text, /resource "aws_cloudformation_stack" "log_alarms"/);
     const [, body = ''] = /<<-TEMPLATE\n(.*?)\n {2}TEMPLATE\n/s.exec(text) ?? [];
     const { Resources } = load(body) as Template;

@@ -1,13 +1,13 @@
 import type { AlarmPlan } from '../../../../src/cluster/alarms/alarmPlan';
 import type { PublishedMetric } from '../../../../src/log/reference/metrics';
-import { recommendedAlarms } from '../../../../src/cluster/alarms/recommendedAlarms';
+import { planRecommendedAlarms } from '../../../../src/cluster/alarms/recommendedAlarms';
 import { hostileTexts } from '../../../fixtures/hostileTexts';
 import { metricNames } from '../../../../src/log/reference/metrics';
 
 export const cluster = {
   id: 'cluster-abcdefghij2',
   logGroup: '/aws/cloudhsm/cluster-abcdefghij2',
-  place: { region: 'eu-central-1', account: '123456789012', profile: 'audit or' },
+  target: { region: 'eu-central-1', account: '123456789012', profile: 'audit or' },
   hsmType: 'hsm1.medium',
   published: [],
 };
@@ -44,12 +44,12 @@ export function hostilePlan(hostile: string): AlarmPlan {
     why: hostile,
   } as const;
   return {
-    ...recommendedAlarms(cluster),
+    ...planRecommendedAlarms(cluster),
     title: hostile,
     notes: [hostile],
     logGroup: hostile,
     prefix: hostile,
-    place: { region: hostile, account: hostile, profile: hostile },
+    target: { region: hostile, account: hostile, profile: hostile },
     filters: [{ id: 'A', pattern: hostile, metric: { namespace: hostile, name: hostile } }],
     alarms: [
       {
@@ -86,4 +86,4 @@ export const plans = [
   [],
   ['hsm-a4tzqk7wnme', 'hsm-c2pmvg5lsoa'],
   [undefined, 'hsm-a', 'hsm-b'],
-].map((places) => recommendedAlarms({ ...cluster, published: published(...places) }));
+].map((places) => planRecommendedAlarms({ ...cluster, published: published(...places) }));

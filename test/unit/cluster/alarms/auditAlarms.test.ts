@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { auditAlarms } from '../../../../src/cluster/alarms/auditAlarms';
+import { buildAuditAlarms } from '../../../../src/cluster/alarms/auditAlarms';
 import { eventText } from '../../../fixtures/sample/eventText';
 import { parseFilterPattern } from '../../../endpoint/filterPattern';
 
@@ -15,7 +15,7 @@ function actsOf(opcode: string, code = 0, text = 'SUCCESS'): readonly string[] {
     response: { code, verdict: code === 0 ? 'return' : 'error', text },
     logType: { name: 'MGMT_USER_DETAILS_LOG', code: 2 },
   });
-  return auditAlarms('cluster-a').flatMap(({ alarm, filters }) =>
+  return buildAuditAlarms('cluster-a').flatMap(({ alarm, filters }) =>
     filters.some(({ pattern }) => parseFilterPattern(pattern)(message)) ? [alarm.id] : [],
   );
 }

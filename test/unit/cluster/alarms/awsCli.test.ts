@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { awsCli } from '../../../../src/cluster/alarms/awsCli';
-import { recommendedAlarms } from '../../../../src/cluster/alarms/recommendedAlarms';
+import { writeAwsCliScript } from '../../../../src/cluster/alarms/awsCli';
+import { planRecommendedAlarms } from '../../../../src/cluster/alarms/recommendedAlarms';
 import {
   cluster,
   hostileValues,
@@ -40,8 +40,8 @@ describe('alarms as AWS CLI', () => {
   });
 
   it('are commands that create each filter and each alarm', () => {
-    const plan = recommendedAlarms(cluster);
-    const calls = callsOf(awsCli(plan));
+    const plan = planRecommendedAlarms(cluster);
+    const calls = callsOf(writeAwsCliScript(plan));
     assert.deepEqual(
       calls.map(([service, action]) => `${service!} ${action!}`),
       [
@@ -53,7 +53,7 @@ describe('alarms as AWS CLI', () => {
     assert.equal(alarm['--alarm-name'], 'cloudhsm-cluster-abcdefghij2-HsmUnhealthy');
     assert.equal(alarm['--region'], 'eu-central-1');
     assert.equal(alarm['--profile'], 'audit or');
-    assert.match(awsCli(plan), /^# For account 123456789012, eu-central-1: elsewhere/m);
+    assert.match(writeAwsCliScript(plan), /^# For account 123456789012, eu-central-1: elsewhere/m);
     assert.equal(alarm['--alarm-actions'], undefined);
     const sum = calls
       .map(optionsOf)
@@ -67,7 +67,7 @@ describe('alarms as AWS CLI', () => {
     const [plan] = plans;
     const [filter] = plan!.filters;
     const excluding = { ...plan!, filters: [{ ...filter!, pattern: "-DEBUG -'x'" }] };
-    const [call] = callsOf(awsCli(excluding));
+    const [call] = callsOf(writeAwsCliScript(excluding));
     assert.ok(call?.includes("--filter-pattern=-DEBUG -'x'"), String(call));
   });
 
@@ -75,13 +75,13 @@ describe('alarms as AWS CLI', () => {
     const plan = plans[2]!;
     const short = {
       ...plan,
-      place: { ...plan.place, profile: undefined }, // one that is not configured here
+      target: { ...plan.target, profile: undefined }, // one that is not configured here
       filters: plan.filters.slice(0, 1),
       alarms: [plan.alarms[0]!, plan.alarms.find(({ watched }) => 'expression' in watched)!],
     };
     // Validates the options without sending a request.
     const checking = 'aws() { command aws "$@" --generate-cli-skeleton output; }\n';
-    const checked = spawnSync('bash', ['-c', checking + awsCli(short)], {
+    const checked = spawnSync('bash', ['-c', checking + writeAwsCliScript(short)], {
       encoding: 'utf8',
       env: {
         PATH: process.env.PATH,
@@ -97,7 +97,7 @@ describe('alarms as AWS CLI', () => {
   });
 
   it('notify the topic in ALARM_TOPIC @slow', () => {
-    const script = awsCli(recommendedAlarms(cluster));
+    const script = writeAwsCliScript(planRecommendedAlarms(cluster));
     const topic = 'arn:aws:sns:eu-central-1:123456789012:on-call';
     const told = callsOf(script, { ALARM_TOPIC: topic }).flatMap((call) =>
       call[0] === 'cloudwatch' ? [optionsOf(call)['--alarm-actions']] : [],
@@ -107,7 +107,9 @@ describe('alarms as AWS CLI', () => {
 
   it('keep hostile text literal', () => {
     // Use one shell for all, since each is slow to start.
-    const calls = callsOf(hostileValues.map((hostile) => awsCli(hostilePlan(hostile))).join('\n'));
+    const calls = callsOf(
+      hostileValues.map((hostile) => writeAwsCliScript(hostilePlan(hostile))).join('\n'),
+    );
     const perPlan = calls.length / hostileValues.length;
     for (const [index, hostile] of hostileValues.entries()) {
       const [filter = {}, alarm = {}] = calls.slice(index * perPlan).map(optionsOf);
@@ -122,7 +124,7 @@ describe('alarms as AWS CLI', () => {
   });
 
   it('truncate descriptions to CloudWatch’s limit @slow', () => {
-    const [, alarm = {}] = callsOf(awsCli(longPlan)).map(optionsOf);
+    const [, alarm = {}] = callsOf(writeAwsCliScript(longPlan)).map(optionsOf);
     assert.equal(alarm['--alarm-description'], maxDescriptionLength);
   });
 });

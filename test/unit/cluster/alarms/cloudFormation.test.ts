@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { load } from 'js-yaml';
 import type { AlarmPlan } from '../../../../src/cluster/alarms/alarmPlan';
-import { cloudFormation } from '../../../../src/cluster/alarms/cloudFormation';
-import { recommendedAlarms } from '../../../../src/cluster/alarms/recommendedAlarms';
+import { writeCloudFormation } from '../../../../src/cluster/alarms/cloudFormation';
+import { planRecommendedAlarms } from '../../../../src/cluster/alarms/recommendedAlarms';
 import { skip } from '../../../host/skips';
 import {
   cluster,
@@ -28,11 +28,11 @@ interface Template {
   readonly Conditions: Readonly<Record<string, unknown>>;
 }
 
-const templateOf = (plan: AlarmPlan): Template => load(cloudFormation(plan)) as Template;
+const templateOf = (plan: AlarmPlan): Template => load(writeCloudFormation(plan)) as Template;
 
 describe('alarms as CloudFormation', () => {
   it('are a template of metric filters and alarms whose names and references exist', () => {
-    const plan = recommendedAlarms({
+    const plan = planRecommendedAlarms({
       ...cluster,
       published: published(undefined, 'hsm-a', 'hsm-b'),
     });
@@ -128,7 +128,7 @@ describe('alarms as CloudFormation', () => {
   it('pass cfn-lint where it is installed @slow', function () {
     // Its alarms are on a metric and on several, with and without dimensions.
     const linted = spawnSync('cfn-lint', ['--non-zero-exit-code', 'informational'], {
-      input: cloudFormation(plans[2]!),
+      input: writeCloudFormation(plans[2]!),
       encoding: 'utf8',
     });
     if (linted.status !== 0 && !isInstalled('cfn-lint')) skip(this, 'cfn-lint is not installed');
@@ -138,8 +138,8 @@ describe('alarms as CloudFormation', () => {
 
   it('name their account and region, and need a bucket if the template is too large', () => {
     const ofHsms = (count: number): string =>
-      cloudFormation(
-        recommendedAlarms({
+      writeCloudFormation(
+        planRecommendedAlarms({
           ...cluster,
           published: published(...[...Array(count).keys()].map((index) => `hsm-${index}`)),
         }),

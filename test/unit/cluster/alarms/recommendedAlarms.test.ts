@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { metricAlarmsOf } from '../../../../src/cluster/alarms/alarmPlan';
-import { recommendedAlarms } from '../../../../src/cluster/alarms/recommendedAlarms';
+import { planRecommendedAlarms } from '../../../../src/cluster/alarms/recommendedAlarms';
 import { cluster, published } from './alarmPlans';
 
 describe('the recommended alarms', () => {
   it('watch what AWS advises, at its values', () => {
-    const plan = recommendedAlarms(cluster);
+    const plan = planRecommendedAlarms(cluster);
     const { filters } = plan;
     assert.deepEqual(
       metricAlarmsOf(plan).map(({ id, statistic, threshold }) => `${id} ${statistic} ${threshold}`),
@@ -43,7 +43,7 @@ describe('the recommended alarms', () => {
   });
 
   it('leave out metrics that hsm2m.medium does not publish, and warn before its asymmetric key limit', () => {
-    const { alarms, notes } = recommendedAlarms({ ...cluster, hsmType: 'hsm2m.medium' });
+    const { alarms, notes } = planRecommendedAlarms({ ...cluster, hsmType: 'hsm2m.medium' });
     const thresholds = new Map(alarms.map(({ id, threshold }) => [id, threshold]));
     assert.equal(thresholds.has('HsmTemperature'), false);
     assert.equal(thresholds.has('HsmSslCtxsOccupied'), false);
@@ -53,7 +53,7 @@ describe('the recommended alarms', () => {
   });
 
   it('use the cluster-wide metric, with all its dimensions, if CloudWatch publishes one', () => {
-    const { alarms } = recommendedAlarms({
+    const { alarms } = planRecommendedAlarms({
       ...cluster,
       published: published(undefined, 'hsm-a', 'hsm-b'),
     });
@@ -72,7 +72,7 @@ describe('the recommended alarms', () => {
   });
 
   it('name each HSM where CloudWatch publishes metrics of HSMs only, and say that HSMs change', () => {
-    const { alarms, notes } = recommendedAlarms({
+    const { alarms, notes } = planRecommendedAlarms({
       ...cluster,
       published: published('hsm-a4tzqk7wnme', 'hsm-c2pmvg5lsoa'),
     });
@@ -96,7 +96,7 @@ describe('the recommended alarms', () => {
 
   it('compare keys and users of the HSMs, as many as one alarm can', () => {
     const differ = (count: number) =>
-      recommendedAlarms({
+      planRecommendedAlarms({
         ...cluster,
         published: published(...[...Array(count).keys()].map((index) => `hsm-${index}`)),
       });
@@ -117,7 +117,7 @@ describe('the recommended alarms', () => {
   });
 
   it('borrow the dimensions of other metrics for a metric without recent points', () => {
-    const { alarms } = recommendedAlarms({
+    const { alarms } = planRecommendedAlarms({
       ...cluster,
       published: published('hsm-a').filter(({ metric }) => metric === 'HsmSessionCount'),
     });
@@ -129,7 +129,7 @@ describe('the recommended alarms', () => {
   });
 
   it('assume the dimensions where CloudWatch lists no metrics, and say so', () => {
-    const { alarms, notes } = recommendedAlarms(cluster);
+    const { alarms, notes } = planRecommendedAlarms(cluster);
     assert.deepEqual(alarms[0]?.watched, {
       metric: {
         namespace: 'AWS/CloudHSM',
@@ -141,12 +141,12 @@ describe('the recommended alarms', () => {
   });
 
   it('name the rule of EventBridge that AWS advises beside them', () => {
-    const notes = recommendedAlarms(cluster).notes.join(' ');
+    const notes = planRecommendedAlarms(cluster).notes.join(' ');
     assert.match(notes, /EventBridge.*DeleteHsm, CopyBackupToRegion and ModifyCluster/);
   });
 
   it('say so when the type of the HSMs is not known', () => {
-    const { alarms, notes } = recommendedAlarms({ ...cluster, hsmType: undefined });
+    const { alarms, notes } = planRecommendedAlarms({ ...cluster, hsmType: undefined });
     assert.ok(alarms.some(({ id }) => id === 'HsmTemperature'));
     assert.match(notes[0]!, /could not be read/);
   });

@@ -3,10 +3,10 @@ import * as fc from 'fast-check';
 import { load } from 'js-yaml';
 import { alarmFormats } from '../../../../src/cluster/alarms/alarmFormats';
 import { type AlarmPlan, resourceName, isLogAlarm } from '../../../../src/cluster/alarms/alarmPlan';
-import { cloudFormation } from '../../../../src/cluster/alarms/cloudFormation';
-import { searchAlarm } from '../../../../src/cluster/alarms/searchAlarm';
-import { matching, type SearchQuery } from '../../../../src/log/cloudwatchSearch/searchQuery';
-import { termOf } from '../../../../src/log/search/searchTerms';
+import { writeCloudFormation } from '../../../../src/cluster/alarms/cloudFormation';
+import { planSearchAlarm } from '../../../../src/cluster/alarms/searchAlarm';
+import { filterByQuery, type SearchQuery } from '../../../../src/log/cloudwatchSearch/searchQuery';
+import { formatTerm } from '../../../../src/log/search/searchTerms';
 import { formatHex } from '../../../../src/log/text/exactNumber';
 import { parseFilterPattern } from '../../../endpoint/filterPattern';
 import { eventRow, eventsIn } from '../../../endpoint/insights/eventRows';
@@ -20,7 +20,7 @@ const place = { region: undefined, account: undefined, profile: undefined };
 
 function alarmOf(query: SearchQuery | string, stream?: string): AlarmPlan | string {
   const asked = typeof query === 'string' ? { where: searched(query) } : query;
-  return searchAlarm({ logGroup, place, stream, query: asked });
+  return planSearchAlarm({ logGroup, target: place, stream, query: asked });
 }
 
 function planOf(query: SearchQuery | string, stream?: string): AlarmPlan {
@@ -46,7 +46,7 @@ describe('what the alarm of a search counts', () => {
   );
 
   const found = (search: string): string[] =>
-    matching(
+    filterByQuery(
       { where: searched(search) },
       entries,
       ({ event }) => event.message,
@@ -84,7 +84,9 @@ describe('what the alarm of a search counts', () => {
       ['hsm', name],
     ] as const;
     return [
-      ...values.flatMap(([field, value]) => (value === undefined ? [] : [termOf(field, value)])),
+      ...values.flatMap(([field, value]) =>
+        value === undefined ? [] : [formatTerm(field, value)],
+      ),
       ...['is:failed', 'is:ok', 'is:ok,unknown', 'what:login', 'what:"key export",certificate'],
       ...['opcode:login,logout', 'opcode:13', 'response:163', `hsm:${name.slice(4, 7)}`],
     ];
@@ -119,7 +121,7 @@ describe('what the alarm of a search counts', () => {
     const pieces = fc
       .tuple(fc.constantFrom(...entries), fc.nat(300), fc.integer({ min: 1, max: 12 }))
       .map(([{ event }, at, length]) =>
-        termOf('text', event.message.slice(at, at + length) || 'x'),
+        formatTerm('text', event.message.slice(at, at + length) || 'x'),
       );
     let patterns = 0;
     fc.assert(
@@ -213,8 +215,8 @@ describe('the alarm of a search', () => {
   it('keeps searched text from becoming a reference or a line break in CloudFormation', () => {
     for (const field of ['text', 'user'] as const) {
       for (const value of ['{{resolve:secretsmanager:x}}', '{{{resolve:ssm:x}}', 'a\x85b\u2028c']) {
-        const plan = planOf(termOf(field, value));
-        const template = cloudFormation(plan);
+        const plan = planOf(formatTerm(field, value));
+        const template = writeCloudFormation(plan);
         assert.doesNotMatch(template, /[\x85\u2028]/);
         const read = JSON.stringify(load(template));
         assert.doesNotMatch(read, /\{\{resolve/);

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { type AlarmPlan, metricAlarmsOf } from '../../../../src/cluster/alarms/alarmPlan';
-import { recommendedAlarms } from '../../../../src/cluster/alarms/recommendedAlarms';
-import { terraform } from '../../../../src/cluster/alarms/terraform';
+import { planRecommendedAlarms } from '../../../../src/cluster/alarms/recommendedAlarms';
+import { writeTerraform } from '../../../../src/cluster/alarms/terraform';
 import { skip } from '../../../host/skips';
 import {
   cluster,
@@ -29,7 +29,7 @@ async function parsedTerraform(plan: AlarmPlan): Promise<ParsedTerraform> {
   const { parse } = (await import(hclParser)) as {
     readonly parse: (file: string, text: string) => Promise<unknown>;
   };
-  const parsed = JSON.stringify(await parse('alarms.tf', terraform(plan)));
+  const parsed = JSON.stringify(await parse('alarms.tf', writeTerraform(plan)));
   return JSON.parse(parsed.replace(/([$%])\1\{/g, '$1{')) as ParsedTerraform;
 }
 
@@ -80,7 +80,7 @@ describe('alarms as Terraform', () => {
   });
 
   it('have names that are unique in snake case', () => {
-    const text = terraform(recommendedAlarms(cluster));
+    const text = writeTerraform(planRecommendedAlarms(cluster));
     const names = [...text.matchAll(/^resource "([a-z_]+)" "([a-z0-9_]+)" \{$/gm)];
     assert.deepEqual(
       names.slice(0, 2).map(([line]) => line),
@@ -96,11 +96,11 @@ describe('alarms as Terraform', () => {
     if (!isInstalled('terraform')) skip(this, 'Terraform is not installed');
     for (const plan of plans) {
       const formatted = spawnSync('terraform', ['fmt', '-'], {
-        input: terraform(plan),
+        input: writeTerraform(plan),
         encoding: 'utf8',
       });
       assert.equal(formatted.status, 0, formatted.stderr);
-      assert.equal(formatted.stdout, terraform(plan));
+      assert.equal(formatted.stdout, writeTerraform(plan));
     }
   });
 
@@ -112,7 +112,7 @@ describe('alarms as Terraform', () => {
       const [alarm] = resource.aws_cloudwatch_metric_alarm!.b!;
       assert.equal(alarm?.alarm_description, hostile);
       assert.deepEqual(alarm.dimensions, { [hostile]: hostile });
-      for (const line of terraform(hostilePlan(hostile)).split('\n')) {
+      for (const line of writeTerraform(hostilePlan(hostile)).split('\n')) {
         assert.match(line, /^(?:[#} ]|resource |variable |$)/);
       }
     }
@@ -125,7 +125,7 @@ describe('alarms as Terraform', () => {
   });
 
   it('name their account, region and profile', () => {
-    const head = terraform(recommendedAlarms(cluster));
+    const head = writeTerraform(planRecommendedAlarms(cluster));
     assert.match(head, /^# For account 123456789012, eu-central-1: elsewhere/m);
     assert.match(head, /^# AWS_REGION=eu-central-1 AWS_PROFILE='audit or' terraform apply$/m);
   });

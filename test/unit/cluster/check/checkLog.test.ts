@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { CheckOptions, CheckFinding } from '../../../../src/cluster/check/findings';
 import { AuditLog } from '../../../../src/log/table/auditLog';
-import { checkLog, checkSteps } from '../../../../src/cluster/check/checkLog';
+import { checkLog, checkLogInSteps } from '../../../../src/cluster/check/checkLog';
 import { type EventFacts, clockText } from '../../../fixtures/sample/eventText';
 import { streamLogs, type StreamLog } from '../../../fixtures/streamLogs';
 
@@ -377,7 +377,7 @@ describe('the check of a log', () => {
 
   it('gives the same result in steps as in one run', () => {
     const log = joined(numbered(...upTo(20), 40));
-    const steps = checkSteps(log);
+    const steps = checkLogInSteps(log);
     let count = 0;
     for (let step = steps.next(); ; step = steps.next(), count++) {
       if (step.done !== true) continue;

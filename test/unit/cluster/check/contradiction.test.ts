@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { contradict } from '../../../../src/cluster/check/contradiction';
+import { eventsContradict } from '../../../../src/cluster/check/contradiction';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 
 interface Said {
@@ -16,7 +16,7 @@ function areApart(one: Said, other: Said): boolean {
     ),
   );
   const log = AuditLog.of(`${texts.join('\n\n')}\n`);
-  return contradict(log, 0, log, 1);
+  return eventsContradict(log, 0, log, 1);
 }
 
 describe('two copies of an event', () => {

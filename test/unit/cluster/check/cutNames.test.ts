@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { CutNames } from '../../../../src/cluster/check/cutNames';
-import type { EventKind } from '../../../../src/cluster/check/eventKinds';
-import { Bare, type ShapeFacts } from '../../../../src/log/scan/shape';
+import type { CheckedKind } from '../../../../src/cluster/check/eventKinds';
+import { LacksCode, type ShapeFacts } from '../../../../src/log/scan/shape';
 
-function kind(opcode: string, bare: number): EventKind {
+function kind(opcode: string, bare: number): CheckedKind {
   const facts: ShapeFacts = { isCertificate: false, opcode, ended: 0, has: 0, bare };
   return { facts, parts: 0, count: 1, firstRow: 0 };
 }
@@ -12,13 +12,13 @@ describe('names without their number', () => {
   it('count as damaged if they are a prefix or an extension of another name, among very many @slow', () => {
     const numbers = Array.from({ length: 100_000 }, (_, at) => at);
     const whole = numbers.map((at) => kind(`OWN_${at}_NAME`, 0));
-    const bare = numbers.slice(1).map((at) => kind(`OTHER_${at}_NAME`, Bare.opcode));
+    const bare = numbers.slice(1).map((at) => kind(`OTHER_${at}_NAME`, LacksCode.opcode));
     const cut = ['', 'OWN_7_NA', 'OWN_99999_NAMESession Handle : 0x1', 'OTHER (0x'].map((name) =>
-      kind(name, Bare.opcode),
+      kind(name, LacksCode.opcode),
     );
     const names = new CutNames([...whole, ...bare]);
     assert.deepEqual(
-      [...bare, ...cut].filter(({ facts }) => names.isIn(facts)),
+      [...bare, ...cut].filter(({ facts }) => names.hasCutName(facts)),
       cut,
     );
   });

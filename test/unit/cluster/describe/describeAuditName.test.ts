@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import { explainWords } from '../../../../src/answers/explain';
+import { explainArguments } from '../../../../src/answers/explain';
 
 async function titlesOf(text: string): Promise<readonly string[]> {
-  return (await explainWords([text])).descriptions.map(({ title }) => title);
+  return (await explainArguments([text])).descriptions.map(({ title }) => title);
 }
 
 describe('the names of an audit log, outside their events', () => {

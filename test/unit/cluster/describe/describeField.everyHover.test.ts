@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { shortMeaning } from '../../../../src/cluster/describe/shortMeaning';
+import { describeFieldBriefly } from '../../../../src/cluster/describe/shortMeaning';
 import {
   certificateOperations,
   certificateResponses,
@@ -89,7 +89,7 @@ function hoversIn(text: string, isFailure = false): readonly Hover[] {
     ...hover,
     text,
     field: `${log.event(0).kind} ${field.id}`,
-    hint: shortMeaning(field),
+    hint: describeFieldBriefly(field),
     opcode: log.table.opcode(0),
     isFailure,
   }));

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { describeWho } from '../../../../src/cluster/describe/describeWho';
-import { rawLogContext } from '../../../../src/cluster/describe/eventContext';
+import { describeSenderColumn } from '../../../../src/cluster/describe/describeWho';
+import { createRawLogContext } from '../../../../src/cluster/describe/eventContext';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { clusterStory } from '../../../fixtures/cluster/clusterStory';
 import { hoverText } from '../../../fixtures/hoverText';
@@ -15,7 +15,7 @@ function describing(log: AuditLog, opcode: string, text = ''): string {
     (one) => log.table.opcode(one) === opcode && log.eventText(one).includes(text),
   );
   assert.ok(row !== undefined);
-  return hoverText(describeWho(rawLogContext(log, row))!);
+  return hoverText(describeSenderColumn(createRawLogContext(log, row))!);
 }
 
 describe('who did it, in words', () => {

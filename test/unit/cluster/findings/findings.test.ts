@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { verdictInSteps } from '../../../../src/cluster/findings/findings';
+import { buildVerdict } from '../../../../src/cluster/findings/findings';
 import { readRules } from '../../../../src/cluster/findings/rules/readRules';
 import { bundledRules } from '../../../../src/cluster/findings/rules/rule';
 import type { DescribedFinding } from '../../../../src/cluster/findings/words/describedFinding';
@@ -19,8 +19,7 @@ function found(
   from?: number,
   to?: number,
 ): readonly DescribedFinding[] {
-  return atOnce(verdictInSteps(new ClusterRecord(recordLogs(events)), rules, { from, to }))
-    .findings;
+  return atOnce(buildVerdict(new ClusterRecord(recordLogs(events)), rules, { from, to })).findings;
 }
 
 const idsOf = (findings: readonly DescribedFinding[]): readonly string[] =>
@@ -184,7 +183,7 @@ describe('findings', () => {
     const ofParts = story.events.flatMap((own) =>
       [0, 10, 20, 30, 40, 50].flatMap((from) => {
         const record = new ClusterRecord(recordLogs([own.slice(from, from + 40)]));
-        return atOnce(verdictInSteps(record, bundled, { isPart: true }))
+        return atOnce(buildVerdict(record, bundled, { isPart: true }))
           .findings.filter(({ level }) => level !== 'low')
           .flatMap(key);
       }),
@@ -198,7 +197,7 @@ describe('findings', () => {
 
   it('list their evidence in order, ending with their own event', () => {
     const record = new ClusterRecord(recordLogs(story.events));
-    const login = atOnce(verdictInSteps(record, bundled)).findings.find(
+    const login = atOnce(buildVerdict(record, bundled)).findings.find(
       ({ rule }) => rule.id === 'login-after-failures',
     );
     const events = (login?.events ?? []).map((event) => {
@@ -221,7 +220,7 @@ describe('findings', () => {
       ]
     }`);
     const own = atOnce(
-      verdictInSteps(new ClusterRecord(recordLogs(story.events)), rules),
+      buildVerdict(new ClusterRecord(recordLogs(story.events)), rules),
     ).findings.filter(({ rule }) => rule.id === 'shared-account');
     const reasons = own.map(({ exception, sentence, time }) => {
       const isMeant =

@@ -3,10 +3,10 @@ import { Activity, type Act } from '../../../../src/cluster/findings/activity/ac
 import type { AuditContext } from '../../../../src/cluster/findings/activity/auditContext';
 import type { FactRow, Involved } from '../../../../src/cluster/findings/activity/tables/factRow';
 import type { Finding } from '../../../../src/cluster/findings/detect/finding';
-import { gradeOf } from '../../../../src/cluster/findings/rules/levels';
+import { gradeFinding } from '../../../../src/cluster/findings/rules/levels';
 import { bundledRules, type RuleId } from '../../../../src/cluster/findings/rules/rule';
 import { hour, once } from '../../../../src/cluster/findings/series';
-import { placeOf } from '../../../../src/cluster/record/recordLog';
+import { toEventRef } from '../../../../src/cluster/record/recordLog';
 import { judge } from './scenarios/scenario';
 
 /** That of a small cluster in which nothing happens. */
@@ -23,7 +23,7 @@ export function hoursOf(rows: readonly FactRow[]): readonly number[] {
 
 /** Rows at the same hour stand for the same event. */
 export function row(hours: number, involved: Involved = {}): FactRow {
-  const event = placeOf(0, Math.round(hours * 3600));
+  const event = toEventRef(0, Math.round(hours * 3600));
   const value = (column: string) => (column === 'by' ? involved.users?.[0] : undefined);
   return { time: at(hours), event, events: [event], involved, value, sure: 'recorded', gaps: [] };
 }
@@ -34,7 +34,7 @@ export function finding(
   more: Partial<Finding> = {},
 ): Finding {
   return {
-    ...gradeOf(bundledRules.find((rule) => rule.id === id)!),
+    ...gradeFinding(bundledRules.find((rule) => rule.id === id)!),
     rows: rows.map((one) => (typeof one === 'number' ? row(one) : one)),
     describe: (own) => ({ headline: id, sentence: `${id} at ${hoursOf(own).join()}.` }),
     ...more,

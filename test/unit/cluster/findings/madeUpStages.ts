@@ -4,9 +4,9 @@ import type { Finding } from '../../../../src/cluster/findings/detect/finding';
 import { groupFindings } from '../../../../src/cluster/findings/incidents/grouping';
 import type { Review } from '../../../../src/cluster/findings/rules/rule';
 import { once } from '../../../../src/cluster/findings/series';
-import { ranked, type Verdict } from '../../../../src/cluster/findings/verdict';
+import { rankFindings, type Verdict } from '../../../../src/cluster/findings/verdict';
 import { DescribedFinding } from '../../../../src/cluster/findings/words/describedFinding';
-import { placeOf } from '../../../../src/cluster/record/recordLog';
+import { toEventRef } from '../../../../src/cluster/record/recordLog';
 import { atOnce } from '../../../../src/log/slices';
 import { activity, at, finding } from './madeUpFindings';
 import { judge } from './scenarios/scenario';
@@ -18,7 +18,7 @@ export function described(...given: Parameters<typeof finding>): DescribedFindin
 /** An activity of alice with an act at each of these hours. */
 export function actsAt(hours: readonly number[], verb: Act['verb'] = 'export'): Activity {
   const acts = activity('alice', verb, 'persistent keys');
-  for (const one of hours) acts.add(placeOf(0, 0), at(one));
+  for (const one of hours) acts.add(toEventRef(0, 0), at(one));
   return acts;
 }
 
@@ -31,7 +31,7 @@ export function verdictOf(findings: readonly Finding[], reviews: readonly Review
   const all = grouped.findings.map((one) => new DescribedFinding(one));
   return {
     ...quietVerdict(),
-    ...ranked(all, grouped.incidents, context),
+    ...rankFindings(all, grouped.incidents, context),
     notTested: [],
     notes: [],
   };
@@ -39,5 +39,5 @@ export function verdictOf(findings: readonly Finding[], reviews: readonly Review
 
 /** The headline of topics that are all linked. */
 export function headlineOf(topics: readonly DescribedFinding[]): string {
-  return headlines.headlineOf(topics, () => true);
+  return headlines.buildHeadline(topics, () => true);
 }

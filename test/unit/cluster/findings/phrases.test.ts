@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import {
   describeActions,
   formatUsers,
-  type Action,
+  type CommandDetails,
 } from '../../../../src/cluster/findings/activity/actionWords';
 import { formatRate } from '../../../../src/cluster/findings/activity/rates';
-import { unseenHsmNotes } from '../../../../src/cluster/findings/activity/unseenHsms';
+import { warnOfUnseenHsms } from '../../../../src/cluster/findings/activity/unseenHsms';
 import { formatKeys } from '../../../../src/cluster/findings/activity/keyWords';
 import { formatLength, formatName, formatNames } from '../../../../src/cluster/findings/phrases';
 import { at } from './madeUpFindings';
@@ -66,7 +66,7 @@ describe('the phrases in a sentence', () => {
 
   it('give one day or a range of days for the copies to an absent HSM', () => {
     const days = (...hours: number[]) =>
-      unseenHsmNotes(hours.map(at)).map((note) => /\((.*)\)/.exec(note)?.[1]);
+      warnOfUnseenHsms(hours.map(at)).map((note) => /\((.*)\)/.exec(note)?.[1]);
     assert.deepEqual(
       [days(), days(0, 23), days(0, 24)],
       [[], ['2030-01-01'], ['2030-01-01 to 2030-01-02']],
@@ -76,7 +76,7 @@ describe('the phrases in a sentence', () => {
 
 describe('a sentence about commands', () => {
   /** Exports of alice, an hour apart unless they say otherwise. */
-  const wordsFor = (...given: Partial<Action>[]) =>
+  const wordsFor = (...given: Partial<CommandDetails>[]) =>
     describeActions(
       given.map(({ handles = [], ...more }, index) => ({
         time: at(index),
@@ -120,14 +120,14 @@ describe('a sentence about commands', () => {
 
   it('counts the commands only if none of them names its key', () => {
     assert.deepEqual(
-      [wordsFor({}), wordsFor({}, {}), wordsFor({}, seven)].map(({ did }) => did),
+      [wordsFor({}), wordsFor({}, {}), wordsFor({}, seven)].map(({ action }) => action),
       ['exported a key', 'exported keys twice', 'exported key 7'],
     );
   });
 
   it('mentions the admin role only if every new user has it', () => {
     const both = (opcode: string) =>
-      wordsFor({ opcode: 'CN_CREATE_CO', user: 'bob' }, { opcode, user: 'eve' }).did;
+      wordsFor({ opcode: 'CN_CREATE_CO', user: 'bob' }, { opcode, user: 'eve' }).action;
     assert.deepEqual(['CN_CREATE_CO', 'CN_CREATE_USER'].map(both), [
       'created bob and eve with the admin role',
       'created bob and eve',
@@ -138,7 +138,7 @@ describe('a sentence about commands', () => {
     const change = { opcode: 'CN_CHANGE_PSWD', user: 'bob' };
     assert.deepEqual(
       [{}, { by: undefined }, { by: 'bob', isOwnAccount: true }].map(
-        (more) => wordsFor({ ...change, ...more }).did,
+        (more) => wordsFor({ ...change, ...more }).action,
       ),
       ['reset the password of bob', 'changed the password of bob', 'changed its own password'],
     );

@@ -2,12 +2,12 @@
 import type { AuditContext } from '../../../../src/cluster/findings/activity/auditContext';
 import type { RecordFacts } from '../../../../src/cluster/findings/activity/recordFacts';
 import {
-  actionRows,
+  readActionRows,
   actionsIn,
   type ActionRow,
 } from '../../../../src/cluster/findings/activity/tables/actionTable';
 import type { FactRow, TableRows } from '../../../../src/cluster/findings/activity/tables/factRow';
-import type { Place } from '../../../../src/cluster/record/recordLog';
+import type { EventRef } from '../../../../src/cluster/record/recordLog';
 import { scriptedLogs } from '../../../fixtures/cluster/scriptedLog';
 import { contextOn, secondOf, type Scope } from './detect/contexts';
 
@@ -39,13 +39,15 @@ export function withUnclearHsms(facts: RecordFacts): RecordFacts {
   return Object.create(facts, { canCompareHsms: { value: false } }) as RecordFacts;
 }
 
-export function secondsOf({ record }: RecordFacts, events: Iterable<Place>): readonly number[] {
+export function secondsOf({ record }: RecordFacts, events: Iterable<EventRef>): readonly number[] {
   return Array.from(events, (event) => secondOf(record.timeOf(event)));
 }
 
 /** The successful commands other than logins and those of `alive`, in time order. */
 export function commandsIn({ facts }: AuditContext): readonly ActionRow[] {
-  return actionsIn(rowsOf(actionRows(facts, { opcode: { not: ['CN_LOGIN', 'CN_FIPS_RAND'] } })));
+  return actionsIn(
+    rowsOf(readActionRows(facts, { opcode: { not: ['CN_LOGIN', 'CN_FIPS_RAND'] } })),
+  );
 }
 
 export function rowsOf(table: TableRows): readonly FactRow[] {

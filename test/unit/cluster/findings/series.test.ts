@@ -3,9 +3,9 @@ import { Activity } from '../../../../src/cluster/findings/activity/activity';
 import {
   day,
   hour,
-  daysOf,
-  runsOf,
-  isMost,
+  countDays,
+  splitRuns,
+  isMajority,
   longestPause,
 } from '../../../../src/cluster/findings/series';
 import { atOnce } from '../../../../src/log/slices';
@@ -20,7 +20,7 @@ describe('a series of times', () => {
   ] as const)
     it(`is split ${what}`, () => {
       assert.deepEqual(
-        runsOf(
+        splitRuns(
           hours.map((one) => row(one)),
           hour,
           longest * hour,
@@ -37,7 +37,7 @@ describe('a series of times', () => {
     });
 
   it('measures a pause from the end of something that lasts', () => {
-    assert.equal(runsOf([{ time: at(0), last: at(5) }, { time: at(6) }], hour).length, 1);
+    assert.equal(splitRuns([{ time: at(0), last: at(5) }, { time: at(6) }], hour).length, 1);
   });
 
   it('counts work past midnight as one day, for up to six hours', () => {
@@ -47,10 +47,10 @@ describe('a series of times', () => {
         [0, 24],
         [23, 28.9],
         [23, 29],
-      ].map((hours) => daysOf(hours.map(at))),
+      ].map((hours) => countDays(hours.map(at))),
       [1, 2, 1, 2],
     );
-    assert.equal(daysOf([0, 24, 48].map(at), 2), 2);
+    assert.equal(countDays([0, 24, 48].map(at), 2), 2);
   });
 
   it('finds its longest pause wherever that is', () => {
@@ -58,12 +58,12 @@ describe('a series of times', () => {
   });
 
   it('does not count exactly half as a majority', () => {
-    assert.deepEqual([isMost(2, 4), isMost(3, 5)], [false, true]);
+    assert.deepEqual([isMajority(2, 4), isMajority(3, 5)], [false, true]);
   });
 
   it('counts the start of a range and of a day, but not the end', () => {
     const acts = actsAt([0, 23.9, 24, 72]);
-    assert.equal(acts.between(at(0), at(24)), 2);
+    assert.equal(acts.countBetween(at(0), at(24)), 2);
     assert.deepEqual(
       acts.perDay.map((one) => [one.day, one.count]),
       [
@@ -75,11 +75,9 @@ describe('a series of times', () => {
   });
 
   it('stays in order when the activities of several accounts are merged', () => {
-    const merged = atOnce(
-      Activity.merged([actsAt([2, 5]), actsAt([1, 6]), actsAt([3, 4])], 'team'),
-    );
+    const merged = atOnce(Activity.merge([actsAt([2, 5]), actsAt([1, 6]), actsAt([3, 4])], 'team'));
     assert.deepEqual([merged.subject, ...merged.times], ['team', ...[1, 2, 3, 4, 5, 6].map(at)]);
-    assert.equal(atOnce(Activity.merged([actsAt([1])], 'team')).subject, 'team');
+    assert.equal(atOnce(Activity.merge([actsAt([1])], 'team')).subject, 'team');
   });
 });
 
@@ -96,7 +94,7 @@ describe('routine work', () => {
     const family = { label: 'ci_*', isShortLived: true };
     const isRoutine = (count: number, subject: Activity['subject']) =>
       quietContext().isRoutine(
-        atOnce(Activity.merged([actsAt(times(count, (index) => 2 * index))], subject)),
+        atOnce(Activity.merge([actsAt(times(count, (index) => 2 * index))], subject)),
       );
     assert.deepEqual(
       [isRoutine(4, family), isRoutine(3, family), isRoutine(4, 'alice')],

@@ -1,20 +1,20 @@
 import assert from 'node:assert/strict';
 import type { NotTested } from '../../../../src/cluster/findings/detect/needs';
-import type { Observed } from '../../../../src/cluster/findings/detect/observations';
-import { verdictInSteps } from '../../../../src/cluster/findings/findings';
-import { inGroups } from '../../../../src/cluster/findings/incidentGroups';
-import { idAt } from '../../../../src/cluster/findings/incidents/incidentIds';
+import type { SourceCheck } from '../../../../src/cluster/findings/detect/observations';
+import { buildVerdict } from '../../../../src/cluster/findings/findings';
+import { groupIncidents } from '../../../../src/cluster/findings/incidentGroups';
+import { idFromTime } from '../../../../src/cluster/findings/incidents/incidentIds';
 import { readRules } from '../../../../src/cluster/findings/rules/readRules';
 import { hashOf } from '../../../../src/cluster/findings/series';
 import {
-  gate,
-  narrowed,
+  decideGate,
+  narrowVerdict,
   openIncidents,
   withoutReported,
   type Verdict,
   type VerdictScope,
 } from '../../../../src/cluster/findings/verdict';
-import { formerIncidentNotes } from '../../../../src/cluster/findings/words/formerIncidents';
+import { noteFormerIncidents } from '../../../../src/cluster/findings/words/formerIncidents';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
 import { atOnce } from '../../../../src/log/slices';
 import { AuditLog } from '../../../../src/log/table/auditLog';
@@ -32,7 +32,7 @@ function audit(lines: readonly string[], scope: VerdictScope = {}, rules: object
     name,
     table: AuditLog.of(text.replace(/Response : 9:.*\n/g, '')).table,
   }));
-  return atOnce(verdictInSteps(new ClusterRecord(logs), readRules(JSON.stringify(rules)), scope));
+  return atOnce(buildVerdict(new ClusterRecord(logs), readRules(JSON.stringify(rules)), scope));
 }
 
 const login = '0 a 1.1 LOGIN bob';
@@ -76,7 +76,7 @@ describe('a verdict', () => {
 
   it('has the notes, the routines and the untested rules of its other sources', () => {
     const [listed] = audit([login, ...routine(8)]).routine;
-    const source: Observed = {
+    const source: SourceCheck = {
       rules: ['log-deleted'],
       notes: ['A note.'],
       routine: () => [listed!],
@@ -103,7 +103,7 @@ describe('a verdict', () => {
   });
 
   it('notes a reviewed incident that it no longer has', () => {
-    const incident = idAt(second(0));
+    const incident = idFromTime(second(0));
     const { notes } = audit([login], {}, { reviews: [{ incident, reason: 'Drill', findings: 1 }] });
     assert.equal(notes.at(-1), `Reported earlier, and no longer an incident: ${incident}.`);
   });
@@ -151,7 +151,7 @@ describe('a verdict', () => {
 
   it('does not count a reviewed incident as open', () => {
     const findings = [finding('burst', [1]), finding('spree', [50])];
-    const review = { incident: idAt(at(1)), reason: 'Drill', findings: 1 };
+    const review = { incident: idFromTime(at(1)), reason: 'Drill', findings: 1 };
     assert.deepEqual(
       openIncidents(verdictOf(findings, [review])).map(({ time }) => time),
       [at(50)],
@@ -159,12 +159,15 @@ describe('a verdict', () => {
   });
 
   it('keeps a finding or a routine under a search that matches any one of its events', () => {
-    const found = narrowed(verdictOf([finding('burst', [1, 2, 3])]), (event) => event === 7200);
+    const found = narrowVerdict(
+      verdictOf([finding('burst', [1, 2, 3])]),
+      (event) => event === 7200,
+    );
     assert.deepEqual([found.incidents.length, found.isNarrowed], [1, true]);
     const verdict = audit([login, ...routine(8)]);
     assert.deepEqual(
       [verdict.routine[0]!.events[3], -1].map(
-        (place) => narrowed(verdict, (event) => event === place).routine.length,
+        (place) => narrowVerdict(verdict, (event) => event === place).routine.length,
       ),
       [1, 0],
     );
@@ -182,7 +185,7 @@ describe('a verdict', () => {
   it('makes the gate “untested” if a rule or an input is at fault, but not if the log is too short', () => {
     const verdict = verdictOf([finding('burst', [1])]);
     const gateWith = (...causes: NotTested['cause'][]) =>
-      gate(
+      decideGate(
         {
           ...verdict,
           notTested: causes.map((cause) => ({
@@ -232,7 +235,10 @@ describe('a verdict', () => {
       { rules },
     );
     assert.deepEqual(
-      [incidents[0]?.lead?.rule.id, context.shownOf(history.logins.get('bob')!).count],
+      [
+        incidents[0]?.lead?.rule.id,
+        context.withoutIncidentLogins(history.logins.get('bob')!).count,
+      ],
       ['own', 2],
     );
   });
@@ -241,7 +247,7 @@ describe('a verdict', () => {
 describe('the groups of incidents', () => {
   const clock = (time: number) => `second ${Math.round(secondOf(time))}`;
   const noteOn = (verdict: Verdict) =>
-    inGroups([], verdict, clock)
+    groupIncidents([], verdict, clock)
       .map(({ title, note }) => `${title}: ${note}`)
       .join();
   const lines = [login, ...alive(100)];
@@ -251,7 +257,7 @@ describe('the groups of incidents', () => {
       group,
     }));
     assert.deepEqual(
-      inGroups(listed, audit(lines), clock).map(({ title, members, note }) => [
+      groupIncidents(listed, audit(lines), clock).map(({ title, members, note }) => [
         title,
         members.length,
         note,
@@ -265,7 +271,7 @@ describe('the groups of incidents', () => {
   });
 
   it('are left out if they are empty and there is no verdict', () => {
-    assert.deepEqual(inGroups([], undefined, clock), []);
+    assert.deepEqual(groupIncidents([], undefined, clock), []);
   });
 
   it('say that nothing is failing at the end of the log, the period or the loaded part', () => {
@@ -322,7 +328,7 @@ describe('an incident of an earlier audit', () => {
     scope?: Scope,
     notTested: readonly NotTested[] = [],
   ) =>
-    formerIncidentNotes(
+    noteFormerIncidents(
       { incidents: [], context: scripted([lateStart, ...lines], scope), notTested },
       [id],
     ).map((note) => note.replace(id, 'ID'));
@@ -332,7 +338,7 @@ describe('an incident of an earlier audit', () => {
   it('is not mentioned if it is before the period, or if only a part was loaded', () => {
     assert.deepEqual(
       [{ from: second(5) }, { from: second(6) }, { isPart: true }].map((scope) =>
-        notes(idAt(second(5)), lines, scope),
+        notes(idFromTime(second(5)), lines, scope),
       ),
       [gone, [], []],
     );
@@ -359,7 +365,7 @@ describe('an incident of an earlier audit', () => {
     const ids = incidents.map(({ id }) => id);
     assert.deepEqual(
       [incidents, []].map(
-        (own) => formerIncidentNotes({ incidents: own, context, notTested: [] }, ids).length,
+        (own) => noteFormerIncidents({ incidents: own, context, notTested: [] }, ids).length,
       ),
       [0, 1],
     );

@@ -1,9 +1,12 @@
 import assert from 'node:assert/strict';
 import { openIncidents, type Verdict } from '../../../../src/cluster/findings/verdict';
-import { familyProposalFor, formatEffect } from '../../../../src/cluster/findings/widerExceptions';
 import {
-  proposalFor,
-  type Proposal,
+  proposeFamilyException,
+  formatEffect,
+} from '../../../../src/cluster/findings/widerExceptions';
+import {
+  proposeException,
+  type ExceptionProposal,
 } from '../../../../src/cluster/findings/words/proposedExceptions';
 import { formatUtcDay } from '../../../../src/log/time/moments';
 import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
@@ -21,7 +24,7 @@ import {
 } from './scenarios/scenario';
 
 /** Audits a scenario, with or without some proposed exceptions. */
-function audit(happens: Scenario): (...proposals: readonly Proposal[]) => Verdict {
+function audit(happens: Scenario): (...proposals: readonly ExceptionProposal[]) => Verdict {
   const { events } = play(happens);
   return (...proposals) =>
     verdictOn(events, {
@@ -59,12 +62,12 @@ describe('an exception for a family', () => {
     const [first, last] = ['tenant_0', 'tenant_1'].map((user) =>
       findingOf(verdict, 'key-deleted', user),
     );
-    const wide = familyProposalFor(last!, verdict)!;
+    const wide = proposeFamilyException(last!, verdict)!;
     assert.deepEqual(Object.keys(wide.where), ['by', 'opcode', 'keyKind']);
     assert.deepEqual([wide.where.by, wide.since], ['tenant_*', first!.time]);
     const open = openIncidents(verdict).length;
     assert.deepEqual(
-      [proposalFor(last!), wide].map((one) => formatEffect(verdict, under(one))),
+      [proposeException(last!), wide].map((one) => formatEffect(verdict, under(one))),
       [
         `Closes 0 incidents, silences part of 1 more, and leaves ${open} open.`,
         `Closes 1 incident and leaves ${open - 1} open.`,
@@ -77,7 +80,10 @@ describe('an exception for a family', () => {
       visit(cluster, 'admin', (client) => client.createUser('tenant_backup'));
       tenants(cluster);
     })();
-    const { family } = familyProposalFor(findingOf(verdict, 'key-deleted', 'tenant_0'), verdict)!;
+    const { family } = proposeFamilyException(
+      findingOf(verdict, 'key-deleted', 'tenant_0'),
+      verdict,
+    )!;
     assert.deepEqual(family, { label: 'tenant_*', strangers: ['tenant_backup'] });
   });
 
@@ -97,7 +103,7 @@ describe('an exception for a family', () => {
       ['user-changed', 'tenant_5'],
       ['key-deleted', 'payments_app'],
     ] as const)
-      assert.equal(familyProposalFor(findingOf(verdict, id, user), verdict), undefined, id);
+      assert.equal(proposeFamilyException(findingOf(verdict, id, user), verdict), undefined, id);
   });
 });
 
@@ -109,7 +115,9 @@ describe('the effect of a proposed exception', () => {
       daily(cluster, 2, (day) => exportKeys(cluster, [key], wrapping[day]!));
     });
     const exports = under().findings.filter(({ rule }) => rule.id === 'key-exported');
-    const after = under(proposalFor(exports.toSorted((one, other) => one.time - other.time)[0]!));
+    const after = under(
+      proposeException(exports.toSorted((one, other) => one.time - other.time)[0]!),
+    );
     assert.ok(alarms(after).includes('high key-exported'));
     assert.match(formatEffect(under(), after), /^Closes 1 incident \(1 urgent\) and/);
   });
@@ -121,7 +129,7 @@ describe('the effect of a proposed exception', () => {
       guess(cluster, 'payments_app', 7);
       exportKeys(cluster, [key], wrapping);
     });
-    const login = proposalFor(findingOf(under(), 'login-after-failures', 'payments_app'));
+    const login = proposeException(findingOf(under(), 'login-after-failures', 'payments_app'));
     assert.match(
       formatEffect(under(), under(login)),
       /^Closes 0 incidents, silences part of 1 more/,
@@ -137,7 +145,7 @@ describe('the effect of a proposed exception', () => {
       );
     });
     const habit = findingOf(under(), 'key-deleted', 'payments_app');
-    const whole = proposalFor(habit);
+    const whole = proposeException(habit);
     assert.equal([whole.where.key].flat().length, 25);
     assert.match(formatEffect(under(), under(whole)), /^Closes 1 incident and/);
     assert.match(formatEffect(under(), under({ ...whole, where: habit.subject })), /^Closes 0/);

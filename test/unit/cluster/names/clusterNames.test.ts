@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { ClusterNames } from '../../../../src/cluster/names/clusterNames';
-import { ofCluster } from '../../../../src/cluster/names/keyStore';
-import { namedStateAt } from '../../../../src/cluster/names/namedState';
+import { restrictToCluster } from '../../../../src/cluster/names/keyStore';
+import { buildNamedState } from '../../../../src/cluster/names/namedState';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
 import { scriptedLogs, scriptedRecord, scriptStart } from '../../../fixtures/cluster/scriptedLog';
 import {
@@ -55,7 +55,7 @@ describe('the names of a cluster', () => {
     assert.equal(names.label(8, at(3)), 'before');
     const key = names.key(8, at(2 * day));
     assert.deepEqual([key?.label, key?.type, key?.match], ['after', 'AES-256', 'owner']);
-    assert.equal(names.labelled('before')[0]?.handle, 8);
+    assert.equal(names.findByLabel('before')[0]?.handle, 8);
   });
 
   it('tell living, deleted and unseen keys apart', () => {
@@ -63,12 +63,12 @@ describe('the names of a cluster', () => {
     const names = namesOf({ 'a-2026-03-04': keyList(keys) });
     assert.deepEqual(
       names
-        .labelled('SAME')
+        .findByLabel('SAME')
         .flatMap(({ handle, to }) => names.key(handle, Math.min(to - 1, Number.MAX_VALUE)) ?? [])
         .map(({ inLog, match }) => `${inLog} ${match}`),
       ['living owner', 'deleted owner', 'unseen handle'],
     );
-    assert.deepEqual(names.labelled('sam'), []);
+    assert.deepEqual(names.findByLabel('sam'), []);
     assert.match(said(names), /matches 1 of 3 current keys in the log, and 1 that the log deleted/);
   });
 
@@ -94,7 +94,7 @@ describe('the names of a cluster', () => {
     const namesIn = (cluster: string) =>
       new ClusterNames(
         record,
-        namedListings({ a }).map((one) => ofCluster(one, cluster)),
+        namedListings({ a }).map((one) => restrictToCluster(one, cluster)),
       );
     assert.equal(namesIn('cluster-aaaaaaaaaaa').label(8, at(9)), 'x');
     const other = namesIn('cluster-bbbbbbbbbbb');
@@ -108,7 +108,7 @@ describe('the names of a cluster', () => {
     const labelIn = (cluster: string) =>
       new ClusterNames(
         record,
-        namedListings({ a }).map((one) => ofCluster(one, cluster)),
+        namedListings({ a }).map((one) => restrictToCluster(one, cluster)),
       ).label(8, at(9));
     assert.deepEqual(['cluster-aaaaaaaaaaa', 'cluster-bbbbbbbbbbb'].map(labelIn), [undefined, 'x']);
   });
@@ -169,7 +169,7 @@ describe('the names of a cluster', () => {
     const names = namesOf({ a: keyList([plainKey(8, arn), plainKey(9, 'a\n\u202eb')]) });
     assert.equal(names.text(8, at(9)), 'KMS key 7d1f0c52… 8');
     assert.equal(names.text(9, at(9)), 'a\\n\\u202eb 9');
-    for (const wanted of [arn, id, '7d1f0c52']) assert.equal(names.labelled(wanted).length, 1);
+    for (const wanted of [arn, id, '7d1f0c52']) assert.equal(names.findByLabel(wanted).length, 1);
   });
 
   it('find a user in any case', () => {
@@ -188,7 +188,10 @@ describe('the names of a cluster', () => {
         const value = own[member];
         Object.defineProperty(own, member, { get: () => (count++, value) });
       }
-      assert.equal(namedStateAt(own, own.last).users.filter((user) => user.locked).length, length);
+      assert.equal(
+        buildNamedState(own, own.last).users.filter((user) => user.locked).length,
+        length,
+      );
       return count;
     };
     assert.equal(passes(40), passes(2));

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { RecordFacts } from '../../../../src/cluster/findings/activity/recordFacts';
-import { inventoryOf } from '../../../../src/cluster/names/inventory';
-import { namedStateAt } from '../../../../src/cluster/names/namedState';
+import { buildInventory } from '../../../../src/cluster/names/inventory';
+import { buildNamedState } from '../../../../src/cluster/names/namedState';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
-import { stateDocument } from '../../../../src/cluster/report/stateText';
+import { renderStateDocument } from '../../../../src/cluster/report/stateText';
 import { atOnce } from '../../../../src/log/slices';
 import { scriptedLogs, scriptStart } from '../../../fixtures/cluster/scriptedLog';
 import { namedListings, userList } from '../../../fixtures/listings';
@@ -14,7 +14,7 @@ const secondOf = (time: number | null | undefined): number | null =>
 function inventory(lines: readonly string[], second = 1000, files = {}) {
   const record = new ClusterRecord(scriptedLogs(...lines), undefined, namedListings(files));
   const facts = atOnce(RecordFacts.read(record, -Infinity, Infinity));
-  return atOnce(inventoryOf(facts, namedStateAt(record, scriptStart + second * 1e6)));
+  return atOnce(buildInventory(facts, buildNamedState(record, scriptStart + second * 1e6)));
 }
 
 describe('the last export of a key', () => {
@@ -72,7 +72,9 @@ describe('a lockout', () => {
   it('adds its column to both sides of a comparison, so that other users do not differ', () => {
     const [before, after] = [inventory([...start, ...five], 5), inventory([...start, ...five])];
     const lines = (one: typeof before, other: typeof before) =>
-      stateDocument(one, { first: 0, last: 0 }, other).match(/^ {2}(?:Name +Role|admin) .*/gm);
+      renderStateDocument(one, { first: 0, last: 0 }, other).match(
+        /^ {2}(?:Name +Role|admin) .*/gm,
+      );
     assert.match(lines(before, after)?.[0] ?? '', /Locked$/);
     assert.deepEqual(lines(before, after), lines(after, before));
   });

@@ -39,7 +39,7 @@ function namesOf(calls: readonly object[], files = {}): ClusterNames {
 /** The handle of each KMS key, by its id. */
 function paired(...calls: readonly object[]): readonly (number | bigint | undefined)[] {
   const names = namesOf(calls);
-  return [1, 2].map((id) => names.labelled(kmsArn(id))[0]?.handle);
+  return [1, 2].map((id) => names.findByLabel(kmsArn(id))[0]?.handle);
 }
 
 describe('the calls of AWS KMS', () => {

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
-import { stateAt } from '../../../../src/cluster/record/clusterState';
-import { placeOf, rowOf } from '../../../../src/cluster/record/recordLog';
-import { lifeOf, livesOf } from '../../../../src/cluster/record/subjectLife';
-import { missingEvents } from '../../../../src/cluster/record/tables/hsms';
-import { rowsOf } from '../../../../src/cluster/subjects/subjectRows';
-import { matchingRows } from '../../../../src/log/search/matchingRows';
+import { buildClusterState } from '../../../../src/cluster/record/clusterState';
+import { toEventRef, rowOf } from '../../../../src/cluster/record/recordLog';
+import { listHistoryEvents, summariseLifetimes } from '../../../../src/cluster/record/subjectLife';
+import { countMissingEvents } from '../../../../src/cluster/record/tables/hsms';
+import { findSubjectRows } from '../../../../src/cluster/subjects/subjectRows';
+import { findMatchingRows } from '../../../../src/log/search/matchingRows';
 import { parseSearch } from '../../../../src/log/search/parseSearch';
 import { clockOfNow } from '../../../../src/log/search/searchTimes';
 import { atOnce } from '../../../../src/log/slices';
@@ -22,7 +22,7 @@ describe('a quorum token', () => {
   const approved = (lines: readonly string[]): readonly (readonly number[])[] => {
     const record = scriptedRecord(...lines);
     return lines.flatMap((_, row) =>
-      record.approvalsOf(placeOf(0, row)).map(({ event }) => [row, rowOf(event)]),
+      record.approvalsOf(toEventRef(0, row)).map(({ event }) => [row, rowOf(event)]),
     );
   };
   const submitted = ['1.2 LOGIN admin', '1.2 GET_TOKEN admin', '1.2 APPROVE_TOKEN admin'];
@@ -58,7 +58,7 @@ describe('a quorum token', () => {
       '9 b 1.2 WRAP_KEY 7',
     );
     assert.deepEqual(
-      [0, 1].map((log) => record.approvalsOf(placeOf(log, 2)).length),
+      [0, 1].map((log) => record.approvalsOf(toEventRef(log, 2)).length),
       [1, 0],
     );
   });
@@ -68,8 +68,8 @@ describe('the kind of a key', () => {
   /** The kind of key 7, and whether it is in the inventory at the end. */
   const fate = (...lines: readonly string[]): unknown => {
     const record = scriptedRecord(...onOne('1.2 LOGIN app', ...lines));
-    const isKept = stateAt(record, record.last).keys.some(({ handle }) => handle === '7');
-    return [livesOf(record, { key: 7 })[0]?.kind, isKept];
+    const isKept = buildClusterState(record, record.last).keys.some(({ handle }) => handle === '7');
+    return [summariseLifetimes(record, { key: 7 })[0]?.kind, isKept];
   };
   const used = (key: number): string[] => [`1.2 GENERATE_KEY ${key}`, `1.2 DESTROY_OBJECT ${key}`];
   const left = ['1.2 GENERATE_KEY 7', '1.2 LOGOUT app'];
@@ -106,7 +106,7 @@ describe('the kind of a key', () => {
 describe('the sender of a command', () => {
   const open = (...lines: readonly string[]): number => {
     const record = scriptedRecord(...onOne('1.2 LOGIN app', ...lines));
-    return stateAt(record, record.last).logins.length;
+    return buildClusterState(record, record.last).logins.length;
   };
 
   it('is not a user for a backup or a restore, whatever its connection', () => {
@@ -115,7 +115,7 @@ describe('the sender of a command', () => {
       ...onOne('1.2 LOGIN app', ...commands.map((one) => `1.2 ${one}`)),
     );
     assert.deepEqual(
-      commands.map((_, index) => record.by(0, index + 1).name),
+      commands.map((_, index) => record.senderAt(0, index + 1).name),
       [undefined, undefined, undefined, undefined, 'app'],
     );
   });
@@ -124,7 +124,7 @@ describe('the sender of a command', () => {
     const lines = onOne('1.2 LOGIN app', '1.3 CLOSE_SESSION app', '1.2 WRAP_KEY 7');
     const before = scriptedRecord(...lines.slice(0, 1));
     assert.equal(
-      atOnce(ClusterRecord.inSteps(scriptedLogs(...lines), before)).by(0, 2).name,
+      atOnce(ClusterRecord.buildInSteps(scriptedLogs(...lines), before)).senderAt(0, 2).name,
       'app',
     );
   });
@@ -150,7 +150,7 @@ describe('a user name in another case', () => {
   it('is one user, spelled as in the first successful command', () => {
     const record = scriptedRecord(...lines);
     assert.deepEqual(
-      [0, 1, 2, 3].map((row) => record.by(0, row).name),
+      [0, 1, 2, 3].map((row) => record.senderAt(0, row).name),
       ['Ledger', 'Ledger', 'Ledger', 'Ledger'],
     );
     assert.deepEqual(
@@ -160,9 +160,9 @@ describe('a user name in another case', () => {
         ['admin', false],
       ],
     );
-    assert.equal(stateAt(record, record.last).logins.length, 1);
+    assert.equal(buildClusterState(record, record.last).logins.length, 1);
     assert.deepEqual(
-      lifeOf(record, { user: 'lEDGER' }).map(({ event }) => {
+      listHistoryEvents(record, { user: 'lEDGER' }).map(({ event }) => {
         const table = record.tableOf(event);
         return table.targetUser(rowOf(event)) ?? table.user(rowOf(event));
       }),
@@ -173,10 +173,10 @@ describe('a user name in another case', () => {
   it('is found by a search and among the references', () => {
     const { log } = scriptedLogs(...lines)[0]!;
     assert.deepEqual(
-      [...matchingRows(parseSearch('user:LEDGER', clockOfNow(0)), log)],
+      [...findMatchingRows(parseSearch('user:LEDGER', clockOfNow(0)), log)],
       [0, 1, 3, 5],
     );
-    assert.deepEqual(rowsOf(log, { kind: 'user', name: 'ledger' }), [0, 1, 3, 5]);
+    assert.deepEqual(findSubjectRows(log, { kind: 'user', name: 'ledger' }), [0, 1, 3, 5]);
     assert.deepEqual([...log.lookups.users()], ['LEDGER', 'admin']);
   });
 
@@ -191,7 +191,7 @@ describe('missing events', () => {
   it('do not include the beginning of a log that has expired', () => {
     const { gaps } = scriptedRecord(...lines);
     assert.deepEqual(
-      [gaps.map(({ isBeginning }) => isBeginning), missingEvents(gaps)],
+      [gaps.map(({ isBeginning }) => isBeginning), countMissingEvents(gaps)],
       [[true, false], 1n],
     );
   });

@@ -18,7 +18,7 @@ describe('HSMs that are guessed from session handles', () => {
 
   it('are kept apart from those of a log that is added later', () => {
     const logs = [unnamedLog('one.log', 0), unnamedLog('two.log', 100)];
-    const record = atOnce(ClusterRecord.inSteps(logs, new ClusterRecord(logs.slice(0, 1))));
+    const record = atOnce(ClusterRecord.buildInSteps(logs, new ClusterRecord(logs.slice(0, 1))));
     assert.deepEqual(namesOf(record), [
       'hsm-0xa (one.log)',
       'hsm-0xb (one.log)',

@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
-import { stateAt } from '../../../../src/cluster/record/clusterState';
+import { buildClusterState } from '../../../../src/cluster/record/clusterState';
 import { atOnce } from '../../../../src/log/slices';
 import { recordLogs, twinClients } from '../../../fixtures/cluster/clusterStory';
 import { scriptedLogs, scriptedRecord, scriptStart } from '../../../fixtures/cluster/scriptedLog';
 import { seededRandom } from '../../../fixtures/sample/random';
 
 const lastSender = (record: ClusterRecord, log: number): string | undefined =>
-  record.by(log, (record.logs[log]?.table.length ?? 0) - 1).name;
+  record.senderAt(log, (record.logs[log]?.table.length ?? 0) - 1).name;
 
 const openLogins = (record: ClusterRecord): readonly string[] =>
-  stateAt(record, record.last).logins.map(({ user, hsm }) => `${user} ${hsm.at(-1)}`);
+  buildClusterState(record, record.last).logins.map(({ user, hsm }) => `${user} ${hsm.at(-1)}`);
 
 describe('twin logins and clocks that differ', () => {
   for (const clocks of [[], [0, 1.5, -1.5], [4, 0, 0.3], [0, -0.2, 45]]) {
@@ -24,9 +24,9 @@ describe('twin logins and clocks that differ', () => {
         const record = new ClusterRecord(logs);
         for (const [log, { events }] of logs.entries()) {
           for (const [row, { by, opcode, hsm, sequence }] of events.entries()) {
-            const { name } = record.by(log, row);
+            const { name } = record.senderAt(log, row);
             // Only a copy may lose its name to a twin's logout.
-            if (name === undefined && record.copyOf(log, row) !== undefined) continue;
+            if (name === undefined && record.originalOf(log, row) !== undefined) continue;
             assert.equal(name, by, `${opcode} ${hsm} ${sequence}`);
           }
         }
@@ -34,7 +34,7 @@ describe('twin logins and clocks that differ', () => {
         const logins = cluster.events.flat().filter(({ opcode }) => opcode === 'CN_LOGIN');
         assert.equal(record.logins.length, (logins.length + 2) / 3);
         assert.equal(record.keys.length, cluster.everyKey.length);
-        const state = stateAt(record, record.last);
+        const state = buildClusterState(record, record.last);
         assert.deepEqual(state.logins, []);
         assert.deepEqual(
           state.users.map(({ name, on }) => [name, on.length]).sort(),
@@ -49,7 +49,7 @@ describe('twin logins and clocks that differ', () => {
         const logs = recordLogs(cluster.events, () => !random.chance(0.1));
         const record = new ClusterRecord(logs);
         const wrong = logs.flatMap(({ events }, log) =>
-          events.filter(({ by }, row) => (record.by(log, row).name ?? by) !== by),
+          events.filter(({ by }, row) => (record.senderAt(log, row).name ?? by) !== by),
         );
         assert.deepEqual(wrong, []);
       }
@@ -90,7 +90,7 @@ describe('twin logins and clocks that differ', () => {
       '7 b 1.2 GENERATE_KEY 7',
       '9 b 1.2 LOGOUT app',
     );
-    assert.deepEqual([record.by(1, 2).name, openLogins(record)], ['app', []]);
+    assert.deepEqual([record.senderAt(1, 2).name, openLogins(record)], ['app', []]);
   });
 
   it('end only one twin where every HSM records the end of a connection', () => {
@@ -132,7 +132,7 @@ describe('twin logins and clocks that differ', () => {
       `${10 * round + 1} a 1.2 LOGOUT app`,
     ]);
     const record = scriptedRecord(...lines.flat());
-    assert.deepEqual([record.logins.length, record.copyOf(1, 5)], [30, 10]);
+    assert.deepEqual([record.logins.length, record.originalOf(1, 5)], [30, 10]);
   });
 
   it('keep two logins apart that each end on their own HSM', () => {
@@ -152,7 +152,10 @@ describe('twin logins and clocks that differ', () => {
     ]);
     const before = scriptedRecord(...lines.slice(0, 2));
     assert.equal(before.logins.length, 2);
-    assert.equal(atOnce(ClusterRecord.inSteps(scriptedLogs(...lines), before)).logins.length, 4);
+    assert.equal(
+      atOnce(ClusterRecord.buildInSteps(scriptedLogs(...lines), before)).logins.length,
+      4,
+    );
   });
 });
 
@@ -168,7 +171,7 @@ describe('a refused login on a cluster whose logins take seconds', () => {
       '9000.1 b 9.1 LOGIN bob !163',
     );
     assert.equal(
-      [record.copyOf(0, 4), record.copyOf(1, 4)].filter((one) => one !== undefined).length,
+      [record.originalOf(0, 4), record.originalOf(1, 4)].filter((one) => one !== undefined).length,
       1,
     );
   });

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
-import { stateAt } from '../../../../src/cluster/record/clusterState';
+import { buildClusterState } from '../../../../src/cluster/record/clusterState';
 import { rowOf } from '../../../../src/cluster/record/recordLog';
-import { changesBetween } from '../../../../src/cluster/record/stateChanges';
-import { lifeOf } from '../../../../src/cluster/record/subjectLife';
+import { listStateChanges } from '../../../../src/cluster/record/stateChanges';
+import { listHistoryEvents } from '../../../../src/cluster/record/subjectLife';
 import { hsmNames, recordLogs, smallCluster } from '../../../fixtures/cluster/clusterStory';
 import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
 import type { KnownEvent, SimulatedHsm } from '../../../fixtures/cluster/simulatedHsm';
@@ -31,9 +31,9 @@ describe('the logs of several HSMs together', () => {
     client.makeTokenKey();
     client.leave();
     const record = without(({ opcode }) => /GENERATE|EXTRACT/.test(opcode));
-    assert.deepEqual(stateAt(record, before).keys, []);
+    assert.deepEqual(buildClusterState(record, before).keys, []);
     assert.deepEqual(
-      stateAt(record, record.last).keys.map(({ madeBy, origin, sure, on }) => [
+      buildClusterState(record, record.last).keys.map(({ madeBy, origin, sure, on }) => [
         madeBy,
         origin,
         sure,
@@ -47,9 +47,9 @@ describe('the logs of several HSMs together', () => {
     cluster.connect(first).logIn('admin').createUser('unseen');
     cluster.connect().logIn('unseen');
     const record = without(({ opcode }) => opcode === 'CN_CREATE_USER');
-    assert.ok(stateAt(record, before).users.every(({ name }) => name !== 'unseen'));
+    assert.ok(buildClusterState(record, before).users.every(({ name }) => name !== 'unseen'));
     assert.deepEqual(
-      changesBetween(record, before, record.last).users.map(({ change, name, by }) => [
+      listStateChanges(record, before, record.last).users.map(({ change, name, by }) => [
         change,
         name,
         by,
@@ -63,8 +63,8 @@ describe('the logs of several HSMs together', () => {
     client.deleteUser('archive_app');
     const deletion = (): readonly unknown[] => {
       const record = without(({ opcode, hsm }) => opcode === 'CN_LOGIN' && hsm === first.name);
-      const { by, sure, event } = changesBetween(record, before, record.last).users[0]!;
-      const evidence = record.actorEvidence(event);
+      const { by, sure, event } = listStateChanges(record, before, record.last).users[0]!;
+      const evidence = record.findSenderEvidence(event);
       return [by, sure, ...evidence.map((one) => record.tableOf(one).opcode(rowOf(one)))];
     };
     assert.deepEqual(deletion(), ['backup_officer', 'inferred', 'CN_LOGIN', 'CN_DELETE_USER']);
@@ -78,7 +78,7 @@ describe('the logs of several HSMs together', () => {
     cluster.backUp(first);
     const record = without(({ sequence }) => sequence === 0);
     assert.deepEqual(
-      [before, record.last].map((at) => stateAt(record, at).gaps.length),
+      [before, record.last].map((at) => buildClusterState(record, at).gaps.length),
       [0, 1],
     );
   });
@@ -91,7 +91,7 @@ describe('the logs of several HSMs together', () => {
         : event;
     const record = new ClusterRecord(recordLogs(cluster.events.map((events) => events.map(slow))));
     assert.deepEqual(
-      changesBetween(record, before, record.last).keys.map(({ change, by }) => [change, by]),
+      listStateChanges(record, before, record.last).keys.map(({ change, by }) => [change, by]),
       [['made', 'payments_app']],
     );
   });
@@ -104,7 +104,9 @@ describe('the logs of several HSMs together', () => {
         cluster.tryPassword('root', hsm);
       }
     }
-    const attempts = lifeOf(new ClusterRecord(recordLogs(cluster.events)), { user: 'root' });
+    const attempts = listHistoryEvents(new ClusterRecord(recordLogs(cluster.events)), {
+      user: 'root',
+    });
     assert.deepEqual(
       attempts.map(({ hsms }) => hsms.length),
       [3, 3],

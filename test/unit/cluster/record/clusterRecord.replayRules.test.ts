@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
 import type { RecordLog } from '../../../../src/cluster/record/recordLog';
-import { stateAt, type ClusterState } from '../../../../src/cluster/record/clusterState';
+import { buildClusterState, type ClusterState } from '../../../../src/cluster/record/clusterState';
 import { opcodes, userTypes } from '../../../fixtures/sample/codes';
 import {
   clusterStory,
@@ -28,7 +28,7 @@ function threeHsms(): {
 /** The state at the end of the log. */
 function endOf(cluster: SimulatedCluster, isLeft?: (event: KnownEvent) => boolean): ClusterState {
   const record = new ClusterRecord(recordLogs(cluster.events, isLeft));
-  return stateAt(record, record.last);
+  return buildClusterState(record, record.last);
 }
 
 const onOf = (state: ClusterState, user: string): readonly string[] | undefined =>
@@ -134,7 +134,7 @@ describe('the replay of a cluster', () => {
       details: { kind: 'user', user },
     });
     const record = new ClusterRecord(recordLogs(cluster.events));
-    const by = record.by(1, second.events.length - 1);
+    const by = record.senderAt(1, second.events.length - 1);
     assert.deepEqual(by, { name: undefined, sure: 'unknown', why: 'no-login' });
   });
 

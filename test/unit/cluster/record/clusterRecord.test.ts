@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
 import { ClusterRecords } from '../../../../src/cluster/record/clusterRecords';
-import { stateAt } from '../../../../src/cluster/record/clusterState';
-import { hsmsHolding, type Life } from '../../../../src/cluster/record/tables/presence';
+import { buildClusterState } from '../../../../src/cluster/record/clusterState';
+import { findHoldingHsms, type Lifetime } from '../../../../src/cluster/record/tables/presence';
 import { atOnce } from '../../../../src/log/slices';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { auditLogText } from '../../../bench/fixtures/auditLog';
@@ -21,7 +21,7 @@ function named(
   const logs = recordLogs(cluster.events, isLeft);
   const record = new ClusterRecord(logs);
   return logs.flatMap(({ events }, log) =>
-    events.map((event, row) => ({ event, name: record.by(log, row).name })),
+    events.map((event, row) => ({ event, name: record.senderAt(log, row).name })),
   );
 }
 
@@ -85,15 +85,16 @@ describe('the record of a cluster', () => {
     const until = (usecs: number) => recordLogs(cluster.events, (event) => event.usecs <= usecs);
     let record: ClusterRecord | undefined;
     for (const { time } of cluster.states.filter((_, at) => at % 20 === 0)) {
-      record = atOnce(ClusterRecord.inSteps(until(time), record));
+      record = atOnce(ClusterRecord.buildInSteps(until(time), record));
     }
     const { hsms } = record ?? assert.fail();
-    record = atOnce(ClusterRecord.inSteps(whole, record));
+    record = atOnce(ClusterRecord.buildInSteps(whole, record));
     assert.equal(record.hsms, hsms, 'it goes on');
     const fresh = new ClusterRecord(whole);
-    assert.deepEqual(stateAt(record, record.last), stateAt(fresh, fresh.last));
+    assert.deepEqual(buildClusterState(record, record.last), buildClusterState(fresh, fresh.last));
     for (const [log, { events }] of whole.entries()) {
-      for (const row of events.keys()) assert.deepEqual(record.by(log, row), fresh.by(log, row));
+      for (const row of events.keys())
+        assert.deepEqual(record.senderAt(log, row), fresh.senderAt(log, row));
     }
   });
 
@@ -107,9 +108,9 @@ describe('the record of a cluster', () => {
       cluster.events,
       ({ usecs, opcode }) => usecs >= from && opcode === 'CN_TOMBSTONE_OBJECT',
     ).filter(({ events }) => events.length > 0);
-    const record = atOnce(ClusterRecord.inSteps(logs, new ClusterRecord(logs.slice(0, 1))));
+    const record = atOnce(ClusterRecord.buildInSteps(logs, new ClusterRecord(logs.slice(0, 1))));
     assert.ok(logs.length > 1);
-    assert.equal(logs.filter((_, log) => record.copyOf(log, 0) === undefined).length, 1);
+    assert.equal(logs.filter((_, log) => record.originalOf(log, 0) === undefined).length, 1);
   });
 
   it('names the same senders and copies without following users and keys', () => {
@@ -118,14 +119,14 @@ describe('the record of a cluster', () => {
     );
     const record = new ClusterRecord(logs);
     assert.ok(record.gaps.length > 3);
-    const senders = atOnce(ClusterRecords.inSteps(logs));
+    const senders = atOnce(ClusterRecords.buildInSteps(logs));
     for (const [log, { events }] of logs.entries()) {
       for (const row of events.keys()) {
-        const actor = record.by(log, row);
-        const { name, sure } = senders.by(log, row, false);
+        const actor = record.senderAt(log, row);
+        const { name, sure } = senders.senderAt(log, row, false);
         assert.deepEqual([name, sure], [actor.name, actor.sure]);
-        assert.deepEqual(senders.by(log, row), actor);
-        assert.equal(senders.copyOf(log, row), record.copyOf(log, row));
+        assert.deepEqual(senders.senderAt(log, row), actor);
+        assert.equal(senders.originalOf(log, row), record.originalOf(log, row));
       }
     }
   });
@@ -138,9 +139,9 @@ describe('the record of a cluster', () => {
     assert.ok(reused.length > 100 && [...table.parts()].length > 1);
     assert.equal(record.keys.withHandle(131_071).length, reused.length);
     assert.equal(record.keys.withHandleAt(7, record.last), undefined);
-    for (const { made = assert.fail() } of reused.slice(1)) {
-      assert.deepEqual(record.keys.withHandleAt(131_071, made.time)?.made, made);
-      assert.equal(record.lastEventOf(hsm, made.time - 1), table.time(made.event - 1));
+    for (const { created = assert.fail() } of reused.slice(1)) {
+      assert.deepEqual(record.keys.withHandleAt(131_071, created.time)?.created, created);
+      assert.equal(record.lastEventTimeOf(hsm, created.time - 1), table.time(created.event - 1));
     }
   });
 
@@ -156,10 +157,13 @@ describe('the record of a cluster', () => {
     for (const seed of seeds) {
       const cluster = clusterStory(seed);
       const record = new ClusterRecord(recordLogs(cluster.events));
-      const held = (lives: readonly (Life & { readonly id: unknown })[], time: number): unknown =>
+      const held = (
+        lives: readonly (Lifetime & { readonly id: unknown })[],
+        time: number,
+      ): unknown =>
         lives
           .flatMap((life) => {
-            const on = hsmsHolding(life, record.hsms, time);
+            const on = findHoldingHsms(life, record.hsms, time);
             return on === undefined
               ? []
               : [

@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import type { Span } from '../../../../src/log/event/auditEvent';
+import type { TextSpan } from '../../../../src/log/event/auditEvent';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import {
-  subjectAt,
-  subjectOfKind,
+  findSubjectAt,
+  findSubjectOfKind,
   type EventSubject,
 } from '../../../../src/cluster/subjects/eventSubject';
-import { opcodePlace, subjectPlaces } from '../../../../src/cluster/subjects/subjectPlaces';
-import { originOf, rowsOf } from '../../../../src/cluster/subjects/subjectRows';
+import { findOpcodeSpan, findSubjectSpans } from '../../../../src/cluster/subjects/subjectPlaces';
+import { findSubjectOrigin, findSubjectRows } from '../../../../src/cluster/subjects/subjectRows';
 import { auditLogs } from '../../../fixtures/auditLogs';
 import { caseCount } from '../../../host/caseCount';
 
@@ -51,7 +51,7 @@ const failed = '163:HSM Error: RET_USER_LOGIN_FAILURE';
 describe('the subject of an event', () => {
   it('is the key, user or session in the field at the cursor, including its label', () => {
     const log = logOf({ opcode: 'CN_WRAP_KEY', session: '0x7014006', key: '262152', user: 'eve' });
-    const at = (text: string) => subjectAt(log, log.text.indexOf(text) + 1)?.subject;
+    const at = (text: string) => findSubjectAt(log, log.text.indexOf(text) + 1)?.subject;
     assert.deepEqual(at('Priv/Secret'), { kind: 'key', handle: 262152n });
     assert.deepEqual(at('262152'), { kind: 'key', handle: 262152n });
     assert.deepEqual(at('eve'), { kind: 'user', name: 'eve' });
@@ -61,7 +61,7 @@ describe('the subject of an event', () => {
 
   it('is not a key if the handle is 0', () => {
     const log = logOf({ opcode: 'CN_WRAP_KEY', key: '0' });
-    assert.equal(subjectOfKind(log, 0, 'key'), undefined);
+    assert.equal(findSubjectOfKind(log, 0, 'key'), undefined);
   });
 
   it('is located in each of its events at the decoder’s positions @slow', () => {
@@ -70,15 +70,17 @@ describe('the subject of an event', () => {
         const log = AuditLog.of(text);
         for (let row = 0; row < log.length; row++) {
           for (const kind of ['key', 'user', 'session'] as const) {
-            const subject: EventSubject | undefined = subjectOfKind(log, row, kind);
+            const subject: EventSubject | undefined = findSubjectOfKind(log, row, kind);
             if (subject === undefined) continue;
-            assert.ok(rowsOf(log, subject).includes(row));
-            const places = subjectPlaces(log, row, subject);
-            const spans: readonly Span[] = log.event(row).fields.map(({ valueSpan }) => valueSpan);
+            assert.ok(findSubjectRows(log, subject).includes(row));
+            const places = findSubjectSpans(log, row, subject);
+            const spans: readonly TextSpan[] = log
+              .event(row)
+              .fields.map(({ valueSpan }) => valueSpan);
             assert.ok(places.length > 0);
             for (const place of places) {
               assert.ok(spans.some((span) => JSON.stringify(span) === JSON.stringify(place)));
-              assert.deepEqual(subjectAt(log, place.offset)?.subject, subject);
+              assert.deepEqual(findSubjectAt(log, place.offset)?.subject, subject);
             }
           }
         }
@@ -93,7 +95,7 @@ describe('the subject of an event', () => {
         const log = AuditLog.of(text);
         for (let row = 0; row < log.length; row++) {
           const field = log.event(row).fields.find(({ id }) => id === 'opcode' || id === 'opCode');
-          assert.deepEqual(opcodePlace(log, row), field?.valueSpan);
+          assert.deepEqual(findOpcodeSpan(log, row), field?.valueSpan);
         }
       }),
       { numRuns: caseCount(60) },
@@ -110,7 +112,7 @@ describe('the origin of a subject', () => {
       { opcode: 'CN_WRAP_KEY', key: '7' },
       { opcode: 'CN_GENERATE_KEY', key: '7' },
     );
-    assert.equal(originOf(log, key)?.row, 2);
+    assert.equal(findSubjectOrigin(log, key)?.row, 2);
   });
 
   it('is the import of an imported key, and the copy of a copied one', () => {
@@ -118,20 +120,26 @@ describe('the origin of a subject', () => {
       { opcode: 'CN_WRAP_KEY', key: '7' },
       { opcode: 'CN_UNWRAP_KEY', key: '7' },
     );
-    assert.equal(originOf(imported, key)?.row, 1);
+    assert.equal(findSubjectOrigin(imported, key)?.row, 1);
     const copied = logOf({ opcode: 'CN_INSERT_MASKED_OBJECT_USER', key: '7' });
-    assert.deepEqual(originOf(copied, key), { kind: 'copied', row: 0 });
+    assert.deepEqual(findSubjectOrigin(copied, key), { kind: 'copied', row: 0 });
   });
 
   it('is unknown for a key that is older than the log', () => {
-    assert.equal(originOf(logOf({ opcode: 'CN_WRAP_KEY', key: '7' }), key)?.row, undefined);
+    assert.equal(
+      findSubjectOrigin(logOf({ opcode: 'CN_WRAP_KEY', key: '7' }), key)?.row,
+      undefined,
+    );
   });
 
   it('is a user’s creation, or else the first event that names the user', () => {
     const user: EventSubject = { kind: 'user', name: 'eve' };
     const login: Written = { opcode: 'CN_LOGIN', user: 'eve' };
-    assert.equal(originOf(logOf(login, { opcode: 'CN_CREATE_USER', user: 'eve' }), user)?.row, 1);
-    assert.deepEqual(originOf(logOf({ opcode: 'CN_LOGIN', user: 'bob' }, login), user), {
+    assert.equal(
+      findSubjectOrigin(logOf(login, { opcode: 'CN_CREATE_USER', user: 'eve' }), user)?.row,
+      1,
+    );
+    assert.deepEqual(findSubjectOrigin(logOf({ opcode: 'CN_LOGIN', user: 'bob' }, login), user), {
       kind: 'named',
       row: 1,
     });
@@ -142,7 +150,7 @@ describe('the origin of a subject', () => {
       { opcode: 'CN_CREATE_OBJECT', user: 'eve' },
       { opcode: 'CN_CREATE_USER', user: 'eve', target: 'bob' },
     );
-    assert.equal(originOf(log, { kind: 'user', name: 'eve' })?.kind, 'named');
+    assert.equal(findSubjectOrigin(log, { kind: 'user', name: 'eve' })?.kind, 'named');
   });
 
   it('is the latest earlier creation if there are several, whatever the log’s order', () => {
@@ -152,7 +160,7 @@ describe('the origin of a subject', () => {
     for (const order of [times, times.toReversed()]) {
       const log = logOf(...order.map(creation));
       const found = [0, 9, 10, 15, 99].map((seconds) => {
-        const origin = originOf(log, user, firstTime + seconds * 1e6);
+        const origin = findSubjectOrigin(log, user, firstTime + seconds * 1e6);
         return order[origin?.row ?? NaN];
       });
       assert.deepEqual(found, [0, 0, 10, 10, 20]);
@@ -169,11 +177,11 @@ describe('the origin of a subject', () => {
       { opcode: 'CN_WRAP_KEY', session: '0x7014001', key: '7' },
     );
     const session = (row: number): EventSubject => ({ kind: 'session', handle: 0x7014001n, row });
-    assert.equal(originOf(log, session(1))?.row, 0);
-    assert.deepEqual(rowsOf(log, session(1)), [0, 1, 3]);
-    assert.equal(originOf(log, session(5))?.row, 4);
-    assert.deepEqual(rowsOf(log, session(5)), [4, 5]);
-    assert.equal(originOf(log, session(2))?.row, undefined);
-    assert.deepEqual(rowsOf(log, session(2)), [2]);
+    assert.equal(findSubjectOrigin(log, session(1))?.row, 0);
+    assert.deepEqual(findSubjectRows(log, session(1)), [0, 1, 3]);
+    assert.equal(findSubjectOrigin(log, session(5))?.row, 4);
+    assert.deepEqual(findSubjectRows(log, session(5)), [4, 5]);
+    assert.equal(findSubjectOrigin(log, session(2))?.row, undefined);
+    assert.deepEqual(findSubjectRows(log, session(2)), [2]);
   });
 });

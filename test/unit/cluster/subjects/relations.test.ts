@@ -2,7 +2,11 @@ import assert from 'node:assert/strict';
 import { clockText } from '../../../fixtures/sample/eventText';
 import { fieldHovers } from '../../../fixtures/hoverText';
 import { AuditLog } from '../../../../src/log/table/auditLog';
-import { loginOfSession, sequenceGap, sessionOf } from '../../../../src/cluster/subjects/relations';
+import {
+  findSessionLogin,
+  findSequenceGap,
+  findSession,
+} from '../../../../src/cluster/subjects/relations';
 
 interface Written {
   readonly opcode?: string;
@@ -52,12 +56,12 @@ function log(...events: readonly Written[]): AuditLog {
 describe('the gap before an event', () => {
   it('does not exist if the previous number is anywhere in the log', () => {
     const newestFirst = log({ sequence: '0x2' }, { sequence: '0x1' }, { sequence: '0x0' });
-    for (const row of [0, 1, 2]) assert.equal(sequenceGap(newestFirst, row), undefined);
+    for (const row of [0, 1, 2]) assert.equal(findSequenceGap(newestFirst, row), undefined);
   });
 
   it('names the nearest lower number and counts what is missing', () => {
     assert.deepEqual(
-      sequenceGap(log({ sequence: '0x1' }, { sequence: '0x3' }, { sequence: '0x8' }), 2),
+      findSequenceGap(log({ sequence: '0x1' }, { sequence: '0x3' }, { sequence: '0x8' }), 2),
       {
         previous: 1,
         missing: 4n,
@@ -66,7 +70,7 @@ describe('the gap before an event', () => {
   });
 
   it('counts from 0x0 where nothing lower is in the log', () => {
-    assert.deepEqual(sequenceGap(log({ sequence: '0x3' }), 0), {
+    assert.deepEqual(findSequenceGap(log({ sequence: '0x3' }), 0), {
       previous: undefined,
       missing: 3n,
     });
@@ -74,11 +78,11 @@ describe('the gap before an event', () => {
 
   it('looks only at events of the same reboot counter', () => {
     const restarted = log({ sequence: '0x5', reboot: '0x1' }, { sequence: '0x0', reboot: '0x2' });
-    assert.equal(sequenceGap(restarted, 1), undefined);
+    assert.equal(findSequenceGap(restarted, 1), undefined);
   });
 
   it('is exact beyond 2^53', () => {
-    const gap = sequenceGap(
+    const gap = findSequenceGap(
       log({ sequence: '0x20000000000001' }, { sequence: '0x20000000000003' }),
       1,
     );
@@ -93,7 +97,7 @@ describe('the login of a session', () => {
       { session: '0x7004004' },
       { opcode: 'CN_WRAP_KEY', session: '0x7004003' },
     );
-    assert.equal(loginOfSession(events, 2), 1);
+    assert.equal(findSessionLogin(events, 2), 1);
   });
 
   it('is found by sequence where the newest event comes first', () => {
@@ -102,7 +106,7 @@ describe('the login of a session', () => {
       { opcode: 'CN_WRAP_KEY', sequence: '0x5', session: '0x7004003' },
       { sequence: '0x4', session: '0x7004004' },
     );
-    assert.equal(loginOfSession(newestFirst, 1), 2);
+    assert.equal(findSessionLogin(newestFirst, 1), 2);
   });
 
   it('is unknown for a login that failed', () => {
@@ -110,7 +114,7 @@ describe('the login of a session', () => {
       { session: '0x7004004' },
       { session: '0x7004004', response: '163:HSM Error: RET_USER_LOGIN_FAILURE' },
     );
-    assert.equal(loginOfSession(events, 1), undefined);
+    assert.equal(findSessionLogin(events, 1), undefined);
   });
 
   it('is never a failed login, or one from another connection or boot', () => {
@@ -120,7 +124,7 @@ describe('the login of a session', () => {
       { session: '0x7004004', response: '163:HSM Error: RET_USER_LOGIN_FAILURE' },
       { opcode: 'CN_WRAP_KEY', session: '0x7004003' },
     );
-    assert.equal(loginOfSession(events, 3), undefined);
+    assert.equal(findSessionLogin(events, 3), undefined);
   });
 
   it('is never a login that a logout or a disconnection has ended', () => {
@@ -130,8 +134,8 @@ describe('the login of a session', () => {
         { opcode, session: '0x7004004' },
         { opcode: 'CN_WRAP_KEY', session: '0x7004003' },
       );
-      assert.equal(loginOfSession(events, 2), undefined, opcode);
-      assert.equal(loginOfSession(events, 1), 0, `${opcode} itself`);
+      assert.equal(findSessionLogin(events, 2), undefined, opcode);
+      assert.equal(findSessionLogin(events, 1), 0, `${opcode} itself`);
     }
   });
 });
@@ -161,8 +165,8 @@ describe('the events of a session', () => {
       [0, 1, 2, 3].map((row) => both.table.stream(row)),
       ['hsm-aaaaaaaaaaa', 'hsm-bbbbbbbbbbb', 'hsm-bbbbbbbbbbb', 'hsm-aaaaaaaaaaa'],
     );
-    assert.deepEqual(sessionOf(both, 0)?.rows, [0, 3]);
-    assert.deepEqual(sessionOf(both, 2)?.rows, [1, 2]);
+    assert.deepEqual(findSession(both, 0)?.rows, [0, 3]);
+    assert.deepEqual(findSession(both, 2)?.rows, [1, 2]);
   });
 
   it('begin with its login or connection, and end when the next session begins', () => {
@@ -174,10 +178,10 @@ describe('the events of a session', () => {
       { session },
       { opcode: 'CN_WRAP_KEY', session },
     );
-    assert.deepEqual(sessionOf(events, 1), { rows: [0, 1], isOver: true });
-    assert.deepEqual(sessionOf(events, 2), { rows: [2], isOver: true });
-    assert.deepEqual(sessionOf(events, 4), { rows: [3, 4], isOver: false });
-    assert.equal(loginOfSession(events, 2), undefined);
+    assert.deepEqual(findSession(events, 1), { rows: [0, 1], isOver: true });
+    assert.deepEqual(findSession(events, 2), { rows: [2], isOver: true });
+    assert.deepEqual(findSession(events, 4), { rows: [3, 4], isOver: false });
+    assert.equal(findSessionLogin(events, 2), undefined);
   });
 });
 
@@ -187,8 +191,8 @@ describe('a session in a log that does not name its HSMs', () => {
 
   it('continues across a gap, but has no login because the user may have changed', () => {
     const events = log({ user: 'alice', session, sequence: '0x10', second: 10 }, used);
-    assert.deepEqual(sessionOf(events, 1)?.rows, [0, 1]);
-    assert.equal(loginOfSession(events, 1), undefined);
+    assert.deepEqual(findSession(events, 1)?.rows, [0, 1]);
+    assert.equal(findSessionLogin(events, 1), undefined);
   });
 
   it('is identified by the first byte of its handle when several HSMs interleave', () => {
@@ -197,7 +201,7 @@ describe('a session in a log that does not name its HSMs', () => {
       { opcode: 'CN_WRAP_KEY', session: '0x7004001', sequence: '0x18', second: 18 },
       used,
     );
-    assert.deepEqual(sessionOf(events, 2)?.rows, [0, 2]);
+    assert.deepEqual(findSession(events, 2)?.rows, [0, 2]);
   });
 
   const signs: Readonly<Record<string, readonly Written[]>> = {
@@ -227,8 +231,8 @@ describe('a session in a log that does not name its HSMs', () => {
     it(`cannot be determined if ${sign}`, () => {
       const events = log(...written);
       const row = written.indexOf(used);
-      assert.equal(loginOfSession(events, row), undefined);
-      assert.equal(sessionOf(events, row), undefined);
+      assert.equal(findSessionLogin(events, row), undefined);
+      assert.equal(findSession(events, row), undefined);
       assert.match(
         fieldHovers(events, row)
           .map(({ text }) => text)
@@ -246,8 +250,8 @@ describe('a session in a log that does not name its HSMs', () => {
       sequence: `0x${at.toString(16)}`,
       second: at,
     }));
-    assert.equal(loginOfSession(log(...written), 19), 18);
-    assert.equal(loginOfSession(log(...written.slice(1)), 18), undefined);
+    assert.equal(findSessionLogin(log(...written), 19), 18);
+    assert.equal(findSessionLogin(log(...written.slice(1)), 18), undefined);
   });
 
   it('has its login if the sequence numbers have no gap, whatever the handles', () => {
@@ -256,7 +260,7 @@ describe('a session in a log that does not name its HSMs', () => {
       { opcode: 'CN_WRAP_KEY', session: '0x7004001', sequence: '0x1f', second: 19 },
       used,
     );
-    assert.equal(loginOfSession(events, 2), 0);
+    assert.equal(findSessionLogin(events, 2), 0);
   });
 });
 

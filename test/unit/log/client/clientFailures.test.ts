@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import {
   describeClientFailure,
-  failureCount,
-  failureTitle,
+  formatFailureCount,
+  formatFailureTitle,
 } from '../../../../src/log/client/describeClientFailure';
-import { causeOf } from '../../../../src/log/client/failureCauses';
+import { findCauseLine } from '../../../../src/log/client/failureCauses';
 import { decodeClientLine } from '../../../../src/log/client/lines/decodeClientLine';
 import { describeClientLine } from '../../../../src/log/client/lines/describeClientLine';
 import { failuresIn } from '../../../fixtures/clientFailures';
@@ -72,7 +72,7 @@ describe('the failures of a client log', () => {
         const line = decodeClientLine(last);
         const shown = [
           describeClientFailure(failuresIn(lines).at(-1)!),
-          describeClientLine(line, causeOf(line, above)),
+          describeClientLine(line, findCauseLine(line, above)),
         ];
         assert.deepEqual(
           shown.map((one) => guess.test(String(one?.facts))),
@@ -118,7 +118,7 @@ describe('the failures of a client log', () => {
     const [failure, ...others] = failuresIn(lines);
     assert.ok(failure);
     assert.deepEqual(others, []);
-    assert.equal(failureCount(failure), '30 times since 08:00');
+    assert.equal(formatFailureCount(failure), '30 times since 08:00');
     assert.equal(failure.first.at, 0);
     assert.equal(failure.last.at, 29);
   });
@@ -154,17 +154,17 @@ describe('the failures of a client log', () => {
     const [failure, ...others] = failuresIn(tries);
     assert.ok(failure);
     assert.deepEqual(others, []);
-    assert.equal(failureTitle(failure), '10.0.1.10: connecting since 08:00, 412 attempts');
+    assert.equal(formatFailureTitle(failure), '10.0.1.10: connecting since 08:00, 412 attempts');
     const [ended] = failuresIn([...tries, connected('10.0.1.10', { time: minute(59, '09') })]);
     assert.ok(ended);
     assert.equal(
-      failureTitle(ended),
+      formatFailureTitle(ended),
       '10.0.1.10: connected at 09:59, after 412 attempts since 08:00',
     );
     const again = connected('10.0.1.10', { time: minute(0, '09') });
     const [both] = failuresIn([...tries.slice(0, 3), again, ...tries.slice(3, 6)]);
     assert.ok(both);
-    assert.equal(failureTitle(both), '10.0.1.10: connecting since 08:00, 6 attempts');
+    assert.equal(formatFailureTitle(both), '10.0.1.10: connecting since 08:00, 6 attempts');
   });
 
   it('do not include an HSM that each process reached at the first attempt', () => {
@@ -187,7 +187,7 @@ describe('the failures of a client log', () => {
     assert.deepEqual(attempts('12T08:00', '12T09:00', '14T08:00', '10T08:00'), []);
     assert.deepEqual(
       attempts('10T08:00', '12T08:00', '12T08:08', '12T08:16', '14T08:00').map((one) =>
-        failureTitle(one),
+        formatFailureTitle(one),
       ),
       ['10.0.1.10: connecting since 08:00, 3 attempts'],
     );
@@ -199,7 +199,10 @@ describe('the failures of a client log', () => {
       connecting('10.0.1.10', { time: '2026-03-13T00:01:00.000Z' }),
     ]);
     assert.ok(failure);
-    assert.equal(failureTitle(failure), '10.0.1.10: connecting since 2026-03-12 23:59, 2 attempts');
+    assert.equal(
+      formatFailureTitle(failure),
+      '10.0.1.10: connecting since 2026-03-12 23:59, 2 attempts',
+    );
   });
 
   it('include those of tools and libraries among an application’s lines', () => {
@@ -212,7 +215,7 @@ describe('the failures of a client log', () => {
       'ERROR AuthenticationException: LDAP said no',
     ]);
     assert.deepEqual(
-      failures.map((one) => failureTitle(one)),
+      failures.map((one) => formatFailureTitle(one)),
       [
         'Cfm3DeleteKey: HSM Error: Key Access is denied',
         'java.lang.Exception: Underlying connection to provider was lost',

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import * as path from 'node:path';
-import { addressWarnings, readConfiguration } from '../../../../src/log/client/configuration';
+import { checkAddresses, parseClientConfiguration } from '../../../../src/log/client/configuration';
 import { isUnwritable } from '../../../../src/sources/clientSetup';
 
 const listed = [
@@ -14,8 +14,8 @@ function warned(id: string | undefined, ...addresses: string[]): readonly string
     { hostname: '10.9.9.9', enable: false },
   ];
   const text = JSON.stringify({ clusters: [{ cluster: { cluster_id: id, servers } }] });
-  return readConfiguration(text)
-    .clusters.flatMap((cluster) => addressWarnings(cluster, listed))
+  return parseClientConfiguration(text)
+    .clusters.flatMap((cluster) => checkAddresses(cluster, listed))
     .map(({ setting: { offset, length } }) => text.slice(offset + 1, offset + length - 1));
 }
 
@@ -37,7 +37,7 @@ describe('the checks of a client configuration', () => {
       '{"clusters":[3,{',
       '{"logging":{"log_type":"term","log_file":"/a"}}',
     ]) {
-      assert.equal(readConfiguration(text).logFile, undefined);
+      assert.equal(parseClientConfiguration(text).logFile, undefined);
     }
   });
 

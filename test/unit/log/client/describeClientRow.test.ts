@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describeClientRow } from '../../../../src/log/client/describeClientRow';
-import { clientLogOf } from '../../../../src/log/client/indexing/clientIndex';
+import { indexClientLog } from '../../../../src/log/client/indexing/clientIndex';
 import { atOnce } from '../../../../src/log/slices';
 import { hoverText } from '../../../fixtures/hoverText';
 
@@ -8,7 +8,7 @@ const header = '2026-03-12T03:12:07.140Z ERROR [7] ThreadId(1)';
 const result = `${header} [cloudhsm_pkcs11::sign::C_Sign] C_Sign failed, returning 0x00000006`;
 
 function hoverOf(lines: readonly string[], row: number): string {
-  return hoverText(describeClientRow(atOnce(clientLogOf(lines.join('\n'))), row, (at) => at)!);
+  return hoverText(describeClientRow(atOnce(indexClientLog(lines.join('\n'))), row, (at) => at)!);
 }
 
 describe('the hover of a client line', () => {

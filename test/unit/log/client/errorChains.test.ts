@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import { explainWords } from '../../../../src/answers/explain';
+import { explainArguments } from '../../../../src/answers/explain';
 import type { ClientFailure } from '../../../../src/log/client/clientFailures';
 import { describeClientFailure } from '../../../../src/log/client/describeClientFailure';
-import { remedyFromAbove } from '../../../../src/log/client/failureCauses';
-import { clientLogOf } from '../../../../src/log/client/indexing/clientIndex';
+import { findRemedyFromCause } from '../../../../src/log/client/failureCauses';
+import { indexClientLog } from '../../../../src/log/client/indexing/clientIndex';
 import { looksLikeClientLog } from '../../../../src/log/client/lines/looksLikeClientLog';
 import { atOnce } from '../../../../src/log/slices';
 import { failuresIn } from '../../../fixtures/clientFailures';
@@ -24,7 +24,7 @@ function textOf(failure: ClientFailure): string {
 /** The failures in words, which must be the same in one piece as line by line. */
 function failures(...lines: readonly string[]): readonly string[] {
   const text = lines.join('\n');
-  const whole = atOnce(clientLogOf(text)).failures.map(textOf);
+  const whole = atOnce(indexClientLog(text)).failures.map(textOf);
   assert.deepEqual(failuresIn(lines, text).map(textOf), whole);
   return whole;
 }
@@ -159,7 +159,7 @@ describe('an error that no table has', () => {
   });
 
   it('is quoted by explain even if it names nothing, but does not count as explained', async () => {
-    const { descriptions, isExplained } = await explainWords(['Cannot stamp the invoice']);
+    const { descriptions, isExplained } = await explainArguments(['Cannot stamp the invoice']);
     assert.deepEqual([descriptions[0]?.title, isExplained], ['Cannot stamp the invoice', false]);
   });
 });
@@ -339,7 +339,7 @@ describe('a command that succeeds', () => {
   for (const [tool, lines] of Object.entries(transcripts)) {
     it(`has no failure in ${tool}`, async () => {
       assert.deepEqual(failures(...lines), []);
-      const { descriptions, note } = await explainWords([lines.join('\n')]);
+      const { descriptions, note } = await explainArguments([lines.join('\n')]);
       assert.doesNotMatch(JSON.stringify([descriptions, note]), /not known|Other errors/);
     });
   }
@@ -347,7 +347,7 @@ describe('a command that succeeds', () => {
   it('does not count a field that is 0 with the same field that was not', () => {
     const log = ['5', '0'].map((count) => `HSM errors: ${count}\nSigned\n`.repeat(3000)).join('');
     assert.deepEqual(
-      atOnce(clientLogOf(log)).failures.map(({ count }) => count),
+      atOnce(indexClientLog(log)).failures.map(({ count }) => count),
       [3000],
     );
   });
@@ -399,7 +399,7 @@ describe('a message', () => {
     );
     for (const lines of [cri, docker]) {
       assert.match(only(...lines), /^C_Sign: .*the availability requirements\n/);
-      const log = atOnce(clientLogOf(`${lines.join('\n')}\n`.repeat(300)));
+      const log = atOnce(indexClientLog(`${lines.join('\n')}\n`.repeat(300)));
       assert.deepEqual([log.length, log.failures.map(({ count }) => count)], [600, [300]]);
     }
   });
@@ -447,7 +447,7 @@ describe('a cause', () => {
   });
 
   it('is found under a few words that are asked about, but not in a harmless line', async () => {
-    const titleOf = async (text: string) => (await explainWords([text])).descriptions[0]?.title;
+    const titleOf = async (text: string) => (await explainArguments([text])).descriptions[0]?.title;
     for (const text of ['PIN incorrect', 'PIN: incorrect', 'the PIN is incorrect.'])
       assert.equal(await titleOf(text), 'CKR_PIN_INCORRECT', text);
     assert.equal(await titleOf('template incomplete'), 'CKR_TEMPLATE_INCOMPLETE');
@@ -500,12 +500,12 @@ describe('a log of several containers', () => {
       assert.match(only(wrap('red', busy), wrap('red', result)), /^C_Sign: .*queue/);
       // Repeated lines are matched by patterns instead of being decoded.
       const mixed = Array<string>(3000).fill(`${wrap('red', busy)}\n${wrap('tan', result)}`);
-      const log = atOnce(clientLogOf(mixed.join('\n')));
+      const log = atOnce(indexClientLog(mixed.join('\n')));
       assert.deepEqual(
         log.failures.map(({ count }) => count),
         [3000, 3000],
       );
-      assert.equal(remedyFromAbove(log.line(5999), log, 5999), undefined);
+      assert.equal(findRemedyFromCause(log.line(5999), log, 5999), undefined);
       const traces = [
         wrap('red', 'java.io.IOException: first'),
         wrap('tan', 'java.io.IOException: second'),
@@ -526,7 +526,7 @@ describe('a row of Logs Insights with the stream before the message', () => {
     const row = `2026-03-12 03:12:07.140,1:/ecs/shop,ecs/red/7,"${logged('ERROR', 'no ""HSM""')}",7`;
     const lines = ['@timestamp,@log,@logStream,@message,@ptr', row];
     assert.match(only(...lines), /^ERROR .* no "HSM"$/m);
-    assert.equal(atOnce(clientLogOf(lines.join('\n'))).length, 1);
+    assert.equal(atOnce(indexClientLog(lines.join('\n'))).length, 1);
   });
 });
 

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import {
-  maxPatternLength,
-  matching,
-  queryPattern,
+  maxFilterPatternLength,
+  filterByQuery,
+  buildFilterPattern,
   formatSearchQuery,
   type SearchQuery,
 } from '../../../../src/log/cloudwatchSearch/searchQuery';
@@ -15,7 +15,7 @@ import { eventFacts, userNames } from '../../../fixtures/auditLogs';
 import { searched, searchedBy } from '../../../fixtures/filters';
 
 const found = (query: SearchQuery, messages: readonly string[]): readonly string[] =>
-  matching(query, messages, (message) => message);
+  filterByQuery(query, messages, (message) => message);
 
 describe('the pattern of a search', () => {
   const rows: readonly (readonly [query: SearchQuery, pattern: string])[] = [
@@ -51,16 +51,16 @@ describe('the pattern of a search', () => {
   ];
   for (const [query, pattern] of rows) {
     it(`of ${formatSearchQuery(query)} is ${pattern || 'none'}`, () => {
-      assert.equal(queryPattern(query), pattern);
+      assert.equal(buildFilterPattern(query), pattern);
     });
   }
 
   it('is never longer than the service takes', () => {
     const opcodes = Array.from({ length: 200 }, (_, index) => `CN_OPCODE_NUMBER_${index}`);
-    assert.equal(queryPattern({ filter: searchedBy({ opcodes }) }), '');
+    assert.equal(buildFilterPattern({ filter: searchedBy({ opcodes }) }), '');
     assert.ok(
-      queryPattern({ filter: searchedBy({ opcodes: opcodes.slice(0, 40) }) }).length <=
-        maxPatternLength,
+      buildFilterPattern({ filter: searchedBy({ opcodes: opcodes.slice(0, 40) }) }).length <=
+        maxFilterPatternLength,
     );
   });
 
@@ -90,10 +90,10 @@ describe('the pattern of a search', () => {
             eventText(facts, classicForm),
             eventText(facts, newerForm),
           ]);
-          const passes = parseFilterPattern(queryPattern({ filter }));
+          const passes = parseFilterPattern(buildFilterPattern({ filter }));
           for (const message of found({ filter }, messages)) {
             count++;
-            assert.ok(passes(message), `${queryPattern({ filter })} misses ${message}`);
+            assert.ok(passes(message), `${buildFilterPattern({ filter })} misses ${message}`);
           }
         },
       ),
@@ -160,7 +160,7 @@ describe('a search', () => {
     const failed = certificates.filter((message) => message.includes('MaxObjectsReached'));
     assert.equal(failed.length, 1);
     assert.deepEqual(found(query, [event('bob', 0), ...certificates]), failed);
-    assert.ok(failed.every(parseFilterPattern(queryPattern(query))));
+    assert.ok(failed.every(parseFilterPattern(buildFilterPattern(query))));
   });
 
   it('is described in printable text', () => {

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import { nameInPath } from '../../../../src/log/containers/streamNames';
+import { lastPathPart } from '../../../../src/log/containers/streamNames';
 
 describe('the name in a path', () => {
   it('is the last part, with either separator', () => {
     const paths = ['a.log', 'logs/a.log', 'C:\\logs\\a.log', 'logs/a.log//', '/'];
-    assert.deepEqual(paths.map(nameInPath), ['a.log', 'a.log', 'a.log', 'a.log', '']);
+    assert.deepEqual(paths.map(lastPathPart), ['a.log', 'a.log', 'a.log', 'a.log', '']);
   });
 });

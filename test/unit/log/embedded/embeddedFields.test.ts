@@ -4,7 +4,7 @@ import { findFieldAt, findFields } from '../../../../src/log/embedded/embeddedFi
 import { colourOfField } from '../../../../src/log/embedded/fieldColour';
 import known from '../../../../src/log/embedded/knownNames.json';
 import { knownNameAt } from '../../../../src/log/embedded/eventClue';
-import { holdsEvents, isRawLog } from '../../../../src/answers/input/textKind';
+import { holdsEvents, isRawLogText } from '../../../../src/answers/input/textKind';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { auditLog, auditText, loginOf, newerText } from '../../../extension/auditTexts';
 import { flatObject, recordForms } from '../../../fixtures/containers/recordForms';
@@ -296,13 +296,17 @@ describe('a text with events', () => {
       .filter(({ text }) => text.includes('CN_'));
     assert.ok(shown.length > 15);
     for (const { title, text } of shown)
-      assert.deepEqual([holdsEvents(text.slice(0, -200)), isRawLog(text)], [true, false], title);
-    assert.ok(isRawLog(auditLog(auditText())));
+      assert.deepEqual(
+        [holdsEvents(text.slice(0, -200)), isRawLogText(text)],
+        [true, false],
+        title,
+      );
+    assert.ok(isRawLogText(auditLog(auditText())));
   });
 
   it('is no raw log in a copied table', () => {
     const text = `| @timestamp | @message |\n| --- | --- |\n| 1 | ${auditText()} |\n`;
-    assert.deepEqual([holdsEvents(text), isRawLog(text)], [true, false]);
+    assert.deepEqual([holdsEvents(text), isRawLogText(text)], [true, false]);
   });
 
   it('does more than mention them', () => {

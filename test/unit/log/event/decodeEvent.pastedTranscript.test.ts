@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { noteBefore } from '../../../../src/answers/decoded/decodedNote';
-import { eventWithoutSecrets } from '../../../../src/log/event/decodeEvent';
-import { markdownText } from '../../../../src/log/export/markdown';
+import { describeTextBefore } from '../../../../src/answers/decoded/decodedNote';
+import { maskEventSecrets } from '../../../../src/log/event/decodeEvent';
+import { formatEventMarkdown } from '../../../../src/log/export/markdown';
 import { atOnce } from '../../../../src/log/slices';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { auditLog, auditText, loginOf, someTime } from '../../../extension/auditTexts';
@@ -30,7 +30,7 @@ describe('a transcript directly after an audit event', () => {
   it('is decoded without its passwords, at its own positions', () => {
     const log = AuditLog.of(pasted(0));
     const event = log.event(0);
-    assert.doesNotMatch(markdownText(event, { stream: undefined }), /Sekret/);
+    assert.doesNotMatch(formatEventMarkdown(event, { stream: undefined }), /Sekret/);
     const { value, valueSpan } = event.fields.find(({ label }) => label === 'Command')!;
     assert.equal(value, 'loginHSM -u CU -s bob -p ****');
     assert.equal(
@@ -43,7 +43,7 @@ describe('a transcript directly after an audit event', () => {
   it('is masked in the text for display, where known fields stay as printed', () => {
     const event = loginOf('pin=1234');
     assert.equal(
-      eventWithoutSecrets(`${event}\r\nHSM_PASSWORD=Sekret01\r\nNote : none`),
+      maskEventSecrets(`${event}\r\nHSM_PASSWORD=Sekret01\r\nNote : none`),
       `${event}\r\nHSM_PASSWORD=****\r\nNote : none`,
     );
   });
@@ -57,7 +57,10 @@ describe('a transcript directly after an audit event', () => {
 
   it('hides the rest of a YAML block after a blank line, which ends the event', async () => {
     const text = `${loginOf('bob')}\npassword: |\n  Sekret01\n\n  Sekret02\n  Sekret03\nuser: bob\n`;
-    assert.match(noteBefore(AuditLog.of(text), 1) ?? '', /: \*{4}\\n {2}\*{4}\\nuser: bob$/);
+    assert.match(
+      describeTextBefore(AuditLog.of(text), 1) ?? '',
+      /: \*{4}\\n {2}\*{4}\\nuser: bob$/,
+    );
     for (const command of ['decode', 'check', 'state', 'audit']) {
       const { output, complaints } = await runCommand([command, 'a.log'], { 'a.log': text });
       assert.doesNotMatch(output + complaints, /Sekret/, command);

@@ -5,7 +5,7 @@ import {
   type AuditEvent,
   type CertificateEvent,
   type LogEvent,
-  type Span,
+  type TextSpan,
 } from '../../../../src/log/event/auditEvent';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { outcomeOf } from '../../../../src/log/event/outcome';
@@ -26,13 +26,13 @@ function certificate(text: string): CertificateEvent {
 }
 
 /** The text of a span, located by line and column. */
-function at(text: string, { line, column, length }: Span): string {
+function at(text: string, { line, column, length }: TextSpan): string {
   const start = text.split('\n').slice(0, line).join('\n').length + (line > 0 ? 1 : 0) + column;
   return text.slice(start, start + length);
 }
 
-function spansOf(event: LogEvent): [Span, string][] {
-  const spans: [Span, string][] = [];
+function spansOf(event: LogEvent): [TextSpan, string][] {
+  const spans: [TextSpan, string][] = [];
   for (const field of event.fields) {
     spans.push([field.labelSpan, field.label], [field.valueSpan, field.value]);
     if (!('form' in field)) continue;

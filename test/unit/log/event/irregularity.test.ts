@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { irregularEvents } from '../../../../src/log/event/irregularity';
+import { findIrregularEvents } from '../../../../src/log/event/irregularity';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { smallCluster } from '../../../fixtures/cluster/clusterStory';
 
@@ -10,7 +10,7 @@ describe('doubts in a large log', () => {
         .events.flat()
         .find((one) => one.text.includes(': admin')) ?? {};
     const doubts = (last: string) => [
-      ...irregularEvents(AuditLog.of(`${text}\n\n`.repeat(20_000) + last).table),
+      ...findIrregularEvents(AuditLog.of(`${text}\n\n`.repeat(20_000) + last).table),
     ];
     assert.deepEqual(doubts(text), []);
     assert.deepEqual(doubts(text.replace(/Opcode.*\n/, '')), [

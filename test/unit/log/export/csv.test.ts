@@ -4,8 +4,8 @@ import fc from 'fast-check';
 import { fieldOf } from '../../../../src/log/event/auditEvent';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import type { csvColumns } from '../../../../src/log/export/csv';
-import { csvCell, csvHeader, csvLine } from '../../../../src/log/export/csv';
-import { ndjsonLine } from '../../../../src/log/export/ndjson';
+import { csvCell, csvHeader, formatCsvEvent } from '../../../../src/log/export/csv';
+import { formatNdjsonEvent } from '../../../../src/log/export/ndjson';
 import { printable } from '../../../../src/log/text/printable';
 import { auditLogs } from '../../../fixtures/auditLogs';
 
@@ -13,7 +13,7 @@ type Row = Readonly<Record<(typeof csvColumns)[number], string>>;
 
 function rows(text: string): readonly Row[] {
   const lines = [...AuditLog.of(text).events()].map((event) =>
-    csvLine(event, text, { stream: 'a,b' }),
+    formatCsvEvent(event, text, { stream: 'a,b' }),
   );
   return parse(csvHeader() + lines.join(''), { columns: true, record_delimiter: '\r\n' });
 }
@@ -79,9 +79,9 @@ describe('events as CSV', () => {
       '{"object_handle":1,"op_code":"CreateObject","response":"OK","timestamp":1,"more":"x"\n',
     ]) {
       const [event] = AuditLog.of(text).events();
-      const { other, unparsed, warnings } = JSON.parse(ndjsonLine(event!, text, {})) as Partial<
-        Record<string, unknown>
-      >;
+      const { other, unparsed, warnings } = JSON.parse(
+        formatNdjsonEvent(event!, text, {}),
+      ) as Partial<Record<string, unknown>>;
       assert.ok(warnings !== undefined, text);
       const [row] = rows(text);
       const parsed = (cell: string): unknown => (cell === '' ? undefined : JSON.parse(cell));

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { AuditLog } from '../../../../src/log/table/auditLog';
-import { markdownText, oneLine } from '../../../../src/log/export/markdown';
+import { formatEventMarkdown, formatEventLine } from '../../../../src/log/export/markdown';
 
 const hostile =
   'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\nOpcode : CN_LOGIN (0xd)\nUser Name : [x](command:a) | <b> `c` \u202e\u001b[2J\n<i>no label</i>\n';
@@ -10,7 +10,7 @@ describe('one event for people', () => {
 
   it('is a Markdown table that escapes Markdown, HTML and control characters', () => {
     assert.equal(
-      markdownText(event, { stream: 'hsm-aaaaaaaaaaa' }),
+      formatEventMarkdown(event, { stream: 'hsm-aaaaaaaaaaa' }),
       [
         '**User login**, 2026-03-12T03:12:07.140812Z',
         '',
@@ -28,7 +28,7 @@ describe('one event for people', () => {
 
   it('is one line, with what the decoded view shows', () => {
     assert.equal(
-      oneLine(event, { stream: undefined }),
+      formatEventLine(event, { stream: undefined }),
       String.raw`2026-03-12T03:12:07.140812Z  -  CN_LOGIN  -  user "[x](command:a) | <b> ${'`c`'} \u202e\u001b[2J"  -  User login  -  -`,
     );
   });

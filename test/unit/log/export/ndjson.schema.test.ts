@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { AuditLog } from '../../../../src/log/table/auditLog';
-import { ndjsonLine } from '../../../../src/log/export/ndjson';
+import { formatNdjsonEvent } from '../../../../src/log/export/ndjson';
 import { auditLogs, certificates } from '../../../fixtures/auditLogs';
 import { PublishedSchema } from '../../../fixtures/eventSchema';
 
@@ -16,7 +16,7 @@ describe('the published schema of the JSON format', () => {
 
   function assertFits(text: string): void {
     for (const event of AuditLog.of(text).events()) {
-      const line = ndjsonLine(event, text, origin);
+      const line = formatNdjsonEvent(event, text, origin);
       assert.deepEqual(schema.faults(line), [], line);
     }
   }
@@ -46,7 +46,7 @@ describe('the published schema of the JSON format', () => {
 
   it('fits events of which only a record number is known', () => {
     const log = AuditLog.of('Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\n');
-    const line = ndjsonLine(log.event(0), log.text, { source: { file: 'a.gz', record: 3 } });
+    const line = formatNdjsonEvent(log.event(0), log.text, { source: { file: 'a.gz', record: 3 } });
     assert.deepEqual(schema.faults(line), []);
   });
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { fieldOf, type AuditEvent, type FieldId } from '../../../../src/log/event/auditEvent';
 import { AuditLog } from '../../../../src/log/table/auditLog';
-import { jsonText, ndjsonLine } from '../../../../src/log/export/ndjson';
+import { formatEventJson, formatNdjsonEvent } from '../../../../src/log/export/ndjson';
 import { isoMicroseconds } from '../../../../src/log/time/moments';
 import { opcodeByName } from '../../../../src/log/reference/opcodes';
 import { auditLogs } from '../../../fixtures/auditLogs';
@@ -28,7 +28,7 @@ type Line = Readonly<Record<string, unknown>> & {
 function line(text: string): Line {
   const log = AuditLog.of(text);
   assert.equal(log.length, 1);
-  return JSON.parse(ndjsonLine(log.event(0), text, origin)) as Line;
+  return JSON.parse(formatNdjsonEvent(log.event(0), text, origin)) as Line;
 }
 
 /** Characters that drive a terminal or hide text. */
@@ -64,7 +64,7 @@ describe('an event as a line of JSON', () => {
   it('has the documented keys in the documented order', () => {
     const log = AuditLog.of(event);
     assert.equal(
-      ndjsonLine(log.event(0), event, origin),
+      formatNdjsonEvent(log.event(0), event, origin),
       [
         '{"v":1,"kind":"audit","cluster":"cluster-likphkxygsn","stream":"hsm-aaaaaaaaaaa"',
         '"time":"2026-03-12T03:12:07.140812Z","timeUsecs":"1773285127140812"',
@@ -87,7 +87,7 @@ describe('an event as a line of JSON', () => {
   it('leaves out what the log does not have', () => {
     const log = AuditLog.of('Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\n');
     assert.equal(
-      ndjsonLine(log.event(0), log.text, {}),
+      formatNdjsonEvent(log.event(0), log.text, {}),
       '{"v":1,"kind":"audit","time":"2026-03-12T03:12:07.140812Z","timeUsecs":"1773285127140812"}',
     );
   });
@@ -97,7 +97,7 @@ describe('an event as a line of JSON', () => {
       '{"object_handle": 463180677312929947, "op_code": "CreateObject", "response": "OK", "attributes": ["Label"], "timestamp": 1725482483671}';
     const { source, ...rest } = origin;
     assert.equal(
-      ndjsonLine(AuditLog.of(text).event(0), text, rest),
+      formatNdjsonEvent(AuditLog.of(text).event(0), text, rest),
       '{"v":1,"kind":"certificate","cluster":"cluster-likphkxygsn","stream":"hsm-aaaaaaaaaaa","time":"2024-09-04T20:41:23.671000Z","timeMs":"1725482483671","objectHandle":"463180677312929947","opCode":"CreateObject","response":"OK","attributes":["Label"]}',
     );
     assert.ok(source);
@@ -129,7 +129,7 @@ describe('an event as a line of JSON', () => {
       fc.property(auditLogs, ({ text }) => {
         const log = AuditLog.of(text);
         for (const one of log.events()) {
-          const back = JSON.parse(ndjsonLine(one, text, origin)) as Line;
+          const back = JSON.parse(formatNdjsonEvent(one, text, origin)) as Line;
           if (one.kind === 'audit') assertSame(one, back);
           else {
             const handle = one.objectHandle;
@@ -163,7 +163,10 @@ describe('an event as a line of JSON', () => {
 
   it('lists other labels in the order in which they are printed, numbers too', () => {
     const text = `${event.trimEnd()}\nNote : a\n12 : b\n`;
-    assert.match(ndjsonLine(AuditLog.of(text).event(0), text, origin), /"Note":"a","12":"b"\}/);
+    assert.match(
+      formatNdjsonEvent(AuditLog.of(text).event(0), text, origin),
+      /"Note":"a","12":"b"\}/,
+    );
   });
 
   it('keeps a Time line of which a part cannot be read', () => {
@@ -194,9 +197,9 @@ describe('an event as a line of JSON', () => {
         const shown = name.replace(/[\r\n]/g, '').trim();
         const text = `Time: 03/12/26 03:12:07.1, usecs:1\nUser Name : a${shown}\u202e\u0007\u009b\u{e0041}b\n`;
         const event = AuditLog.of(text).event(0) as AuditEvent;
-        const json = ndjsonLine(event, text, origin);
+        const json = formatNdjsonEvent(event, text, origin);
         assert.equal(live.exec(json), null);
-        assert.equal(live.exec(jsonText(event, text, origin).replaceAll('\n', '')), null);
+        assert.equal(live.exec(formatEventJson(event, text, origin).replaceAll('\n', '')), null);
         const { user } = JSON.parse(json) as { readonly user: Named };
         assert.equal(user.name, fieldOf(event, 'userName')?.value);
       }),
@@ -207,8 +210,8 @@ describe('an event as a line of JSON', () => {
     fc.assert(
       fc.property(auditLogs, ({ text }) => {
         for (const one of AuditLog.of(text).events()) {
-          const pretty = jsonText(one, text, origin);
-          assert.deepEqual(JSON.parse(pretty), JSON.parse(ndjsonLine(one, text, origin)));
+          const pretty = formatEventJson(one, text, origin);
+          assert.deepEqual(JSON.parse(pretty), JSON.parse(formatNdjsonEvent(one, text, origin)));
           assert.match(pretty, /^\{\n {2}"v": 1,\n/);
         }
       }),

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { dayInName } from '../../../../src/log/listings/listing';
 import { readListing } from '../../../../src/log/listings/readListing';
-import { textOf } from '../../../../src/sources/files/textEncoding';
+import { decodeFileText } from '../../../../src/sources/files/textEncoding';
 import { scriptedTexts } from '../../../fixtures/cluster/scriptedLog';
 import { hostileTexts } from '../../../fixtures/hostileTexts';
 import {
@@ -85,7 +85,7 @@ describe('a list', () => {
       Buffer.from(list, 'latin1'),
       Buffer.concat([Buffer.from(keyList([one], 2)), wide(keyList([two], 2))]),
     ])
-      assert.deepEqual(labelsIn(textOf(bytes)), both);
+      assert.deepEqual(labelsIn(decodeFileText(bytes)), both);
   });
 
   it('keeps every digit of a reference, and every character of a label', () => {

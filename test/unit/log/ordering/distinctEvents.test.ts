@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { DistinctEvents, writerOf } from '../../../../src/log/ordering/distinctEvents';
+import { DistinctEvents, logIdentityOf } from '../../../../src/log/ordering/distinctEvents';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { caseCount } from '../../../host/caseCount';
 
@@ -38,7 +38,10 @@ describe('distinct events', () => {
             seen.set(text, [...writers, name]);
             return [];
           });
-          assert.deepEqual(distinct.add(AuditLog.of(texts.join('')), writerOf(name)), expected);
+          assert.deepEqual(
+            distinct.add(AuditLog.of(texts.join('')), logIdentityOf(name)),
+            expected,
+          );
         }
       }),
       { numRuns: caseCount(30) },

@@ -1,19 +1,23 @@
 import * as assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { EventOrigin } from '../../../../src/log/export/exportedEvent';
-import { eventCells, type EventFormat } from '../../../../src/log/print/eventTemplate';
+import { formatEventCells, type EventFormat } from '../../../../src/log/print/eventTemplate';
 import {
   EventWriter,
-  printedText,
+  joinPrintedCells,
   type WritableEvents,
 } from '../../../../src/log/print/eventWriter';
 import { MemoryBytes, TextBytes } from '../../../../src/log/scan/logBytes';
 import { AuditLog } from '../../../../src/log/table/auditLog';
-import { EventTable, Kind } from '../../../../src/log/table/eventTable';
+import { EventTable, RowKind } from '../../../../src/log/table/eventTable';
 import { indexBytes } from '../../../../src/log/table/indexLog';
-import { csvFormat, ndjsonFormat as json, type Format } from '../../../../src/cli/decode/format';
+import {
+  csvFormat,
+  ndjsonFormat as json,
+  type OutputFormat,
+} from '../../../../src/cli/decode/format';
 import { TableFormat } from '../../../../src/cli/decode/tableFormat';
-import { rawPart } from '../../../../src/log/table/logPart';
+import { createRawPart } from '../../../../src/log/table/logPart';
 import { EventBatch } from '../../../../src/answers/input/eventBatch';
 import { auditLogText } from '../../../bench/fixtures/auditLog';
 import { changedLog } from '../../../fixtures/changedLog';
@@ -30,13 +34,13 @@ const formats = {
 
 function measured(table: TableFormat): TableFormat {
   const log = AuditLog.of(auditLogText(1, 15));
-  const part = rawPart(log, new TextBytes(log.text), log.text.length, { record: 0 });
+  const part = createRawPart(log, new TextBytes(log.text), log.text.length, { record: 0 });
   table.head(new EventBatch(part, { file: 'a.log', stream: 'hsm-abcdefghijk' }), 0, 1);
   return table;
 }
 
 /** Reports each call of the formatter. */
-function watched(format: Format, onCall: (origin: EventOrigin) => void): EventFormat {
+function watched(format: OutputFormat, onCall: (origin: EventOrigin) => void): EventFormat {
   return {
     printName: format.printName,
     printTime: format.printTime,
@@ -106,7 +110,9 @@ describe('the writer of events', () => {
       const writer = new EventWriter(watched(format, () => calls++));
       for (const origin of origins)
         writer.gather({ table, bytes, eventText: () => text, origin: () => origin }, 0);
-      const expected = origins.map((origin) => printedText(eventCells(text, origin, format)));
+      const expected = origins.map((origin) =>
+        joinPrintedCells(formatEventCells(text, origin, format)),
+      );
       assert.ok(taken(writer) === expected.join(''));
       assert.ok(calls < 20, `${calls} calls of the formatter`);
     });
@@ -145,7 +151,7 @@ describe('the writer of events', () => {
 });
 
 /** @param run the number of events after which the file alternates */
-function writtenAndExpected(given: string, format: Format, run: number, known?: EventWriter) {
+function writtenAndExpected(given: string, format: OutputFormat, run: number, known?: EventWriter) {
   const content = Buffer.from(given);
   const text = content.toString();
   const bytes = new MemoryBytes(content);
@@ -181,8 +187,10 @@ function writtenAndExpected(given: string, format: Format, run: number, known?: 
       written += taken(writer);
     }
     for (let its = row; its < next; its++) {
-      const kind = table.kind(its) === Kind.certificate ? 'certificate' : 'audit';
-      expected += printedText(eventCells(eventText(its), events.origin(its), format, kind));
+      const kind = table.kind(its) === RowKind.certificate ? 'certificate' : 'audit';
+      expected += joinPrintedCells(
+        formatEventCells(eventText(its), events.origin(its), format, kind),
+      );
     }
   }
   return { written: written + taken(writer), expected, alone };

@@ -1,13 +1,13 @@
 import * as assert from 'node:assert/strict';
 import { certificateFieldFacts, fieldFacts } from '../../../../src/log/reference/fields';
-import { labels } from '../../../../src/log/text/labels';
+import { fieldLabels } from '../../../../src/log/text/labels';
 
 describe('the fields', () => {
   it('should cover every label, as it is printed, and unknown ones', () => {
     const { unknown, ...known } = fieldFacts;
     assert.deepEqual(
       Object.fromEntries(Object.entries(known).map(([id, { name }]) => [id, name])),
-      Object.fromEntries(labels.map(({ id, text }) => [id, text])),
+      Object.fromEntries(fieldLabels.map(({ id, text }) => [id, text])),
     );
     assert.equal(unknown.title, 'Unknown field');
   });

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { Scanner, Stopped } from '../../../../src/log/scan/scanner';
+import { Scanner, StopReason } from '../../../../src/log/scan/scanner';
 import { auditEvents } from '../../../bench/fixtures/auditLog';
 
 describe('the scanner', () => {
@@ -15,7 +15,11 @@ describe('the scanner', () => {
       scanner.input.set(bytes);
       scanner.begin();
       scanner.scan(0, end, false, 0);
-      assert.equal(scanner.status, Stopped.forMore, JSON.stringify(text.slice(0, end).slice(-60)));
+      assert.equal(
+        scanner.status,
+        StopReason.forMore,
+        JSON.stringify(text.slice(0, end).slice(-60)),
+      );
     }
   });
 });

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { matchingRows } from '../../../../src/log/search/matchingRows';
+import { findMatchingRows } from '../../../../src/log/search/matchingRows';
 import { parseSearch } from '../../../../src/log/search/parseSearch';
 import { clockOfNow } from '../../../../src/log/search/searchTimes';
-import { termOf } from '../../../../src/log/search/searchTerms';
+import { formatTerm } from '../../../../src/log/search/searchTerms';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { auditLogs, userNames } from '../../../fixtures/auditLogs';
 import { slowlyFinds } from '../../../fixtures/slowSearch';
@@ -16,7 +16,7 @@ function found(text: string, search: string): readonly number[] {
   const log = AuditLog.of(text);
   const read = parseSearch(search, clock);
   assert.deepEqual(read.faults, [], search);
-  return [...matchingRows(read, { table: log.table, textOf: (row) => log.eventText(row) })];
+  return [...findMatchingRows(read, { table: log.table, textOf: (row) => log.eventText(row) })];
 }
 
 /** A log, and a few of its own rows to search for. */
@@ -45,7 +45,7 @@ function filterOfRows(
     rows.flatMap((row) => value(row) ?? []);
   const times = rows.map((row) => table.time(row)).filter((time) => !isNaN(time));
   const all: StoredFilter = {
-    outcomes: of((row) => (['unknown', 'success', 'failure'] as const)[table.ended(row)]),
+    outcomes: of((row) => (['unknown', 'success', 'failure'] as const)[table.outcome(row)]),
     categories: ['login', 'certificate'],
     opcodes: of((row) => table.opcode(row)),
     users: of((row) => table.user(row) ?? table.targetUser(row)),
@@ -107,8 +107,8 @@ describe('a search in a log @slow', () => {
     );
     const terms = fc.oneof(
       words,
-      userNames.map((name) => termOf('user', name)),
-      userNames.map((name) => termOf('text', name)),
+      userNames.map((name) => formatTerm('user', name)),
+      userNames.map((name) => formatTerm('text', name)),
       fc.constantFrom('user:a*', 'user:*_*', 'user:*R', 'user:*', 'user:c*o*r,app*', 'user:"*"'),
       fc.constantFrom('outcome:Failed', 'outcome:succeeded'),
       fc.constantFrom('is:failed', 'is:ok,unknown', 'what:login', 'opcode:CN_LOGOUT,0xd'),
@@ -134,7 +134,7 @@ describe('a search in a log @slow', () => {
         const expected = Array.from({ length: log.length }, (_, row) => row).filter((row) =>
           slowlyFinds(read, log.event(row), log.eventText(row)),
         );
-        const actual = matchingRows(read, {
+        const actual = findMatchingRows(read, {
           table: log.table,
           textOf: (row) => log.eventText(row),
         });

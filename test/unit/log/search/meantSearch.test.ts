@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { meantSearch } from '../../../../src/log/search/meantSearch';
+import { suggestColonSyntax } from '../../../../src/log/search/meantSearch';
 
 describe('a search with an equals sign', () => {
   for (const [typed, meant] of [
@@ -12,6 +12,6 @@ describe('a search with an equals sign', () => {
     ['user=', undefined],
   ] as const) {
     it(`is offered ${meant ?? 'nothing'} for ${typed}`, () =>
-      assert.equal(meantSearch(typed), meant));
+      assert.equal(suggestColonSyntax(typed), meant));
   }
 });

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { parseSearch } from '../../../../src/log/search/parseSearch';
 import { clockOfNow } from '../../../../src/log/search/searchTimes';
-import { stateOf, termOf, withTerm } from '../../../../src/log/search/searchTerms';
+import { findTermState, formatTerm, withTerm } from '../../../../src/log/search/searchTerms';
 import { userNames } from '../../../fixtures/auditLogs';
-import { partsOf } from '../../../../src/log/search/valueMatching';
+import { splitAtWildcards } from '../../../../src/log/search/valueMatching';
 
 const names = fc.oneof(userNames, fc.constant('a*'), fc.string({ unit: 'binary', maxLength: 20 }));
 
@@ -12,11 +12,13 @@ describe('a term of a search', () => {
   it('matches any value literally, and contains no invisible characters', () => {
     fc.assert(
       fc.property(names, names, (name, other) => {
-        const search = `${termOf('user', name)} ${termOf('text', `x${other}`)}`;
+        const search = `${formatTerm('user', name)} ${formatTerm('text', `x${other}`)}`;
         const { terms, faults } = parseSearch(search, clockOfNow(0));
         assert.deepEqual(faults, []);
         assert.deepEqual(
-          terms.map(({ wanted }) => (wanted.kind === 'user' ? wanted.values.map(partsOf) : wanted)),
+          terms.map(({ wanted }) =>
+            wanted.kind === 'user' ? wanted.values.map(splitAtWildcards) : wanted,
+          ),
           [[[name]], { kind: 'text', text: `x${other}` }],
         );
         assert.doesNotMatch(search, /[\p{Cc}\p{Cf}]/u);
@@ -32,9 +34,9 @@ describe('a term of a search', () => {
     assert.equal(withTerm('x NOT is:failed y', 'is:failed', 'none'), 'x y');
     fc.assert(
       fc.property(names, fc.constantFrom('only', 'not'), (name, state) => {
-        const term = termOf('user', name);
+        const term = formatTerm('user', name);
         const added = withTerm('x key:1', term, state);
-        assert.equal(stateOf(added, term), state);
+        assert.equal(findTermState(added, term), state);
         assert.equal(withTerm(added, term, 'none'), 'x key:1');
       }),
     );
@@ -46,7 +48,7 @@ describe('a term of a search', () => {
     assert.equal(withTerm('user:a,"b c" x', 'user:"b c"', 'none'), 'user:a x');
     assert.equal(withTerm('user:a -user:c', 'user:b', 'not'), 'user:a -user:c -user:b');
     assert.equal(withTerm('since:2h x', 'since:24h', 'only'), 'since:24h x');
-    assert.equal(stateOf('User:a,b', 'user:b'), 'only');
-    assert.equal(stateOf('"a"', 'a'), 'none');
+    assert.equal(findTermState('User:a,b', 'user:b'), 'only');
+    assert.equal(findTermState('"a"', 'a'), 'none');
   });
 });

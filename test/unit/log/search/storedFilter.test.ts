@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { searchOfStoredFilter } from '../../../../src/log/search/storedFilter';
+import { convertStoredFilter } from '../../../../src/log/search/storedFilter';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { filteredRows, type StoredFilter } from '../../../fixtures/filters';
 
@@ -22,7 +22,7 @@ function rows(text: string, filter: StoredFilter): readonly number[] {
 describe('a filter that the first release stored', () => {
   it('becomes a search, whatever names it holds', () => {
     assert.equal(
-      searchOfStoredFilter(
+      convertStoredFilter(
         'outcomes=failure&opcodes=a%3Db%26c&users=a%20b&users=bob&connections=1&reboots=16&to=999999',
       ),
       'is:failed opcode:"a=b&c" user:"a b",bob connection:0x4000 start:0x10 until:1970-01-01T00:00:01Z',
@@ -30,7 +30,7 @@ describe('a filter that the first release stored', () => {
   });
 
   it('yields no search if it is malformed', () => {
-    assert.equal(searchOfStoredFilter(''), '');
+    assert.equal(convertStoredFilter(''), '');
     for (const query of [
       'users',
       'users=%',
@@ -40,7 +40,7 @@ describe('a filter that the first release stored', () => {
       'made=up',
       'up=1',
     ])
-      assert.equal(searchOfStoredFilter(query), undefined, query);
+      assert.equal(convertStoredFilter(query), undefined, query);
   });
 
   it('shows what any value of a kind matches, and every kind', () => {

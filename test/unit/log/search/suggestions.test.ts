@@ -1,7 +1,11 @@
 import assert from 'node:assert/strict';
 import { parseSearch } from '../../../../src/log/search/parseSearch';
 import { clockOfNow } from '../../../../src/log/search/searchTimes';
-import { correctionOf, suggestions, type KnownValue } from '../../../../src/log/search/suggestions';
+import {
+  findCorrection,
+  suggestCompletions,
+  type KnownValue,
+} from '../../../../src/log/search/suggestions';
 
 const values: readonly KnownValue[] = [
   { field: 'user', value: 'payments_app', count: 83 },
@@ -12,10 +16,11 @@ const values: readonly KnownValue[] = [
   { field: 'is', value: 'ok', count: 1 },
 ];
 const offered = (text: string, caret = text.length) => {
-  const { from, items } = suggestions(text, caret, values);
+  const { from, items } = suggestCompletions(text, caret, values);
   return items.map(({ insert }) => text.slice(0, from) + insert + text.slice(caret));
 };
-const corrected = (text: string) => correctionOf(parseSearch(text, clockOfNow(0)), values)?.search;
+const corrected = (text: string) =>
+  findCorrection(parseSearch(text, clockOfNow(0)), values)?.search;
 
 describe('the suggestions for a search', () => {
   it('are the fields if nothing is typed yet', () => {

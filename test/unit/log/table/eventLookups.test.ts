@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { EventTable } from '../../../../src/log/table/eventTable';
 import { EventLookups } from '../../../../src/log/table/eventLookups';
-import { sequenceGap } from '../../../../src/cluster/subjects/relations';
+import { findSequenceGap } from '../../../../src/cluster/subjects/relations';
 import { auditLogs } from '../../../fixtures/auditLogs';
 
 /** The matching rows, by linear search. */
@@ -99,7 +99,11 @@ describe('the lookups', () => {
     fc.assert(
       fc.property(meetingLogs, (log) => {
         for (let row = 0; row < log.length; row++) {
-          assert.deepEqual(sequenceGap(log, row), scannedGap(log, row), `gap before row ${row}`);
+          assert.deepEqual(
+            findSequenceGap(log, row),
+            scannedGap(log, row),
+            `gap before row ${row}`,
+          );
         }
       }),
     );

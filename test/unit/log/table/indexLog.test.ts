@@ -1,19 +1,19 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { AuditLog } from '../../../../src/log/table/auditLog';
-import { Kind } from '../../../../src/log/table/eventTable';
+import { RowKind } from '../../../../src/log/table/eventTable';
 import { indexBytes } from '../../../../src/log/table/indexLog';
 import { countLineEnds } from '../../../../src/log/text/linePlaces';
 import { MemoryBytes } from '../../../../src/log/scan/logBytes';
-import { utf8Places } from '../../../../src/log/scan/utf8Places';
-import { segments } from '../../../../src/log/text/segments';
+import { mapUtf8Offsets } from '../../../../src/log/scan/utf8Places';
+import { splitSegments } from '../../../../src/log/text/segments';
 import { auditLogs } from '../../../fixtures/auditLogs';
 import { decodedRow, tableRow, textBetween } from '../../../fixtures/tableRows';
 import { caseCount } from '../../../host/caseCount';
 
 /** Checks every row's fields and position against the decoder. */
 function assertAgrees(log: AuditLog): void {
-  const events = [...segments(log.text)].filter(({ kind }) => kind !== 'between');
+  const events = [...splitSegments(log.text)].filter(({ kind }) => kind !== 'between');
   assert.equal(log.length, events.length);
   for (const [row, { kind, start, end }] of events.entries()) {
     const event = log.event(row);
@@ -25,7 +25,7 @@ function assertAgrees(log: AuditLog): void {
     const { table } = log;
     assert.deepEqual(
       [table.kind(row), table.start(row), table.end(row)],
-      [Kind[kind === 'certificate' ? 'certificate' : 'audit'], start, end],
+      [RowKind[kind === 'certificate' ? 'certificate' : 'audit'], start, end],
     );
     const lineStart = log.text.lastIndexOf('\n', start === 0 ? -1 : start - 1) + 1;
     const place = [start === 0 ? 0 : countLineEnds(log.text, 0, start), start - lineStart];
@@ -169,7 +169,7 @@ describe('the index', () => {
           const bytes = Uint8Array.from(codes);
           const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
           const text = decoder.decode(bytes);
-          const places = utf8Places(bytes, text.length);
+          const places = mapUtf8Offsets(bytes, text.length);
           for (let unit = 0; unit <= text.length; unit++) {
             if (/[\udc00-\udfff]/.test(text.charAt(unit))) continue; // no character begins here
             assert.equal(decoder.decode(bytes.subarray(0, places[unit])), text.slice(0, unit));

@@ -22,7 +22,7 @@ function assertTallies(text: string, leftOut = 0): void {
   for (const { piece } of table.parts()) {
     const rows = Array.from({ length: piece.rows - leftOut }, (_, at) => first + at);
     first += piece.rows;
-    const { kinds, names, starts, length, times } = tallyOf(piece, rows.length);
+    const { kinds, names, boots, length, times } = tallyOf(piece, rows.length);
     const each = (count: 'events' | 'failures'): readonly (string | undefined)[] =>
       names.flatMap((one) =>
         Array.from({ length: one[count] }, () => piece.vocabulary.name(one.number)),
@@ -32,11 +32,11 @@ function assertTallies(text: string, leftOut = 0): void {
       counted(rows.map((row) => table.facts(row))),
     );
     assert.deepEqual(
-      starts.map(({ number, events }) => [number, events]),
+      boots.map(({ number, events }) => [number, events]),
       counted([...piece.reboots.subarray(0, rows.length)]),
     );
     assert.deepEqual(counted(each('events')), counted(rows.flatMap(namesOf)));
-    const failed = rows.filter((row) => table.ended(row) === OutcomeCode.failure);
+    const failed = rows.filter((row) => table.outcome(row) === OutcomeCode.failure);
     assert.deepEqual(each('failures').toSorted(), failed.flatMap(namesOf).sort());
     assert.equal(
       length,

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { atOnce } from '../../../../src/log/slices';
-import { clientLogOf } from '../../../../src/log/client/indexing/clientIndex';
+import { indexClientLog } from '../../../../src/log/client/indexing/clientIndex';
 import { ClientReader } from '../../../../src/log/client/indexing/clientReader';
 import { decodeClientLine } from '../../../../src/log/client/lines/decodeClientLine';
 import { explanationOf } from '../../../../src/log/client/lines/describeClientLine';
-import { withoutSecrets } from '../../../../src/log/text/secrets';
+import { maskSecrets } from '../../../../src/log/text/secrets';
 import { clientRecord } from '../../../fixtures/clientLines';
 import { secret, typedPasswords } from '../../../fixtures/typedPasswords';
 
@@ -20,11 +20,11 @@ const wrappers: readonly ((line: string) => string)[] = [
 describe('a password or PIN', () => {
   for (const text of typedPasswords) {
     it(`is hidden in ${JSON.stringify(text.replace(secret, '…'))}`, () => {
-      assert.doesNotMatch(withoutSecrets(text), /Tr0ub/);
-      assert.match(withoutSecrets(text), /\*{4}/);
+      assert.doesNotMatch(maskSecrets(text), /Tr0ub/);
+      assert.match(maskSecrets(text), /\*{4}/);
       const wrapped = wrappers.map((wrap) => text.split('\n').map(wrap).join('\n'));
       for (const whole of [...wrapped, JSON.stringify({ log: text })]) {
-        const log = atOnce(clientLogOf(whole));
+        const log = atOnce(indexClientLog(whole));
         const rows = Array.from(log.kinds, (_, row) => [log.line(row), log.text(row)]);
         assert.doesNotMatch(JSON.stringify([rows, log.samples, log.failures]), /Tr0ub/);
       }
@@ -61,7 +61,7 @@ describe('a password or PIN', () => {
       'loginHSM CO admin -hpswd\nEnter password:',
       '- name: HSM_USER\n  value: bob',
     ])
-      assert.equal(withoutSecrets(text), text);
+      assert.equal(maskSecrets(text), text);
   });
 
   it('is hidden up to the end of its block, dump or quotes', () => {
@@ -78,7 +78,7 @@ describe('a password or PIN', () => {
       ['CLOUDHSM_PIN=bob:a cloudhsm-cli key list', 'CLOUDHSM_PIN=**** cloudhsm-cli key list'],
       ['-e "HSM_PIN=a b" -e "HSM_USER=bob"', '-e "HSM_PIN=**** -e "HSM_USER=bob"'],
     ] as const)
-      assert.equal(withoutSecrets(text), shown);
+      assert.equal(maskSecrets(text), shown);
   });
 
   it('does not hide which known message a line has', () => {
@@ -88,24 +88,24 @@ describe('a password or PIN', () => {
 
   it('is hidden between colours, which other lines keep', () => {
     const green = (word: string): string => `\u001b[32m${word}\u001b[0m`;
-    assert.equal(withoutSecrets(`HSM_PASSWORD${green('=')}${secret}`), 'HSM_PASSWORD=****');
-    assert.equal(withoutSecrets(`${green('loginHSM')} CO a ${secret}`), 'loginHSM CO a ****');
-    assert.equal(withoutSecrets(green('passed')), green('passed'));
+    assert.equal(maskSecrets(`HSM_PASSWORD${green('=')}${secret}`), 'HSM_PASSWORD=****');
+    assert.equal(maskSecrets(`${green('loginHSM')} CO a ${secret}`), 'loginHSM CO a ****');
+    assert.equal(maskSecrets(green('passed')), green('passed'));
   });
 
   it('is hidden up to the next command of cmd', () => {
-    assert.equal(withoutSecrets('set HSM_PIN=a b && java App'), 'set HSM_PIN=**** && java App');
+    assert.equal(maskSecrets('set HSM_PIN=a b && java App'), 'set HSM_PIN=**** && java App');
   });
 
   it('is hidden in a named field of a Go struct, beside a PKCS #11 library', () => {
     const struct = (password: string): string =>
       `{Path:/opt/cloudhsm/lib/libcloudhsm_pkcs11.so Auth:bob:${password}}`;
-    assert.equal(withoutSecrets(struct('S3cretB')), struct('****'));
+    assert.equal(maskSecrets(struct('S3cretB')), struct('****'));
   });
 
   it('leaves the rest of a sentence that has the word set', () => {
     assert.equal(
-      withoutSecrets('Failed to set user_pin=1234 for slot 1: CKR_PIN_INCORRECT'),
+      maskSecrets('Failed to set user_pin=1234 for slot 1: CKR_PIN_INCORRECT'),
       'Failed to set user_pin=**** for slot 1: CKR_PIN_INCORRECT',
     );
   });
@@ -116,15 +116,15 @@ describe('a password or PIN', () => {
       'HSM login: PIN: locked, giving up',
       '{"msg":"wrong user or pin: invalid"}',
     ])
-      assert.equal(withoutSecrets(line), line);
+      assert.equal(maskSecrets(line), line);
   });
 
   it('is not a function in OpenSSL’s error, or a URI without one', () => {
     const uri = 'No key in hsm1 from org.openssl.engine:pkcs11:pkcs11:token=hsm1;object=a';
     const error = 'error:8207B0B3:PKCS#11 module:pkcs11_reload_key:Session handle invalid';
-    for (const line of [uri, error]) assert.equal(withoutSecrets(line), line);
+    for (const line of [uri, error]) assert.equal(maskSecrets(line), line);
     for (const line of [`${uri};pin-value=bob:Tulip9stone`, `${error} module:bob:Tulip9stone`])
-      assert.doesNotMatch(withoutSecrets(line), /Tulip/);
+      assert.doesNotMatch(maskSecrets(line), /Tulip/);
   });
 
   it('is hidden if it only begins like such a word, or belongs to another name', () => {
@@ -132,7 +132,7 @@ describe('a password or PIN', () => {
       ...['login with PIN: locked:Tulip9', 'login with PIN: locked9', 'PIN: locked out Tulip9'],
       ...['login with pin=locked', 'so-pin: locked', 'password: locked', 'with PIN: locked"9'],
     ])
-      assert.doesNotMatch(withoutSecrets(line), /locked|Tulip/, line);
+      assert.doesNotMatch(maskSecrets(line), /locked|Tulip/, line);
   });
 
   it('is looked for where one can be, and nowhere else', () => {
@@ -167,7 +167,7 @@ describe('a password or PIN', () => {
       'owner:somebody has no library beside it',
       '8061C2:error:418000A0:PKCS#11 module:login:PIN incorrect:session.c:77:',
     ]) {
-      assert.equal(withoutSecrets(line), line);
+      assert.equal(maskSecrets(line), line);
     }
   });
 });
@@ -177,7 +177,7 @@ describe('text with several colons beside a PKCS #11 library', () => {
 
   it('is masked whole if it has the shape of a PIN', () => {
     for (const password of ['Xk3:9fjq2', 'a:b:c:long', 'summer:Holidays', '2026:Winter!'])
-      assert.equal(withoutSecrets(beside(`app_user:${password}`)), beside('app_user:****'));
+      assert.equal(maskSecrets(beside(`app_user:${password}`)), beside('app_user:****'));
   });
 
   it('stays if it is a name, an address or a position', () => {
@@ -191,7 +191,7 @@ describe('text with several colons beside a PKCS #11 library', () => {
       'routines:ENGINE_by_id:no such engine',
       'Started:2026-03-12T03:12:07Z',
     ])
-      assert.equal(withoutSecrets(beside(text)), beside(text));
+      assert.equal(maskSecrets(beside(text)), beside(text));
   });
 });
 
@@ -199,7 +199,7 @@ describe('text that looks like a URI or an error code', () => {
   it('stays if it is a function and a reason in OpenSSL’s error, whatever its library', () => {
     for (const library of ['Vendor defined', 'pkcs11 engine', 'PKCS#11 module']) {
       const line = `00AB:error:80009005:${library}:pkcs11_reload_key:Session handle invalid:a.c:1: hsm1`;
-      assert.equal(withoutSecrets(line), line);
+      assert.equal(maskSecrets(line), line);
     }
   });
 
@@ -211,6 +211,6 @@ describe('text that looks like a URI or an error code', () => {
       '00AB:error:418000A0:PKCS#11 module:login:app:Maple7Quartz',
       'SEC_ERROR_BAD_PASSWORD: Maple7Quartz',
     ])
-      assert.doesNotMatch(withoutSecrets(line), /Maple7Quartz/);
+      assert.doesNotMatch(maskSecrets(line), /Maple7Quartz/);
   });
 });

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { secretPatterns, withoutSecrets } from '../../../../src/log/text/secrets';
+import { secretPatterns, maskSecrets } from '../../../../src/log/text/secrets';
 
 type PatternName = keyof typeof secretPatterns;
 
@@ -71,10 +71,10 @@ describe('the patterns for secrets', () => {
   for (const [name, example] of Object.entries(examples)) {
     it(`masks ${example} by ${name}, alone and among the others`, () => {
       assert.doesNotMatch(example.replace(secretPatterns[name as PatternName], '$1'), /hunter/);
-      assert.doesNotMatch(withoutSecrets(example), /hunter/);
+      assert.doesNotMatch(maskSecrets(example), /hunter/);
     });
   }
 
   for (const [title, example] of Object.entries(examplesInContext))
-    it(`masks ${title}`, () => assert.doesNotMatch(withoutSecrets(example), /hunter/));
+    it(`masks ${title}`, () => assert.doesNotMatch(maskSecrets(example), /hunter/));
 });

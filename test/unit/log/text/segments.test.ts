@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { segments } from '../../../../src/log/text/segments';
+import { splitSegments } from '../../../../src/log/text/segments';
 import { auditLogs } from '../../../fixtures/auditLogs';
 
 function pieces(text: string): string[] {
-  return [...segments(text)].map(({ start, end }) => text.slice(start, end));
+  return [...splitSegments(text)].map(({ start, end }) => text.slice(start, end));
 }
 
 function events(text: string): string[] {
-  return [...segments(text)]
+  return [...splitSegments(text)]
     .filter(({ kind }) => kind !== 'between')
     .map(({ start, end }) => text.slice(start, end));
 }

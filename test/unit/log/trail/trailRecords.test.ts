@@ -4,9 +4,13 @@ import { cellInLine } from '../../../../src/log/text/tableCells';
 import { hoverText } from '../../../fixtures/hoverText';
 import { describeTrail } from '../../../../src/log/trail/describeTrail';
 import { trailCalls, trailServiceEvents } from '../../../../src/log/reference/trailEvents';
-import { trailEvent } from '../../../../src/log/trail/trailEvent';
-import { looksLikeTrail, trailRecords } from '../../../../src/log/trail/trailRecords';
-import { trailColumns, trailPlace, trailText } from '../../../../src/log/trail/trailText';
+import { parseTrailEvent } from '../../../../src/log/trail/trailEvent';
+import { looksLikeTrail, parseTrailEvents } from '../../../../src/log/trail/trailRecords';
+import {
+  trailColumns,
+  trailEventOffset,
+  renderTrailText,
+} from '../../../../src/log/trail/trailText';
 import { trailRecords as sampleRecords } from '../../../fixtures/sample/trailStory';
 
 const records = sampleRecords();
@@ -62,7 +66,7 @@ describe('the records of CloudTrail', () => {
   };
   for (const [form, text] of Object.entries(forms)) {
     it(`are found in ${form}`, () => {
-      const { events, otherLines } = trailRecords(text);
+      const { events, otherLines } = parseTrailEvents(text);
       assert.deepEqual(
         events.map(({ id }) => id),
         ids,
@@ -73,19 +77,19 @@ describe('the records of CloudTrail', () => {
 
   it('are found in a truncated file, which is reported', () => {
     const text = JSON.stringify({ Records: records }, undefined, 2);
-    const { events, damage } = trailRecords(text.slice(0, text.length - 40));
+    const { events, damage } = parseTrailEvents(text.slice(0, text.length - 40));
     assert.deepEqual(
       events.map(({ id }) => id),
       ids.slice(0, -1),
     );
     assert.equal(damage, 'cut');
-    assert.equal(trailRecords(text).damage, undefined);
+    assert.equal(parseTrailEvents(text).damage, undefined);
     const quote = 'a " b\n{"x": "}{"}\n' + JSON.stringify(records[0], undefined, 1);
-    assert.equal(trailRecords(quote).events.length, 1);
+    assert.equal(parseTrailEvents(quote).events.length, 1);
   });
 
   it('are kept beside other lines, which are reported', () => {
-    const { events, otherLines } = trailRecords(
+    const { events, otherLines } = parseTrailEvents(
       ['# exported', JSON.stringify(records[0]), '', '{"a": 1}', JSON.stringify(records[1])].join(
         '\n',
       ),
@@ -98,7 +102,7 @@ describe('the records of CloudTrail', () => {
     const [first, second] = records.map((one) => JSON.stringify(one, undefined, 2));
     const lines = (first ?? '').split('\n').length;
     const text = [first, '{', '  "eventName": broken', '}', '{"a": 1}', second].join('\n');
-    const { events, otherLines, damage } = trailRecords(text);
+    const { events, otherLines, damage } = parseTrailEvents(text);
     assert.deepEqual(
       events.map(({ id }) => id),
       ids.slice(0, 2),
@@ -106,7 +110,7 @@ describe('the records of CloudTrail', () => {
     assert.deepEqual(otherLines, [lines + 2, lines + 4]);
     assert.notEqual(damage, 'cut');
     const list = JSON.stringify({ Records: records }, undefined, 2);
-    assert.deepEqual(trailRecords(list.slice(0, list.length - 40)).otherLines, []);
+    assert.deepEqual(parseTrailEvents(list.slice(0, list.length - 40)).otherLines, []);
   });
 
   it('are looked for in any text without an error', () => {
@@ -118,8 +122,8 @@ describe('the records of CloudTrail', () => {
           fc.jsonValue().map((value) => JSON.stringify({ Records: value })),
         ),
         (text) => {
-          const { events } = trailRecords(text);
-          trailText(events);
+          const { events } = parseTrailEvents(text);
+          renderTrailText(events);
         },
       ),
     );
@@ -136,7 +140,7 @@ describe('the records of CloudTrail', () => {
 
 describe('a decoded event of CloudTrail', () => {
   it('says who did what, from where, on what, and how it ended', () => {
-    const { text } = trailText(trailRecords(JSON.stringify(records)).events);
+    const { text } = renderTrailText(parseTrailEvents(JSON.stringify(records)).events);
     const lines = text.split('\n');
     assert.match(
       lines[0] ?? '',
@@ -156,7 +160,9 @@ describe('a decoded event of CloudTrail', () => {
   });
 
   it('is listed in time order, oldest first', () => {
-    const { eventOfLine } = trailText([...trailRecords(JSON.stringify(records)).events].reverse());
+    const { eventOfLine } = renderTrailText(
+      [...parseTrailEvents(JSON.stringify(records)).events].reverse(),
+    );
     assert.deepEqual(
       eventOfLine.flatMap((event) => (event === undefined ? [] : [event.id])),
       ids,
@@ -165,15 +171,17 @@ describe('a decoded event of CloudTrail', () => {
 
   it('explains the outcome of an asynchronous call, a read-only call and a service event', () => {
     const ended = (members: Readonly<Record<string, unknown>>): string | undefined =>
-      hoverText(describeTrail(trailEvent(record(members)), 'outcome'));
+      hoverText(describeTrail(parseTrailEvent(record(members)), 'outcome'));
     assert.match(ended({}) ?? '', /can still fail/);
     assert.match(ended({ eventName: 'DescribeClusters' }) ?? '', /changes nothing/);
     assert.match(ended({ eventType: 'AwsServiceEvent' }) ?? '', /by itself/);
   });
 
   it('distinguishes an API call from a service event of the same name', () => {
-    const call = trailEvent(record({ eventName: 'DeleteBackup' }));
-    const service = trailEvent(record({ eventName: 'DeleteBackup', eventType: 'AwsServiceEvent' }));
+    const call = parseTrailEvent(record({ eventName: 'DeleteBackup' }));
+    const service = parseTrailEvent(
+      record({ eventName: 'DeleteBackup', eventType: 'AwsServiceEvent' }),
+    );
     assert.match(
       hoverText(describeTrail(call, 'event')),
       /Delete a backup[^]*`aws cloudhsmv2 delete-backup`/,
@@ -182,7 +190,7 @@ describe('a decoded event of CloudTrail', () => {
   });
 
   it('does not say that a rejected call had its effect', () => {
-    const call = trailEvent(record({ eventName: 'DeleteBackup', errorCode: 'AccessDenied' }));
+    const call = parseTrailEvent(record({ eventName: 'DeleteBackup', errorCode: 'AccessDenied' }));
     assert.match(
       hoverText(describeTrail(call, 'event')),
       /`DeleteBackup`\nThe call was rejected\./,
@@ -193,7 +201,7 @@ describe('a decoded event of CloudTrail', () => {
     assert.equal(trailCalls.length, 18);
     assert.equal(trailServiceEvents.length, 6);
     for (const { name, kind, meaning, link } of [...trailCalls, ...trailServiceEvents]) {
-      const event = trailEvent(
+      const event = parseTrailEvent(
         record({
           eventName: name,
           eventType: kind === 'service' ? 'AwsServiceEvent' : 'AwsApiCall',
@@ -203,12 +211,14 @@ describe('a decoded event of CloudTrail', () => {
       assert.ok(hoverText(description).includes(meaning), name);
       assert.equal(description.page?.url, link);
     }
-    const unknown = describeTrail(trailEvent(record({ eventName: 'MakeCoffee' })), 'event');
+    const unknown = describeTrail(parseTrailEvent(record({ eventName: 'MakeCoffee' })), 'event');
     assert.match(hoverText(unknown), /Unknown event/);
   });
 
   it('names the stream that an HSM begins or ends, but not for a rejected call', () => {
-    const streams = records.map((one) => trailEvent(one).stream).filter((one) => one !== undefined);
+    const streams = records
+      .map((one) => parseTrailEvent(one).stream)
+      .filter((one) => one !== undefined);
     assert.deepEqual(
       streams.map(({ hsm, end }) => `${hsm} ${end}`),
       [
@@ -221,15 +231,15 @@ describe('a decoded event of CloudTrail', () => {
   });
 
   it('shows events of other services with their service', () => {
-    const { text } = trailText([
-      trailEvent(record({ eventSource: 'ec2.amazonaws.com', eventName: 'RunInstances' })),
+    const { text } = renderTrailText([
+      parseTrailEvent(record({ eventSource: 'ec2.amazonaws.com', eventName: 'RunInstances' })),
     ]);
     assert.match(text, / {2}ec2:RunInstances {2}.*Event of another service$/m);
   });
 
   it('shows a sign-in that failed as rejected, though its record has no code', () => {
     const signIn = (members: Readonly<Record<string, unknown>>) => {
-      const event = trailEvent(
+      const event = parseTrailEvent(
         record({
           eventName: 'ConsoleLogin',
           eventSource: 'signin.amazonaws.com',
@@ -237,7 +247,7 @@ describe('a decoded event of CloudTrail', () => {
           ...members,
         }),
       );
-      const [, line = ''] = trailText([event]).text.split('\n');
+      const [, line = ''] = renderTrailText([event]).text.split('\n');
       return { outcome: line.split(/ {2,}/)[1], hover: hoverText(describeTrail(event, 'outcome')) };
     };
     const failure = { ConsoleLogin: 'Failure' };
@@ -254,7 +264,7 @@ describe('a decoded event of CloudTrail', () => {
 
   it('names a backup from its ARN, and shows the request parameters in a hover', () => {
     const backupArn = 'arn:aws:cloudhsm:eu-central-1:123456789012:backup/backup-sampledemo2a';
-    const shared = trailEvent(
+    const shared = parseTrailEvent(
       record({
         eventName: 'PutResourcePolicy',
         requestParameters: { resourceArn: backupArn, policy: '{"Principal":"999999999999"}' },
@@ -262,11 +272,11 @@ describe('a decoded event of CloudTrail', () => {
     );
     assert.deepEqual(shared.targets, ['backup-sampledemo2a']);
     assert.match(hoverText(describeTrail(shared, 'on')), /policy: `{"Principal":"9{12}"}`/);
-    const expired = trailEvent(
+    const expired = parseTrailEvent(
       record({ eventType: 'AwsServiceEvent', resources: [{ ARN: backupArn }] }),
     );
     assert.deepEqual(expired.targets, ['backup-sampledemo2a']);
-    const copy = trailEvent(
+    const copy = parseTrailEvent(
       record({ requestParameters: { backupId: 'backup-a', to: { region: 'us-east-1', days: 9 } } }),
     );
     assert.match(
@@ -274,12 +284,12 @@ describe('a decoded event of CloudTrail', () => {
       /`backup-a`\nto\.region: `us-east-1` · to\.days: `9`\n/,
     );
     const many = Object.fromEntries(Array.from({ length: 99 }, (_, index) => [`p${index}`, 1]));
-    assert.equal(trailEvent(record({ requestParameters: many })).parameters.length, 12);
+    assert.equal(parseTrailEvent(record({ requestParameters: many })).parameters.length, 12);
   });
 
   it('has room for the events of a busy account @slow', () => {
-    const event = trailEvent(record({}));
-    const { eventOfLine } = trailText(Array.from({ length: 150_000 }, () => event));
+    const event = parseTrailEvent(record({}));
+    const { eventOfLine } = renderTrailText(Array.from({ length: 150_000 }, () => event));
     assert.equal(eventOfLine.length, 150_001);
   });
 
@@ -293,7 +303,7 @@ describe('a decoded event of CloudTrail', () => {
           code: fc.string({ minLength: 1 }),
         }),
         ({ name, agent, who, code }) => {
-          const event = trailEvent(
+          const event = parseTrailEvent(
             record({
               eventName: name,
               userAgent: agent,
@@ -303,7 +313,7 @@ describe('a decoded event of CloudTrail', () => {
               userIdentity: { userName: who },
             }),
           );
-          const { text, eventOfLine } = trailText([event]);
+          const { text, eventOfLine } = renderTrailText([event]);
           const lines = text.split('\n');
           assert.equal(lines.length, 3);
           assert.deepEqual(eventOfLine, [undefined, event]);
@@ -315,18 +325,21 @@ describe('a decoded event of CloudTrail', () => {
   });
 
   it('is found by its id, even below notes', () => {
-    const shown = trailText(trailRecords(JSON.stringify(records)).events, ['A note.', 'Another.']);
+    const shown = renderTrailText(parseTrailEvents(JSON.stringify(records)).events, [
+      'A note.',
+      'Another.',
+    ]);
     for (const id of ids) {
-      const place = trailPlace(shown, String(id));
+      const place = trailEventOffset(shown, String(id));
       const line = shown.text.slice(0, place).split('\n').length - 1;
       assert.equal(shown.eventOfLine[line]?.id, id);
       assert.equal(place === 0 || shown.text[(place ?? 0) - 1] === '\n', true);
     }
-    assert.equal(trailPlace(shown, 'none'), undefined);
+    assert.equal(trailEventOffset(shown, 'none'), undefined);
   });
 
   it('maps a position in its line to a column', () => {
-    const { text } = trailText([trailEvent(record({}))]);
+    const { text } = renderTrailText([parseTrailEvent(record({}))]);
     const line = text.split('\n')[1] ?? '';
     assert.equal(cellInLine(trailColumns, line, 3)?.column, 'time');
     assert.equal(cellInLine(trailColumns, line, line.indexOf('CreateHsm') + 2)?.column, 'event');
@@ -334,14 +347,14 @@ describe('a decoded event of CloudTrail', () => {
   });
 
   it('is found in its column, however many blanks a name has', () => {
-    const event = trailEvent(
+    const event = parseTrailEvent(
       record({
         userIdentity: { userName: '  a   b  "  ' },
         sourceIPAddress: '198.51.100.24',
         errorMessage: '  no   way  ',
       }),
     );
-    const line = trailText([event]).text.split('\n')[1] ?? '';
+    const line = renderTrailText([event]).text.split('\n')[1] ?? '';
     const columnOf = (text: string): string | undefined =>
       cellInLine(trailColumns, line, line.indexOf(text))?.column;
     assert.equal(columnOf('no way'), 'outcome');

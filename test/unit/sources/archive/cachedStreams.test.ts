@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import * as fs from 'node:fs';
 import * as path from 'node:path';
-import { CachedStreams } from '../../../../src/sources/archive/cachedStreams';
+import { ArchivedStreams } from '../../../../src/sources/archive/cachedStreams';
 import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchSource';
-import { clusterAt } from '../../../../src/sources/logGroup';
-import { allStreams } from '../../../../src/sources/logSource';
-import { nodeSpoolFiles } from '../../../../src/sources/spool/spoolFiles';
+import { clusterFromLogGroup } from '../../../../src/sources/logGroup';
+import { listAllStreams } from '../../../../src/sources/logSource';
+import { nodeCacheFiles } from '../../../../src/sources/spool/spoolFiles';
 import type { Endpoint } from '../../../endpoint/server';
 import { numberedEvent, numberedEvents } from '../../../fixtures/clusterTab';
 import { EagerClock } from '../../../fixtures/eagerClock';
@@ -40,15 +40,15 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
   afterEach(() => Promise.all([folder.remove(), backup.remove()]));
 
   /** One run, a day after the last. */
-  async function read(files = nodeSpoolFiles, { logGroup = group, url = endpoint.url } = {}) {
+  async function read(files = nodeCacheFiles, { logGroup = group, url = endpoint.url } = {}) {
     clock.time += dayMs;
     const connection = { name: 'test', region: 'us-east-1', endpoint: endpoint.url };
     const source = new CloudWatchSource(connection, { rates: eagerRates() });
     source.service = () => Promise.resolve({ ...connection, endpoint: url });
-    const cluster = clusterAt(logGroup);
-    const listed = await allStreams(source, cluster);
+    const cluster = clusterFromLogGroup(logGroup);
+    const listed = await listAllStreams(source, cluster);
     const said: string[] = [];
-    const cache = new CachedStreams({
+    const cache = new ArchivedStreams({
       ...{ source, cluster, clock, files, listed, streams: listed, folder: folder.path },
       key: [connection.region, url],
       random: () => 0.5,
@@ -204,7 +204,7 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     const logGroup = '/aws/cloudhsm/cluster-b';
     const created = Date.UTC(2024, 2, 1);
     endpoint.store.createStream(endpoint.store.createGroup(logGroup), 'hsm-b', created);
-    const { count, lapses } = await read(nodeSpoolFiles, {
+    const { count, lapses } = await read(nodeCacheFiles, {
       logGroup,
       url: 'http://127.0.0.1:42635',
     });

@@ -1,4 +1,4 @@
-import { nodeSpoolFiles, type SpoolFiles } from '../../../../src/sources/spool/spoolFiles';
+import { nodeCacheFiles, type CacheFiles } from '../../../../src/sources/spool/spoolFiles';
 
 /** A disk that is `briefly full` refuses only a few writes. A `killed` process does nothing more. */
 export type DiskFault = 'full' | 'briefly full' | 'denied' | 'killed';
@@ -6,7 +6,7 @@ export type DiskFault = 'full' | 'briefly full' | 'denied' | 'killed';
 const codes = { full: 'ENOSPC', 'briefly full': 'ENOSPC', denied: 'EACCES', killed: 'EIO' };
 
 /** The real disk, until the fault has let `after` operations through. A failed append writes half. */
-export function faultyDisk(fault: DiskFault, after = 0): SpoolFiles {
+export function faultyDisk(fault: DiskFault, after = 0): CacheFiles {
   let left = after;
   const affected: readonly string[] = {
     full: ['append', 'write'],
@@ -14,7 +14,7 @@ export function faultyDisk(fault: DiskFault, after = 0): SpoolFiles {
     denied: ['read'],
     killed: ['append', 'write', 'truncate', 'rename', 'remove'],
   }[fault];
-  const operations = Object.entries(nodeSpoolFiles) as [string, (...args: unknown[]) => unknown][];
+  const operations = Object.entries(nodeCacheFiles) as [string, (...args: unknown[]) => unknown][];
   const faulty = operations.map(([syscall, operation]) => {
     const attempt = async (path: string, ...args: unknown[]): Promise<unknown> => {
       const fails = affected.includes(syscall) && left-- <= 0;
@@ -26,5 +26,5 @@ export function faultyDisk(fault: DiskFault, after = 0): SpoolFiles {
     };
     return [syscall, attempt];
   });
-  return Object.fromEntries(faulty) as SpoolFiles;
+  return Object.fromEntries(faulty) as CacheFiles;
 }

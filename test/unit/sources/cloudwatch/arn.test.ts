@@ -20,9 +20,9 @@ describe('ARNs', () => {
 describe('regions', () => {
   it('lists each once, with its place', () => {
     assert.equal(new Set(regions.map(({ name }) => name)).size, regions.length);
-    for (const { name, place } of regions) {
+    for (const { name, location } of regions) {
       assert.match(name, /^[a-z]{2,4}(-[a-z]+)+-\d$/);
-      assert.ok(place.length > 0);
+      assert.ok(location.length > 0);
     }
     assert.ok(isKnownRegion('eu-central-1'));
     assert.ok(!isKnownRegion('eu-cental-1'));

@@ -11,7 +11,11 @@ import { accountOf } from '../../../../src/sources/cloudwatch/arn';
 import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchSource';
 import type { AwsConnection } from '../../../../src/sources/connections/connection';
 import { HumanError } from '../../../../src/sources/humanError';
-import { type Cluster, type LogStream, clusterAt } from '../../../../src/sources/logGroup';
+import {
+  type Cluster,
+  type LogStream,
+  clusterFromLogGroup,
+} from '../../../../src/sources/logGroup';
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
 import { fillWithSample } from '../../../endpoint/sampleData';
 import { type Endpoint, type EndpointOptions, startEndpoint } from '../../../endpoint/server';
@@ -164,7 +168,7 @@ describe('CloudWatch source at an endpoint', () => {
     const source = sourceAt(endpoint.url, { linkedAccounts: true });
     const range = { from: 0, to: 1000 };
     for (const [at, account] of accounts.entries()) {
-      const cluster = clusterAt(rows[at]!.logGroup);
+      const cluster = clusterFromLogGroup(rows[at]!.logGroup);
       const [stream] = await listedItems(source.streams(cluster));
       const [page] = await all(source.read(stream!, { direction: 'older' }));
       const [found] = await listedItems(source.search(cluster, { pattern: '', range }));

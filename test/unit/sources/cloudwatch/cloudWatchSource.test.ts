@@ -4,7 +4,7 @@ import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchS
 import type { LogsApi } from '../../../../src/sources/cloudwatch/logsApi';
 import type { AwsConnection } from '../../../../src/sources/connections/connection';
 import { HumanError } from '../../../../src/sources/humanError';
-import type { ReadOptions } from '../../../../src/sources/logSource';
+import type { StreamReadOptions } from '../../../../src/sources/logSource';
 import type { Cluster } from '../../../../src/sources/logGroup';
 import { all } from '../pages';
 import { listedItems } from '../../../fixtures/listedItems';
@@ -273,7 +273,7 @@ describe('CloudWatch source', () => {
         { events: [], nextForwardToken: 'f' },
         { events: events(3), nextForwardToken: 'f' },
       ]);
-      const options: ReadOptions = { direction: 'newer' };
+      const options: StreamReadOptions = { direction: 'newer' };
       const pages = await all(source(api).read(stream, options));
       assert.deepEqual(
         pages.map((page) => [page.events.length, page.next]),

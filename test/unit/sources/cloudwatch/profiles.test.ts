@@ -1,5 +1,9 @@
 import assert from 'node:assert/strict';
-import { defaultRegion, profileInUse, profiles } from '../../../../src/sources/cloudwatch/profiles';
+import {
+  findDefaultRegion,
+  findProfileInUse,
+  listProfiles,
+} from '../../../../src/sources/cloudwatch/profiles';
 import { type AwsFiles, makeAwsFiles } from './awsFiles';
 
 const config = `
@@ -53,13 +57,13 @@ describe('AWS profiles', () => {
   }
 
   it('are empty without config files', async () => {
-    assert.deepEqual(await profiles(), []);
-    assert.equal(await defaultRegion(undefined, {}), undefined);
+    assert.deepEqual(await listProfiles(), []);
+    assert.equal(await findDefaultRegion(undefined, {}), undefined);
   });
 
   it('come from both files, by name, with their regions and how they sign in', async () => {
     await write();
-    assert.deepEqual(await profiles(), [
+    assert.deepEqual(await listProfiles(), [
       { name: 'auditor', region: 'eu-central-1', signIn: 'sso' },
       { name: 'default', region: 'eu-west-1', signIn: 'keys' },
       { name: 'keys-only', region: undefined, signIn: 'keys' },
@@ -96,7 +100,7 @@ source_profile = person
     await files.writeCredentials(
       '[both]\naws_access_key_id = AKIAEXAMPLE\naws_secret_access_key = not-shown\n',
     );
-    const found = await profiles();
+    const found = await listProfiles();
     assert.deepEqual(
       found.map(({ name, signIn, signInProfile }) => [name, signIn, signInProfile]),
       [
@@ -113,10 +117,10 @@ source_profile = person
   it('give way to keys of the environment only where none is named', async () => {
     await write();
     const keys = { AWS_ACCESS_KEY_ID: 'AKIAEXAMPLE', AWS_SECRET_ACCESS_KEY: 'not-shown' };
-    assert.equal((await profileInUse(undefined, keys)).signIn, 'environment');
-    assert.equal((await profileInUse('auditor', keys)).signIn, 'sso');
+    assert.equal((await findProfileInUse(undefined, keys)).signIn, 'environment');
+    assert.equal((await findProfileInUse('auditor', keys)).signIn, 'sso');
     const pod = { AWS_PROFILE: 'nosuch', AWS_CONTAINER_CREDENTIALS_RELATIVE_URI: '/role' };
-    assert.equal((await profileInUse(undefined, pod)).signIn, 'container');
+    assert.equal((await findProfileInUse(undefined, pod)).signIn, 'container');
   });
 
   it('ask for MFA if they or their source profile assume a role with it', async () => {
@@ -141,7 +145,7 @@ source_profile = other
 role_arn = arn:aws:iam::444455556666:role/Other
 source_profile = one
 `);
-    const asking = (await profiles()).filter(({ asksForMfa }) => asksForMfa);
+    const asking = (await listProfiles()).filter(({ asksForMfa }) => asksForMfa);
     assert.deepEqual(
       asking.map(({ name }) => name),
       ['admin', 'chained'],
@@ -154,56 +158,59 @@ source_profile = one
     );
     await files.writeCredentials('[my team]\n[services.prod]\n[__proto__]\n');
     assert.deepEqual(
-      (await profiles()).map(({ name }) => name),
+      (await listProfiles()).map(({ name }) => name),
       ['Payments Prod', '__proto__', 'empty', 'my team', 'services.prod'],
     );
-    assert.equal(await defaultRegion('Payments Prod'), 'eu-west-1');
+    assert.equal(await findDefaultRegion('Payments Prod'), 'eu-west-1');
   });
 
   it('hold no secret', async () => {
     await write();
-    assert.ok(!/not-shown|AKIA/.test(JSON.stringify(await profiles())));
+    assert.ok(!/not-shown|AKIA/.test(JSON.stringify(await listProfiles())));
   });
 
   it('are read afresh each time', async () => {
-    assert.equal((await profiles()).length, 0);
+    assert.equal((await listProfiles()).length, 0);
     await write();
-    assert.equal((await profiles()).length, 6);
+    assert.equal((await listProfiles()).length, 6);
   });
 
   it('give the default region: of the environment, else of the profile', async () => {
     await write();
-    assert.equal(await defaultRegion(undefined, { AWS_REGION: 'us-west-2' }), 'us-west-2');
-    assert.equal(await defaultRegion(undefined, { AWS_DEFAULT_REGION: 'us-east-2' }), 'us-east-2');
-    assert.equal(await defaultRegion(undefined, {}), 'eu-west-1');
-    assert.equal(await defaultRegion(undefined, { AWS_PROFILE: 'auditor' }), 'eu-central-1');
-    assert.equal(await defaultRegion('auditor', { AWS_REGION: 'us-west-2' }), 'eu-central-1');
-    assert.equal(await defaultRegion('reader', { AWS_REGION: 'us-west-2' }), 'us-west-2');
+    assert.equal(await findDefaultRegion(undefined, { AWS_REGION: 'us-west-2' }), 'us-west-2');
+    assert.equal(
+      await findDefaultRegion(undefined, { AWS_DEFAULT_REGION: 'us-east-2' }),
+      'us-east-2',
+    );
+    assert.equal(await findDefaultRegion(undefined, {}), 'eu-west-1');
+    assert.equal(await findDefaultRegion(undefined, { AWS_PROFILE: 'auditor' }), 'eu-central-1');
+    assert.equal(await findDefaultRegion('auditor', { AWS_REGION: 'us-west-2' }), 'eu-central-1');
+    assert.equal(await findDefaultRegion('reader', { AWS_REGION: 'us-west-2' }), 'us-west-2');
   });
 
   it('count a variable that is empty as unset', async () => {
     await write();
     const empty = { AWS_REGION: '', AWS_DEFAULT_REGION: '', AWS_PROFILE: '' };
-    assert.equal(await defaultRegion(undefined, empty), 'eu-west-1');
+    assert.equal(await findDefaultRegion(undefined, empty), 'eu-west-1');
     assert.equal(
-      await defaultRegion(undefined, { ...empty, AWS_DEFAULT_REGION: 'us-east-2' }),
+      await findDefaultRegion(undefined, { ...empty, AWS_DEFAULT_REGION: 'us-east-2' }),
       'us-east-2',
     );
-    const { name, named } = await profileInUse(undefined, empty);
+    const { name, named } = await findProfileInUse(undefined, empty);
     assert.deepEqual({ name, named }, { name: 'default', named: false });
   });
 
   it('tell which one is in use and whether it exists', async () => {
     await write();
-    assert.equal((await profileInUse('auditor', {})).found?.signIn, 'sso');
-    assert.deepEqual(await profileInUse('nosuch', {}), {
+    assert.equal((await findProfileInUse('auditor', {})).found?.signIn, 'sso');
+    assert.deepEqual(await findProfileInUse('nosuch', {}), {
       name: 'nosuch',
       named: true,
       found: undefined,
       signIn: undefined,
     });
-    assert.equal((await profileInUse(undefined, { AWS_PROFILE: 'reader' })).name, 'reader');
-    const unnamed = await profileInUse(undefined, {});
+    assert.equal((await findProfileInUse(undefined, { AWS_PROFILE: 'reader' })).name, 'reader');
+    const unnamed = await findProfileInUse(undefined, {});
     assert.equal(unnamed.name, 'default');
     assert.equal(unnamed.named, false);
   });

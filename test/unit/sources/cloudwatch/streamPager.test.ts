@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchSource';
-import { clusterAt, type StoredEvent } from '../../../../src/sources/logGroup';
-import { firstPage, type ReadOptions } from '../../../../src/sources/logSource';
+import { clusterFromLogGroup, type StoredEvent } from '../../../../src/sources/logGroup';
+import { readFirstPage, type StreamReadOptions } from '../../../../src/sources/logSource';
 import type { Endpoint } from '../../../endpoint/server';
 import { numberedEvent, numberedEvents } from '../../../fixtures/clusterTab';
 import { eagerRates } from '../../../fixtures/eagerRates';
@@ -10,7 +10,7 @@ import { caseCount } from '../../../host/caseCount';
 import { useGroupEndpoint } from '../../cli/cloudwatch/groupEndpoint';
 
 const group = '/aws/cloudhsm/cluster-2kzrxm4nwde';
-const stream = { cluster: clusterAt(group), name: 'hsm-old' };
+const stream = { cluster: clusterFromLogGroup(group), name: 'hsm-old' };
 const dayMs = 86_400_000;
 const now = Date.now();
 
@@ -25,7 +25,7 @@ describe('paging through a stream @slow', () => {
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'FilterLogEvents' });
 
   /** Resumes by token after every page, as a raw tab does. */
-  async function readAll(direction: ReadOptions['direction']): Promise<StoredEvent[]> {
+  async function readAll(direction: StreamReadOptions['direction']): Promise<StoredEvent[]> {
     const source = connect();
     const pages: (readonly StoredEvent[])[] = [];
     let from: string | undefined;
@@ -48,7 +48,7 @@ describe('paging through a stream @slow', () => {
       it(`finds the end of an HSM in a few requests after ${years} years`, async () => {
         const events = numberedEvents(300, now - years * 365 * dayMs, 1000);
         endpoint.store.seed(group, stream.name, events);
-        assert.deepEqual(await firstPage(connect(), stream), events.slice(-3));
+        assert.deepEqual(await readFirstPage(connect(), stream), events.slice(-3));
         assert.equal(endpoint.requests.length, 6);
       });
     }
@@ -65,7 +65,7 @@ describe('paging through a stream @slow', () => {
       const late = numberedEvent(now - 10 * dayMs, 6);
       endpoint.store.seed(group, stream.name, numberedEvents(6, now - 365 * dayMs, 1000));
       endpoint.store.seed(group, stream.name, [{ ...late, ingestionTime: Date.now() }]);
-      assert.deepEqual(await firstPage(connect(), stream), [late]);
+      assert.deepEqual(await readFirstPage(connect(), stream), [late]);
     });
 
     it('reads every event once, whatever lies between them', () => {

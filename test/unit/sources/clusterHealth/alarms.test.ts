@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import {
-  computedAlarmTimes,
+  estimateAlarmTimes,
   alarmTimesFromHistory,
 } from '../../../../src/sources/clusterHealth/alarms';
 import type { ClusterAlarm } from '../../../../src/sources/clusterHealth/healthSource';
@@ -46,24 +46,24 @@ describe('the times of an alarm', () => {
       { hsm: 'hsm-a', times: [100, 110, 120], values: [9, 1, 1] },
       { hsm: 'hsm-b', times: [100, 110, 120], values: [1, 9, 1] },
     ];
-    assert.deepEqual(computedAlarmTimes(alarm, series, 10, range), [
+    assert.deepEqual(estimateAlarmTimes(alarm, series, 10, range), [
       { alarm: 'a', from: 100, to: 120 },
     ]);
     const low = { ...alarm, comparison: 'LessThanThreshold', threshold: 2 };
-    assert.deepEqual(computedAlarmTimes(low, series, 10, range), [
+    assert.deepEqual(estimateAlarmTimes(low, series, 10, range), [
       { alarm: 'a', from: 120, to: 130 },
     ]);
     const lowest = { ...low, statistic: 'Minimum' };
-    assert.deepEqual(computedAlarmTimes(lowest, series, 10, range), [
+    assert.deepEqual(estimateAlarmTimes(lowest, series, 10, range), [
       { alarm: 'a', from: 100, to: 130 },
     ]);
-    assert.deepEqual(computedAlarmTimes({ ...alarm, hsm: 'hsm-b' }, series, 10, range), [
+    assert.deepEqual(estimateAlarmTimes({ ...alarm, hsm: 'hsm-b' }, series, 10, range), [
       { alarm: 'a', from: 110, to: 120 },
     ]);
   });
 
   it('run from the last change if the alarm is still on', () => {
     const on = { ...alarm, state: 'ALARM' as const, changed: 170 };
-    assert.deepEqual(computedAlarmTimes(on, [], 10, range), [{ alarm: 'a', from: 170, to: 200 }]);
+    assert.deepEqual(estimateAlarmTimes(on, [], 10, range), [{ alarm: 'a', from: 170, to: 200 }]);
   });
 });

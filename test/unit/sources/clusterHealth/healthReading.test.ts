@@ -1,7 +1,15 @@
 import assert from 'node:assert/strict';
 import { formatMetricValue } from '../../../../src/log/text/quantities';
-import { metricNames, metrics, newerHsmType, rates } from '../../../../src/log/reference/metrics';
-import { metricReadings, readHealth } from '../../../../src/sources/clusterHealth/healthReading';
+import {
+  metricNames,
+  metrics,
+  newerHsmType,
+  computeRates,
+} from '../../../../src/log/reference/metrics';
+import {
+  buildMetricReadings,
+  readHealth,
+} from '../../../../src/sources/clusterHealth/healthReading';
 import type {
   HsmFacts,
   ClusterAlarm,
@@ -37,7 +45,7 @@ function readingOf(
   now = 240_000,
 ) {
   const facts = { hsmType, hsms: points.map(({ hsm = '' }) => hsmFacts(hsm)) };
-  const found = metricReadings({ series: points, unread: [] }, alarms, facts, now).find(
+  const found = buildMetricReadings({ series: points, unread: [] }, alarms, facts, now).find(
     ({ metric }) => metric.name === name,
   );
   assert.ok(found);
@@ -92,7 +100,7 @@ describe('the readings of a cluster', () => {
   /** Builds a reading from each HSM's state and points. */
   function unhealthyOf(hsms: Readonly<Record<string, readonly [string, readonly number[]]>>) {
     const hour = 3_600_000;
-    const [reading] = metricReadings(
+    const [reading] = buildMetricReadings(
       {
         series: Object.entries(hsms)
           .filter(([, [, at]]) => at.length > 0)
@@ -160,7 +168,7 @@ describe('the readings of a cluster', () => {
   });
 
   it('expect no data for a metric that the HSM type does not publish', () => {
-    const readings = metricReadings(
+    const readings = buildMetricReadings(
       { series: [], unread: [{ metric: 'HsmUnhealthy', hsm: 'hsm-a' }] },
       [],
       { hsmType: newerHsmType, hsms: [hsmFacts('hsm-a')] },
@@ -205,7 +213,7 @@ describe('the readings of a cluster', () => {
   });
 
   it('mark five metrics as unpublished on hsm2m.medium, not as zero', () => {
-    const unpublished = metricReadings(
+    const unpublished = buildMetricReadings(
       { series: [], unread: [] },
       [],
       { hsmType: newerHsmType, hsms: [] },
@@ -231,7 +239,7 @@ describe('the readings of a cluster', () => {
       series('HsmUnhealthy', 'hsm-gone', [1, 1]),
       series('HsmUnhealthy', 'hsm-new', [0, 0, 0]),
     ];
-    const [reading] = metricReadings(
+    const [reading] = buildMetricReadings(
       { series: points, unread: [] },
       [],
       { hsmType: 'hsm1.medium', hsms: [hsmFacts('hsm-new')] },
@@ -246,17 +254,17 @@ describe('the readings of a cluster', () => {
         ['hsm-gone', 'gone'],
       ],
     );
-    const [unsure] = metricReadings({ series: points, unread: [] }, [], undefined, 240_000);
+    const [unsure] = buildMetricReadings({ series: points, unread: [] }, [], undefined, 240_000);
     assert.equal(unsure?.state, 'concern', 'which HSMs there are is not known');
     const unlisted = { hsmType: 'hsm1.medium', hsms: [] };
-    const [alive] = metricReadings({ series: points, unread: [] }, [], unlisted, 240_000);
+    const [alive] = buildMetricReadings({ series: points, unread: [] }, [], unlisted, 240_000);
     assert.equal(alive?.state, 'concern', 'what publishes exists, though CloudHSM lists none');
   });
 
   it('do not report a metric as fine if some of its points could not be read', () => {
     const unread = [{ metric: 'HsmTemperature' as const, hsm: 'hsm-a' }];
     const stateOf = (value: number): string | undefined =>
-      metricReadings(
+      buildMetricReadings(
         { series: [series('HsmTemperature', 'hsm-b', [value])], unread },
         [],
         undefined,
@@ -279,8 +287,11 @@ describe('the readings of a cluster', () => {
       series('InterfaceEth2OctetsInput', 'hsm-a', [600, 1200, 2400]),
     ]);
     assert.equal(worst?.value, 20);
-    assert.deepEqual(rates({ times, values: [500, 20, 80] }), { times: [180_000], values: [1] });
-    assert.deepEqual(rates({ times: [], values: [] }), { times: [], values: [] });
+    assert.deepEqual(computeRates({ times, values: [500, 20, 80] }), {
+      times: [180_000],
+      values: [1],
+    });
+    assert.deepEqual(computeRates({ times: [], values: [] }), { times: [], values: [] });
   });
 
   it('have words for every unit', () => {

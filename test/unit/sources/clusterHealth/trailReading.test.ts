@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { changeNames } from '../../../../src/log/reference/trailEvents';
 import type { TrailOptions, TrailPage } from '../../../../src/sources/clusterHealth/healthSource';
-import { readTrail } from '../../../../src/sources/clusterHealth/trailReading';
+import { lookUpTrailEvents } from '../../../../src/sources/clusterHealth/trailReading';
 import { HumanError } from '../../../../src/sources/humanError';
 
 const minute = 60_000;
@@ -52,7 +52,7 @@ describe('reading CloudTrail', () => {
     const { asked, source } = busyTrail([deletion, other, known]);
     const range = { from: end - 30 * 24 * 60 * minute, to: end };
 
-    const { events, cutAt, cause } = await readTrail(source, { range }, 3);
+    const { events, cutAt, cause } = await lookUpTrailEvents(source, { range }, 3);
 
     assert.equal(cause, undefined);
     assert.equal(cutAt, end - 149 * minute);
@@ -90,7 +90,7 @@ describe('reading CloudTrail', () => {
         yield { records: [own], hasMore: false };
       } else yield* busy.source.trail(options);
     }
-    const { events, partNames } = await readTrail({ trail }, {}, 1);
+    const { events, partNames } = await lookUpTrailEvents({ trail }, {}, 1);
     assert.deepEqual(partNames, ['ModifyCluster']);
     assert.equal(pages, 4);
     assert.deepEqual(
@@ -102,7 +102,7 @@ describe('reading CloudTrail', () => {
   it('keeps what was read when a later request fails', async () => {
     const early = record('early', changeNames[0]!, end - 20 * 24 * 60 * minute);
     const { source } = busyTrail([early, deletion], 'DeleteHsm');
-    const { events, cutAt, partNames, cause } = await readTrail(source, {}, 2);
+    const { events, cutAt, partNames, cause } = await lookUpTrailEvents(source, {}, 2);
     assert.ok(changeNames.indexOf('DeleteHsm') > 0);
     assert.deepEqual(partNames, changeNames.slice(changeNames.indexOf('DeleteHsm')));
     assert.deepEqual(

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { CatchingUp } from '../../../../src/sources/fetch/catchingUp';
+import { CatchUpDetector } from '../../../../src/sources/fetch/catchingUp';
 import type { StoredEvent } from '../../../../src/sources/logGroup';
 
 const now = 1_750_000_000_000;
@@ -19,7 +19,7 @@ describe('catching up with a stream', () => {
   ] as const) {
     it(`continues through a backlog whose pages of ${what} take longer to fetch than the time they span`, () => {
       let time = now;
-      const catchingUp = new CatchingUp(() => time);
+      const catchingUp = new CatchUpDetector(() => time);
       for (let from = now - day; from < now - day + 20_000; from += 2000) {
         time += 3500;
         assert.equal(catchingUp.isDone(page(from, count, size), count), false);
@@ -31,7 +31,7 @@ describe('catching up with a stream', () => {
 
   it('ends when small pages take longer to fetch than the time they span', () => {
     let time = now;
-    const catchingUp = new CatchingUp(() => time);
+    const catchingUp = new CatchUpDetector(() => time);
     assert.equal(catchingUp.isDone(page(now - day, 5), 5), false);
     time += 3500;
     assert.equal(catchingUp.isDone(page(now - day + 2000, 5), 5), true);
@@ -39,7 +39,7 @@ describe('catching up with a stream', () => {
 
   it('uses the service’s clock', () => {
     let time = now;
-    const catchingUp = new CatchingUp(() => time);
+    const catchingUp = new CatchUpDetector(() => time);
     const ahead = 3_600_000;
     const full = (from: number): boolean => {
       time += 3500;

@@ -1,17 +1,17 @@
-import { nodeSpoolFiles, type SpoolFiles } from '../../../../src/sources/spool/spoolFiles';
+import { nodeCacheFiles, type CacheFiles } from '../../../../src/sources/spool/spoolFiles';
 
 /** A disk that is full after `room` bytes, until space is freed. */
-export function fullAfter(room: number): SpoolFiles & {
+export function fullAfter(room: number): CacheFiles & {
   readonly isFull: () => boolean;
   readonly makeRoom: (bytes: number) => void;
 } {
   let left = room;
   return {
-    ...nodeSpoolFiles,
+    ...nodeCacheFiles,
     append: async (file, bytes) => {
       left -= bytes.length;
       if (left < 0) throw Object.assign(new Error('no space'), { code: 'ENOSPC' });
-      await nodeSpoolFiles.append(file, bytes);
+      await nodeCacheFiles.append(file, bytes);
     },
     isFull: () => left < 0,
     makeRoom: (bytes) => (left += bytes),

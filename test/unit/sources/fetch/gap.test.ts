@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
-import { splitGap, type Gap, gapOf, pagesLeft } from '../../../../src/sources/fetch/gap';
+import { splitGap, type FetchGap, createGap, pagesLeft } from '../../../../src/sources/fetch/gap';
 
 const pageBytes = 1000;
 
 /** A one-second gap with the given densities, in bytes per ms. */
-function dense(low: number, high: number): Gap {
-  const gap = gapOf({ from: 5000, to: 6000 });
+function dense(low: number, high: number): FetchGap {
+  const gap = createGap({ from: 5000, to: 6000 });
   Object.assign(gap.low, { density: low, hasRead: true });
   Object.assign(gap.high, { density: high, hasRead: true });
   return gap;
@@ -38,7 +38,7 @@ describe('a gap', () => {
   it('is not split if nothing is known about it, or it lasts only a millisecond', () => {
     const moment = { ...dense(4000, 4000), to: 5001 };
 
-    assert.equal(splitGap(gapOf({ from: 5000, to: 6000 }), pageBytes), undefined);
+    assert.equal(splitGap(createGap({ from: 5000, to: 6000 }), pageBytes), undefined);
     assert.equal(splitGap(moment, pageBytes), undefined);
     assert.equal(moment.to, 5001);
   });

@@ -1,5 +1,5 @@
 import * as path from 'node:path';
-import { FileTooShort, type SpoolFiles } from '../../../../src/sources/spool/spoolFiles';
+import { FileTooShort, type CacheFiles } from '../../../../src/sources/spool/spoolFiles';
 
 interface MemoryFile {
   readonly bytes: Buffer;
@@ -8,7 +8,7 @@ interface MemoryFile {
 }
 
 /** In-memory spool files, for tests that write many and do not test the disk. */
-export function memoryFiles(): SpoolFiles {
+export function memoryFiles(): CacheFiles {
   const files = new Map<string, MemoryFile>();
   const found = (file: string): MemoryFile => {
     const one = files.get(file);

@@ -1,4 +1,4 @@
-import type { EventPage, LogSource, ReadOptions } from '../../../../src/sources/logSource';
+import type { EventPage, LogSource, StreamReadOptions } from '../../../../src/sources/logSource';
 import type { StoredEvent } from '../../../../src/sources/logGroup';
 import { allTime } from '../../../../src/sources/timeRange';
 
@@ -37,7 +37,7 @@ export class MemorySource implements LogSource {
 
   async *read(
     _stream: unknown,
-    { direction, range = allTime, from, pageEvents = Infinity, signal }: ReadOptions,
+    { direction, range = allTime, from, pageEvents = Infinity, signal }: StreamReadOptions,
   ): AsyncIterable<EventPage> {
     let place = from;
     for (;;) {
@@ -53,7 +53,7 @@ export class MemorySource implements LogSource {
   }
 
   private page(
-    direction: ReadOptions['direction'],
+    direction: StreamReadOptions['direction'],
     { from, to }: { readonly from: number; readonly to: number },
     place: string | undefined,
     size: number,

@@ -10,7 +10,7 @@ import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchS
 import { RangeFetch, type FetchOptions } from '../../../../src/sources/fetch/rangeFetch';
 import type { StoredEvent } from '../../../../src/sources/logGroup';
 import { parseIndexFileName } from '../../../../src/sources/spool/segment';
-import type { StreamSpool } from '../../../../src/sources/spool/streamSpool';
+import type { StreamCache } from '../../../../src/sources/spool/streamSpool';
 import { allTime } from '../../../../src/sources/timeRange';
 import type { Fault, FaultScope } from '../../../endpoint/faults';
 import { startEndpoint, type Endpoint, type EndpointOptions } from '../../../endpoint/server';
@@ -19,7 +19,7 @@ import { essence, seededEvents } from '../../../endpoint/seededEvents';
 import { makeAwsFiles, type AwsFiles } from '../cloudwatch/awsFiles';
 import { all } from '../pages';
 import { fullAfter } from './fullDisk';
-import { scratchSpool, spooled, stream, type ScratchSpool } from './scratchSpool';
+import { scratchCache, spooled, stream, type ScratchCache } from './scratchSpool';
 
 const start = 1_600_000_000_000;
 const { logGroup } = stream.cluster;
@@ -31,8 +31,8 @@ aws_secret_access_key = secret
 describe('a fetch from an endpoint', () => {
   let clock: EagerClock;
   let files: AwsFiles;
-  let scratch: ScratchSpool;
-  let spool: StreamSpool;
+  let scratch: ScratchCache;
+  let cache: StreamCache;
   let endpoint: Endpoint;
   const { random } = Math;
 
@@ -43,8 +43,8 @@ describe('a fetch from an endpoint', () => {
     await files.writeCredentials(keys);
     // Late enough for all events to have settled.
     clock = new EagerClock(1_750_000_000_000);
-    scratch = await scratchSpool(clock);
-    spool = await scratch.spool.open(['stream']);
+    scratch = await scratchCache(clock);
+    cache = await scratch.cache.open(['stream']);
   });
   afterEach(async () => {
     Math.random = random;
@@ -80,9 +80,9 @@ describe('a fetch from an endpoint', () => {
     };
     return new RangeFetch({
       source: new CloudWatchSource(connection, { rates: new RequestRates(clock) }),
-      streams: [{ stream, spool }],
+      streams: [{ stream, cache }],
       range: allTime,
-      spool: scratch.spool,
+      cache: scratch.cache,
       clock,
       random: () => 0.5,
       ...options,
@@ -96,7 +96,7 @@ describe('a fetch from an endpoint', () => {
 
   /** Asserts that every event was either fetched or reported as missing. */
   async function assertAccounted(fetch: RangeFetch, all: readonly StoredEvent[]): Promise<void> {
-    const kept = await spooled(spool);
+    const kept = await spooled(cache);
     const told = all.filter(({ timestamp }) =>
       fetch.unread.some(({ range }) => timestamp >= range.from && timestamp < range.to),
     );
@@ -124,8 +124,8 @@ describe('a fetch from an endpoint', () => {
 
     await toEnd(fetchOf());
 
-    assert.deepEqual(await spooled(spool), got.map(essence));
-    assert.deepEqual(await spooled(spool), filtered.map(essence));
+    assert.deepEqual(await spooled(cache), got.map(essence));
+    assert.deepEqual(await spooled(cache), filtered.map(essence));
   });
 
   describe('neither loses nor duplicates events', () => {
@@ -184,7 +184,7 @@ describe('a fetch from an endpoint', () => {
     const reads = await Promise.all(
       windows.map(async (window) => {
         const own = await window.open(['stream']);
-        const fetch = fetchOf({ spool: window, streams: [{ stream, spool: own }] });
+        const fetch = fetchOf({ cache: window, streams: [{ stream, cache: own }] });
         await toEnd(fetch);
         return { unread: fetch.unread, events: await spooled(own) };
       }),
@@ -198,7 +198,7 @@ describe('a fetch from an endpoint', () => {
     const range = { from: start, to: start + 600_000_000 };
     const third = scratch.other();
     const own = await third.open(['stream']);
-    await toEnd(fetchOf({ spool: third, streams: [{ stream, spool: own }], range }));
+    await toEnd(fetchOf({ cache: third, streams: [{ stream, cache: own }], range }));
     assert.deepEqual(await spooled(own, range), held());
     assert.deepEqual(endpoint.requests, []);
   });
@@ -216,7 +216,7 @@ describe('a fetch from an endpoint', () => {
         const fetch = await toEnd(fetchOf());
 
         assert.match(fetch.unread[0]?.reason?.message ?? '', sentence);
-        assert.ok((await spooled(spool)).length >= 200);
+        assert.ok((await spooled(cache)).length >= 200);
         await assertAccounted(fetch, held());
 
         off();
@@ -233,19 +233,19 @@ describe('a fetch from an endpoint', () => {
       const bytes = held().reduce((sum, { message }) => sum + Buffer.byteLength(message), 0);
       const disk = fullAfter(bytes / 2);
       const window = scratch.other({ files: disk });
-      spool = await window.open(['full']);
-      const streams = [{ stream, spool }];
+      cache = await window.open(['full']);
+      const streams = [{ stream, cache }];
 
-      const fetch = await toEnd(fetchOf({ spool: window, streams }));
+      const fetch = await toEnd(fetchOf({ cache: window, streams }));
 
       assert.match(fetch.unread[0]?.reason?.message ?? '', /^The disk is full/);
-      const kept = await spooled(spool);
+      const kept = await spooled(cache);
       assert.ok(kept.length >= 100 && kept.length < 500, `${kept.length} kept`);
       await assertAccounted(fetch, held());
 
       disk.makeRoom(1e6);
       endpoint.requests.length = 0;
-      const again = await toEnd(fetchOf({ spool: window, streams }));
+      const again = await toEnd(fetchOf({ cache: window, streams }));
       assert.deepEqual(again.unread, []);
       await assertAccounted(again, held());
       assert.ok(endpoint.requests.length < 20, `${endpoint.requests.length} requests`);
@@ -255,24 +255,24 @@ describe('a fetch from an endpoint', () => {
       await serve(1200);
       let limit = 20_000;
       const window = scratch.other({ limit: () => limit });
-      spool = await window.open(['limited']);
-      const streams = [{ stream, spool }];
-      const writer = spool.writer(clock.now());
+      cache = await window.open(['limited']);
+      const streams = [{ stream, cache }];
+      const writer = cache.createWriter(clock.now());
       await writer.add([{ timestamp: 1, message: 'x'.repeat(1_500_000) }], { from: 0, to: 2 });
-      await spool.commit(writer);
+      await cache.commit(writer);
 
-      const fetch = await toEnd(fetchOf({ spool: window, streams }));
+      const fetch = await toEnd(fetchOf({ cache: window, streams }));
 
       assert.equal(
         fetch.unread[0]?.reason?.message,
         'The logs in use take 2 MB on disk, and the setting cloudhsm.storage.limit allows 0 MB. Events fetched so far are kept. Raise it (to 4, for example) or close other logs, then fetch again to get the rest.',
       );
-      assert.equal((await spooled(spool)).length, 1);
+      assert.equal((await spooled(cache)).length, 1);
 
       limit = 4e6;
-      const again = await toEnd(fetchOf({ spool: window, streams }));
+      const again = await toEnd(fetchOf({ cache: window, streams }));
       assert.deepEqual(again.unread, []);
-      assert.equal((await spooled(spool)).length, 1 + held().length);
+      assert.equal((await spooled(cache)).length, 1 + held().length);
     });
 
     it('when the stream is deleted in mid-fetch', async () => {
@@ -287,7 +287,7 @@ describe('a fetch from an endpoint', () => {
       const fetch = await toEnd(fetchOf());
 
       assert.match(fetch.unread[0]?.reason?.message ?? '', /^Log stream hsm-a does not exist/);
-      assert.ok((await spooled(spool)).length > 0);
+      assert.ok((await spooled(cache)).length > 0);
       await assertAccounted(fetch, all);
     });
   });
@@ -317,7 +317,7 @@ describe('a fetch from an endpoint', () => {
     await toEnd(fetchOf());
 
     arriving = false;
-    const kept = await spooled(spool);
+    const kept = await spooled(cache);
     const all = held();
     const texts = kept.map(({ message }) => message);
     assert.equal(new Set(texts).size, texts.length, 'nothing is double');
@@ -326,7 +326,7 @@ describe('a fetch from an endpoint', () => {
       old,
     );
     assert.ok(texts.every((text) => all.some(({ message }) => message === text)));
-    const segments = (await readdir(spool.folder)).flatMap(
+    const segments = (await readdir(cache.folder)).flatMap(
       (name) => parseIndexFileName(name) ?? [],
     );
     for (const { message, timestamp } of all) {
@@ -344,6 +344,6 @@ describe('a fetch from an endpoint', () => {
     );
 
     await toEnd(fetchOf());
-    assert.deepEqual(await spooled(spool), all);
+    assert.deepEqual(await spooled(cache), all);
   });
 });

@@ -4,16 +4,16 @@ import { RangeFetch, type FetchOptions } from '../../../../src/sources/fetch/ran
 import type { FetchTarget } from '../../../../src/sources/fetch/lanePlan';
 import { HumanError } from '../../../../src/sources/humanError';
 import type { StoredEvent } from '../../../../src/sources/logGroup';
-import { nodeSpoolFiles } from '../../../../src/sources/spool/spoolFiles';
-import type { StreamSpool } from '../../../../src/sources/spool/streamSpool';
-import { allTime, type TimeRange } from '../../../../src/sources/timeRange';
+import { nodeCacheFiles } from '../../../../src/sources/spool/spoolFiles';
+import type { StreamCache } from '../../../../src/sources/spool/streamSpool';
+import { allTime, type MsRange } from '../../../../src/sources/timeRange';
 import { EagerClock } from '../../../fixtures/eagerClock';
 import { caseCount } from '../../../host/caseCount';
 import { memoryFiles } from './memoryFiles';
 import { fullAfter } from './fullDisk';
 import { MemorySource } from './memorySource';
 import { all } from '../pages';
-import { scratchSpool, spooled, stream, type ScratchSpool } from './scratchSpool';
+import { scratchCache, spooled, stream, type ScratchCache } from './scratchSpool';
 import { until } from '../../../host/until';
 
 const start = 1_600_000_000_000;
@@ -31,7 +31,7 @@ function evenly(count: number, step = 1000): StoredEvent[] {
 const byTime = (events: readonly StoredEvent[]): StoredEvent[] =>
   [...events].sort((one, other) => one.timestamp - other.timestamp);
 
-const inside = (events: readonly StoredEvent[], { from, to }: TimeRange): StoredEvent[] =>
+const inside = (events: readonly StoredEvent[], { from, to }: MsRange): StoredEvent[] =>
   byTime(events.filter(({ timestamp }) => timestamp >= from && timestamp < to));
 
 /** Simulates latency by yielding `count` times. */
@@ -41,22 +41,22 @@ const turns = (count: number) => async (): Promise<void> => {
 
 describe('fetching a time range', () => {
   let clock: EagerClock;
-  let scratch: ScratchSpool;
-  let spool: StreamSpool;
+  let scratch: ScratchCache;
+  let cache: StreamCache;
 
   beforeEach(async () => {
     clock = new EagerClock(now);
-    scratch = await scratchSpool(clock);
-    spool = await scratch.spool.open(['stream']);
+    scratch = await scratchCache(clock);
+    cache = await scratch.cache.open(['stream']);
   });
   afterEach(() => scratch.remove());
 
   function fetchOf(source: MemorySource, options: Partial<FetchOptions> = {}): RangeFetch {
     return new RangeFetch({
       source,
-      streams: [{ stream, spool }],
+      streams: [{ stream, cache }],
       range: allTime,
-      spool: scratch.spool,
+      cache: scratch.cache,
       clock,
       random: () => 0.5,
       ...options,
@@ -96,7 +96,7 @@ describe('fetching a time range', () => {
           };
           const window = scratch.other({ files: memoryFiles() });
           const own = await window.open(['stream']);
-          const streams = [{ stream, spool: own }];
+          const streams = [{ stream, cache: own }];
           const ranges = [
             ...parts.map(([one, other]) => ({
               from: start + Math.min(one, other),
@@ -105,7 +105,7 @@ describe('fetching a time range', () => {
             allTime,
           ];
           for (const range of ranges) {
-            const fetch = await toEnd(fetchOf(source, { streams, range, lanes, spool: window }));
+            const fetch = await toEnd(fetchOf(source, { streams, range, lanes, cache: window }));
 
             assert.deepEqual(fetch.unread, []);
             assert.deepEqual(await spooled(own, range), inside(events, range));
@@ -124,7 +124,7 @@ describe('fetching a time range', () => {
       if (count > 0) break;
     }
 
-    assert.equal((await spooled(spool)).at(-1)?.message, 'event 999\n');
+    assert.equal((await spooled(cache)).at(-1)?.message, 'event 999\n');
   });
 
   it('makes few more requests than there are pages @slow', async () => {
@@ -132,7 +132,7 @@ describe('fetching a time range', () => {
 
     await toEnd(fetchOf(source));
 
-    assert.equal((await spooled(spool)).length, 6000);
+    assert.equal((await spooled(cache)).length, 6000);
     assert.ok(source.asked <= 210, `${source.asked} pages for 200`);
   });
 
@@ -161,7 +161,7 @@ describe('fetching a time range', () => {
       const window = scratch.other({ files: memoryFiles() });
       const own = await window.open(['stream']);
 
-      await toEnd(fetchOf(source, { spool: window, streams: [{ stream, spool: own }] }));
+      await toEnd(fetchOf(source, { cache: window, streams: [{ stream, cache: own }] }));
 
       assert.equal((await spooled(own)).length, 6000);
       assert.equal(seen.most, 4);
@@ -175,14 +175,14 @@ describe('fetching a time range', () => {
       const streams: FetchTarget[] = await Promise.all(
         names.map(async (name) => ({
           stream: { ...stream, name },
-          spool: await scratch.spool.open([name]),
+          cache: await scratch.cache.open([name]),
         })),
       );
 
       const fetch = await toEnd(fetchOf(source, { streams }));
 
       assert.deepEqual(fetch.unread, []);
-      for (const one of streams) assert.deepEqual(await spooled(one.spool), evenly(300));
+      for (const one of streams) assert.deepEqual(await spooled(one.cache), evenly(300));
     });
   });
 
@@ -196,7 +196,7 @@ describe('fetching a time range', () => {
 
     await toEnd(fetchOf(source));
 
-    assert.equal((await spooled(spool)).length, 5000);
+    assert.equal((await spooled(cache)).length, 5000);
     assert.ok(source.asked <= 215, `${source.asked} pages for 200`);
   });
 
@@ -216,12 +216,12 @@ describe('fetching a time range', () => {
     await toEnd(fetchOf(source, { lanes: 6 }));
 
     assert.equal(most, 6);
-    assert.equal((await spooled(spool)).length, 5002);
+    assert.equal((await spooled(cache)).length, 5002);
   });
 
   it('reads several streams at once, and reports what is missing from each', async () => {
     const other = { ...stream, name: 'hsm-b' };
-    const otherSpool = await scratch.spool.open(['other']);
+    const otherCache = await scratch.cache.open(['other']);
     const source = new MemorySource(evenly(300), 20);
     const read = source.read.bind(source);
     source.read = (of, options) => {
@@ -229,13 +229,13 @@ describe('fetching a time range', () => {
       return read(of, options);
     };
     const streams: FetchTarget[] = [
-      { stream, spool },
-      { stream: other, spool: otherSpool },
+      { stream, cache },
+      { stream: other, cache: otherCache },
     ];
 
     const fetch = await toEnd(fetchOf(source, { streams }));
 
-    assert.equal((await spooled(spool)).length, 300);
+    assert.equal((await spooled(cache)).length, 300);
     assert.deepEqual(
       fetch.unread.map((unread) => [unread.stream.name, unread.range, unread.reason?.message]),
       [['hsm-b', allTime, 'The stream is gone.']],
@@ -269,10 +269,10 @@ describe('fetching a time range', () => {
 
       assert.ok(source.asked <= 4, `${source.asked} pages`);
       assert.deepEqual(
-        (await spooled(spool)).slice(-3).map(({ message }) => message),
+        (await spooled(cache)).slice(-3).map(({ message }) => message),
         ['late', 'a', 'new'],
       );
-      assert.equal((await spooled(spool)).length, 503);
+      assert.equal((await spooled(cache)).length, 503);
     });
 
     it('stops its requests at once when cancelled, and then reads only the missing parts', async () => {
@@ -287,7 +287,7 @@ describe('fetching a time range', () => {
         ({ asked } = source);
       }
 
-      const kept = (await spooled(spool)).length;
+      const kept = (await spooled(cache)).length;
       assert.equal(source.asked, asked);
       assert.ok(kept > 400, `${kept} kept`);
       assert.ok(fetch.unread.length > 0);
@@ -295,7 +295,7 @@ describe('fetching a time range', () => {
 
       source.asked = 0;
       await toEnd(fetchOf(source));
-      assert.deepEqual(await spooled(spool), events);
+      assert.deepEqual(await spooled(cache), events);
       assert.ok(source.asked <= (2000 - kept) / 20 + 20, `${source.asked} pages`);
     });
 
@@ -325,8 +325,8 @@ describe('fetching a time range', () => {
 
       await toEnd(
         fetchOf(source, {
-          spool: window,
-          streams: [{ stream, spool: reopened }],
+          cache: window,
+          streams: [{ stream, cache: reopened }],
           range: { from: 0, to: start + 1_000_000 },
         }),
       );
@@ -349,7 +349,7 @@ describe('fetching a time range', () => {
       const fetch = await toEnd(fetchOf(source));
 
       assert.deepEqual(fetch.unread, []);
-      assert.deepEqual(await spooled(spool), events);
+      assert.deepEqual(await spooled(cache), events);
       assert.ok(clock.sleeps.every((pause) => pause >= 250));
     });
 
@@ -384,7 +384,7 @@ describe('fetching a time range', () => {
       const fetch = await toEnd(fetchOf(source));
 
       assert.deepEqual(fetch.unread, []);
-      assert.deepEqual(await spooled(spool), events);
+      assert.deepEqual(await spooled(cache), events);
     });
 
     it('tries new credentials once, and keeps the events fetched before', async () => {
@@ -398,7 +398,7 @@ describe('fetching a time range', () => {
 
       const fetch = await toEnd(fetchOf(source, { lanes: 1 }));
 
-      const kept = await spooled(spool);
+      const kept = await spooled(cache);
       assert.equal(source.asked, 18);
       assert.ok(kept.length >= 15 * 20 - 20);
       const missing = fetch.unread;
@@ -418,7 +418,7 @@ describe('fetching a time range', () => {
       const source = new MemorySource(events, 20);
 
       const fetch = await toEnd(
-        fetchOf(source, { spool: window, streams: [{ stream, spool: full }] }),
+        fetchOf(source, { cache: window, streams: [{ stream, cache: full }] }),
       );
 
       const kept = await spooled(full);
@@ -443,23 +443,23 @@ describe('fetching a time range', () => {
             // The second lane finds that the first has already evicted everything.
             const isLate = folder === scratch.folder && files.isFull() && looks++ > 0;
             if (isLate) await until('there is room again', () => !files.isFull());
-            return nodeSpoolFiles.list(folder);
+            return nodeCacheFiles.list(folder);
           },
           remove: async (path) => {
-            await nodeSpoolFiles.remove(path);
+            await nodeCacheFiles.remove(path);
             files.makeRoom(1e6);
           },
         },
       });
       await toEnd(fetchOf(new MemorySource(evenly(10), 20)));
-      scratch.spool.release(spool);
+      scratch.cache.release(cache);
       clock.time += 3_600_000;
       const fresh = await window.open(['fresh']);
 
       const fetch = await toEnd(
         fetchOf(new MemorySource(evenly(2000), 20), {
-          spool: window,
-          streams: [{ stream, spool: fresh }],
+          cache: window,
+          streams: [{ stream, cache: fresh }],
         }),
       );
 

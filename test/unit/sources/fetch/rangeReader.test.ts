@@ -4,7 +4,7 @@ import type { StoredEvent } from '../../../../src/sources/logGroup';
 import { endOfTime } from '../../../../src/sources/timeRange';
 import { EagerClock } from '../../../fixtures/eagerClock';
 import { MemorySource } from './memorySource';
-import { scratchSpool, stream, type ScratchSpool } from './scratchSpool';
+import { scratchCache, stream, type ScratchCache } from './scratchSpool';
 
 const start = 1_750_000_000_000;
 const hour = 3_600_000;
@@ -19,14 +19,14 @@ function events(from: number, count: number, step = 60_000, text = ''): StoredEv
 
 describe('the range reader', () => {
   let clock: EagerClock;
-  let scratch: ScratchSpool;
+  let scratch: ScratchCache;
   beforeEach(async () => {
     clock = new EagerClock(start);
-    scratch = await scratchSpool(clock, { limit: () => 1e9 });
+    scratch = await scratchCache(clock, { limit: () => 1e9 });
   });
   afterEach(() => scratch.remove());
 
-  const reader = (): RangeReader => new RangeReader(scratch.spool, clock, () => 0.5);
+  const reader = (): RangeReader => new RangeReader(scratch.cache, clock, () => 0.5);
 
   it('reports every unread part of a range that is too large for a document @slow', async () => {
     const stored = events(start, 120, 1000, 'x'.repeat(1_000_000));
@@ -82,13 +82,13 @@ describe('the range reader', () => {
     }
     assert.equal(new Set(shown.map(({ timestamp }) => timestamp)).size, 159);
     assert.equal(shown.length, 159);
-    const spool = await scratch.spool.open(key);
-    assert.ok(spool.bytes < 30 * 62_000, `${spool.bytes} bytes of a log of 62 kB an hour`);
+    const cache = await scratch.cache.open(key);
+    assert.ok(cache.bytes < 30 * 62_000, `${cache.bytes} bytes of a log of 62 kB an hour`);
   });
 
   it('returns its events even if cleaning up the spool fails', async () => {
     const source = new MemorySource(events(start - hour, 60), 100);
-    scratch.spool.sweep = () => Promise.reject(new Error('no space'));
+    scratch.cache.sweep = () => Promise.reject(new Error('no space'));
     const range = { from: start - hour, to: start };
     const { events: shown, unread } = await reader().read({ source, stream, key, range });
     assert.deepEqual([shown.length, unread], [60, []]);
@@ -100,7 +100,7 @@ describe('the range reader', () => {
     await reader().read({ source, stream, key, range });
     source.beforePage = async () => {
       const there = await scratch.other().open(key);
-      for (const segment of there.outside([])) await there.remove(segment);
+      for (const segment of there.segmentsOutside([])) await there.remove(segment);
     };
     const longer = { from: range.from, to: range.to + hour };
     const { unread } = await reader().read({ source, stream, key, range: longer });

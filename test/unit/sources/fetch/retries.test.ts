@@ -19,7 +19,7 @@ describe('a reader whose requests fail', () => {
   });
 
   async function fail(times: number, error: unknown = busy): Promise<void> {
-    for (let time = 0; time < times; time++) await retries.failed(error, signal);
+    for (let time = 0; time < times; time++) await retries.backOff(error, signal);
   }
 
   it('ignores a brief failure and reports a lasting one once', async () => {

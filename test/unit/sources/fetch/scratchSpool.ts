@@ -3,41 +3,41 @@ import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import type { Clock } from '../../../../src/sources/clock';
 import type { StoredEvent } from '../../../../src/sources/logGroup';
-import { Spool, type SpoolOptions } from '../../../../src/sources/spool/spool';
-import { nodeSpoolFiles } from '../../../../src/sources/spool/spoolFiles';
-import type { StreamSpool } from '../../../../src/sources/spool/streamSpool';
-import { allTime, type TimeRange } from '../../../../src/sources/timeRange';
+import { EventCache, type EventCacheOptions } from '../../../../src/sources/spool/spool';
+import { nodeCacheFiles } from '../../../../src/sources/spool/spoolFiles';
+import type { StreamCache } from '../../../../src/sources/spool/streamSpool';
+import { allTime, type MsRange } from '../../../../src/sources/timeRange';
 
 export const stream = {
   cluster: { logGroup: '/aws/cloudhsm/cluster-a', name: 'cluster-a', arn: undefined },
   name: 'hsm-a',
 };
 
-export interface ScratchSpool {
+export interface ScratchCache {
   readonly folder: string;
-  readonly spool: Spool;
+  readonly cache: EventCache;
   /** Opens the same folder as another window would. */
-  other(options?: Partial<SpoolOptions>): Spool;
+  other(options?: Partial<EventCacheOptions>): EventCache;
   remove(): Promise<void>;
 }
 
 /** Creates a spool in a temporary folder. */
-export async function scratchSpool(
+export async function scratchCache(
   clock: Clock,
-  options: Partial<SpoolOptions> = {},
-): Promise<ScratchSpool> {
+  options: Partial<EventCacheOptions> = {},
+): Promise<ScratchCache> {
   const folder = await mkdtemp(path.join(tmpdir(), 'cloudhsm-spool-'));
   let windows = 0;
-  const open = (own: Partial<SpoolOptions> = {}): Spool => {
+  const open = (own: Partial<EventCacheOptions> = {}): EventCache => {
     const window = windows++;
     let count = 0;
     const newId = (): string => `w${window}-${count++}`;
-    const base = { folder, files: nodeSpoolFiles, clock, limit: () => 1e9, newId };
-    return new Spool({ ...base, ...options, ...own });
+    const base = { folder, files: nodeCacheFiles, clock, limit: () => 1e9, newId };
+    return new EventCache({ ...base, ...options, ...own });
   };
   return {
     folder,
-    spool: open(),
+    cache: open(),
     other: open,
     remove: () => rm(folder, { recursive: true, force: true }),
   };
@@ -45,8 +45,8 @@ export async function scratchSpool(
 
 /** Returns all cached events of a range, in order. */
 export async function spooled(
-  spool: StreamSpool,
-  range: TimeRange = allTime,
+  spool: StreamCache,
+  range: MsRange = allTime,
 ): Promise<StoredEvent[]> {
   const events: StoredEvent[] = [];
   for await (const batch of spool.events(range)) events.push(...batch);

@@ -3,9 +3,9 @@ import { cp } from 'node:fs/promises';
 import * as path from 'node:path';
 import { systemClock } from '../../../../src/sources/clock';
 import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchSource';
-import { CachedStreams } from '../../../../src/sources/archive/cachedStreams';
+import { ArchivedStreams } from '../../../../src/sources/archive/cachedStreams';
 import { RangeReader } from '../../../../src/sources/fetch/rangeReader';
-import { allStreams } from '../../../../src/sources/logSource';
+import { listAllStreams } from '../../../../src/sources/logSource';
 import { folderName } from '../../../../src/sources/spool/spoolDirectory';
 import { allTime } from '../../../../src/sources/timeRange';
 import type { Endpoint } from '../../../endpoint/server';
@@ -13,7 +13,7 @@ import { numberedEvents } from '../../../fixtures/clusterTab';
 import { eagerRates } from '../../../fixtures/eagerRates';
 import { projectRoot } from '../../../host/projectPaths';
 import { useGroupEndpoint } from '../../cli/cloudwatch/groupEndpoint';
-import { type ScratchSpool, scratchSpool, stream } from './scratchSpool';
+import { type ScratchCache, scratchCache, stream } from './scratchSpool';
 
 const { cluster } = stream;
 const region = 'us-east-1';
@@ -22,12 +22,12 @@ const released = path.join(projectRoot, 'test/fixtures/released');
 describe('the folder of a cached stream', () => {
   let endpoint: Endpoint;
   let source: CloudWatchSource;
-  let scratch: ScratchSpool;
+  let scratch: ScratchCache;
   useGroupEndpoint(cluster.logGroup, (started) => (endpoint = started));
   beforeEach(async () => {
     const connection = { name: 'test', region, endpoint: endpoint.url };
     source = new CloudWatchSource(connection, { rates: eagerRates() });
-    scratch = await scratchSpool(systemClock);
+    scratch = await scratchCache(systemClock);
     // The stream of the fixtures. Its events have expired, so they can only come from a cache.
     const group = endpoint.store.createGroup(cluster.logGroup);
     endpoint.store.createStream(group, stream.name, Date.UTC(2024, 2, 1));
@@ -44,9 +44,9 @@ describe('the folder of a cached stream', () => {
 
     async function read(ofLogs: string, endpoints: readonly string[]) {
       source.service = () => Promise.resolve({ name: 'test', region, endpoint: ofLogs });
-      const listed = await allStreams(source, cluster);
+      const listed = await listAllStreams(source, cluster);
       const said: string[] = [];
-      const cache = new CachedStreams({
+      const cache = new ArchivedStreams({
         source,
         cluster,
         folder: scratch.folder,

@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import { writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { fileHead } from '../../../../src/sources/files/fileHead';
+import { readFileHead } from '../../../../src/sources/files/fileHead';
 import { auditLogText } from '../../../bench/fixtures/auditLog';
 import { temporaryFolder } from '../../../host/temporaryFolder';
 
@@ -18,7 +18,7 @@ describe('the head of a file', () => {
       ] as const) {
         const file = path.join(folder.path, 'log');
         await writeFile(file, bytes);
-        const { text, ...facts } = await fileHead(file);
+        const { text, ...facts } = await readFileHead(file);
         assert.deepEqual(facts, { isCompressed, fileBytes: bytes.length });
         assert.ok(log.startsWith(text) && text.length > 4096 && text.length < log.length);
       }

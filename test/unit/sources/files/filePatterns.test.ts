@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { win32 } from 'node:path';
 import {
   isFilePattern,
-  matchingPaths,
+  expandFilePattern,
   type PatternDisk,
 } from '../../../../src/sources/files/filePatterns';
 import { readErrorMessage } from '../../../../src/sources/files/readErrors';
@@ -64,7 +64,7 @@ describe('a file pattern of Windows', () => {
     ['matches nothing in a missing folder', 'none\\*.log'],
   ];
   for (const [behaviour, pattern, ...paths] of cases) {
-    it(behaviour, async () => assert.deepEqual(await matchingPaths(pattern, disk), paths));
+    it(behaviour, async () => assert.deepEqual(await expandFilePattern(pattern, disk), paths));
   }
 
   it('is not a long path without a wildcard', () => {

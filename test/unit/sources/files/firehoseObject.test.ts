@@ -3,11 +3,11 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { exploredLog } from '../../../../src/answers/explorerModel/exploredLog';
+import { toExploredLog } from '../../../../src/answers/explorerModel/exploredLog';
 import { EventColumns } from '../../../../src/answers/explorerModel/columns/eventColumns';
-import { nodeDisk } from '../../../../src/answers/input/disk';
+import { createNodeDisk } from '../../../../src/answers/input/disk';
 import { LogSet } from '../../../../src/answers/logSet';
-import { placeIn } from '../../../../src/answers/namedLog';
+import { locateInSource } from '../../../../src/answers/namedLog';
 import { readLogs } from '../../../../src/answers/reading/fileReading';
 import { atOnce } from '../../../../src/log/slices';
 import { AuditLog } from '../../../../src/log/table/auditLog';
@@ -32,7 +32,7 @@ describe('the small files of an archive', () => {
       events: Array.from(named.log.events(), (_, row) => [
         named.log.eventText(row),
         named.log.table.stream(row),
-        placeIn(named, row),
+        locateInSource(named, row),
       ]),
     }));
   }
@@ -53,7 +53,7 @@ describe('the small files of an archive', () => {
     it(`are read in their folder as they are alone: ${name}`, async () => {
       const file = path.join(folder, 'audit-1');
       writeFileSync(file, content);
-      const disk = nodeDisk();
+      const disk = createNodeDisk();
       await disk.filesOf(folder);
       assert.equal(disk.readFirehoseObject?.(file) !== undefined, isFast);
       assert.deepEqual(await readContent(folder), await readContent(file));
@@ -73,7 +73,7 @@ describe('the small files of an archive', () => {
     const logs = await read(folder);
     assert.equal(new Set(logs.map(({ log }) => log.table.partAt(0).piece!.vocabulary)).size, 1);
     const columns = new EventColumns();
-    atOnce(columns.read(logs.map(exploredLog)));
+    atOnce(columns.read(logs.map(toExploredLog)));
     assert.equal(columns.kinds.all.length, 1);
     assert.deepEqual(
       logs.map((_, at) => columns.eventAt(at).log),

@@ -8,7 +8,7 @@ import { AuditLog } from '../../../../src/log/table/auditLog';
 import { EventTable } from '../../../../src/log/table/eventTable';
 import { indexBytes } from '../../../../src/log/table/indexLog';
 import { MemoryBytes } from '../../../../src/log/scan/logBytes';
-import { firstOwn } from '../../../../src/log/scan/vocabulary';
+import { firstOwnNumber } from '../../../../src/log/scan/vocabulary';
 import { FileParts } from '../../../../src/sources/files/fileParts';
 import { RawFile } from '../../../../src/sources/files/indexedFile';
 import { HumanError } from '../../../../src/sources/humanError';
@@ -99,7 +99,7 @@ describe('an indexed file', () => {
       if (found.length === 0) await sleep(600);
       for (let row = 0; row < log.length; row++) found.push(log.table.user(row));
       for (const { piece } of log.table.parts()) {
-        const decoded = piece.vocabulary.numberLimit - firstOwn;
+        const decoded = piece.vocabulary.numberLimit - firstOwnNumber;
         assert.ok(decoded < 200, `${decoded} names`);
       }
     }

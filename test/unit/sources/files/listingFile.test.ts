@@ -1,22 +1,26 @@
 import assert from 'node:assert/strict';
 import { constants, gzipSync } from 'node:zlib';
-import { listingIn, savedText, tooLarge } from '../../../../src/sources/files/listingFile';
+import {
+  parseListingBytes,
+  decodeSavedBytes,
+  oversizedListing,
+} from '../../../../src/sources/files/listingFile';
 import { trailRecords } from '../../../fixtures/sample/trailStory';
 import { runCommand } from '../../cli/fakeIo';
 
 describe('a packed file that is read whole', () => {
   it('is unpacked, unless it is damaged or would fill the memory', () => {
     const packed = gzipSync('a'.repeat(100_000));
-    assert.equal(savedText(packed).text.length, 100_000);
-    assert.throws(() => savedText(packed, 10_000), /cannot be fully decompressed.*unpack/);
-    assert.throws(() => savedText(packed.fill(255, 10, 20)), /cannot be fully decompressed/);
+    assert.equal(decodeSavedBytes(packed).text.length, 100_000);
+    assert.throws(() => decodeSavedBytes(packed, 10_000), /cannot be fully decompressed.*unpack/);
+    assert.throws(() => decodeSavedBytes(packed.fill(255, 10, 20)), /cannot be fully decompressed/);
   });
 
   it('is known to be cut off, even between two lines', () => {
     const line = `${JSON.stringify(trailRecords()[0])}\n`;
-    assert.equal(listingIn(gzipSync(line))?.fault, undefined);
+    assert.equal(parseListingBytes(gzipSync(line))?.fault, undefined);
     const cut = gzipSync(line, { finishFlush: constants.Z_SYNC_FLUSH });
-    assert.equal(listingIn(cut)?.fault, 'damaged');
+    assert.equal(parseListingBytes(cut)?.fault, 'damaged');
   });
 });
 
@@ -25,8 +29,8 @@ describe('a packed list that is cut between two lines', () => {
     const users =
       '{"error_code":0,"data":{"users":[{"username":"a","role":"admin","locked":"false"}]}}\n';
     for (const text of ['handle,label\n262152,signing\n', users]) {
-      assert.deepEqual(listingIn(gzipSync(text))?.problems, []);
-      const cut = listingIn(gzipSync(text, { finishFlush: constants.Z_SYNC_FLUSH }));
+      assert.deepEqual(parseListingBytes(gzipSync(text))?.problems, []);
+      const cut = parseListingBytes(gzipSync(text, { finishFlush: constants.Z_SYNC_FLUSH }));
       assert.match(cut?.problems.join() ?? '', /cut off/);
     }
   });
@@ -39,7 +43,7 @@ describe('CloudTrail in base64', () => {
       'base64',
     ),
   );
-  const read = (text: string) => listingIn(Buffer.from(text));
+  const read = (text: string) => parseListingBytes(Buffer.from(text));
 
   for (const [form, text] of Object.entries({
     'the events of Lambda': packed.map((data) => JSON.stringify({ awslogs: { data } })).join('\n'),
@@ -67,15 +71,15 @@ describe('CloudTrail in base64', () => {
 
   it('has one limit for all its records', () => {
     const record = `${gzipSync('a'.repeat(600)).toString('base64')}\n`;
-    assert.equal(savedText(Buffer.from(record), 1000).isCut, false);
-    assert.throws(() => savedText(Buffer.from(record + record), 1000), /cannot be fully/);
+    assert.equal(decodeSavedBytes(Buffer.from(record), 1000).isCut, false);
+    assert.throws(() => decodeSavedBytes(Buffer.from(record + record), 1000), /cannot be fully/);
   });
 });
 
 describe('a file that is too large to read whole', () => {
   it('is a fault if it is from CloudTrail, but not if it only mentions an event source', () => {
-    const trail = tooLarge(JSON.stringify({ Records: trailRecords() }).slice(0, 512));
-    const log = tooLarge('INFO polling the event source sqs.eu-west-1.amazonaws.com\n');
+    const trail = oversizedListing(JSON.stringify({ Records: trailRecords() }).slice(0, 512));
+    const log = oversizedListing('INFO polling the event source sqs.eu-west-1.amazonaws.com\n');
     assert.deepEqual([trail.fault, trail.isClientLog], ['damaged', false]);
     assert.deepEqual([log.fault, log.isClientLog], [undefined, true]);
   });

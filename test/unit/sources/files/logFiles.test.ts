@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { mkdir, symlink, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
-import { logFiles } from '../../../../src/sources/files/logFiles';
+import { listLogFiles } from '../../../../src/sources/files/logFiles';
 import { skipOnWindows } from '../../../host/skips';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
 
@@ -60,7 +60,7 @@ describe('a folder with links that lead nowhere', () => {
 async function named(...paths: string[]): Promise<string[]> {
   const files: string[] = [];
   for (const given of paths) {
-    for await (const file of logFiles(given, paths)) files.push(file);
+    for await (const file of listLogFiles(given, paths)) files.push(file);
   }
   return files;
 }

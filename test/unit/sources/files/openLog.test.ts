@@ -5,8 +5,8 @@ import * as path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describeDamage } from '../../../../src/log/containers/notes/describeDamage';
-import { logFiles } from '../../../../src/sources/files/logFiles';
-import { singleRecords } from '../../../../src/log/containers/records/eventRun';
+import { listLogFiles } from '../../../../src/sources/files/logFiles';
+import { expandRuns } from '../../../../src/log/containers/records/eventRun';
 import { openLog } from '../../../../src/sources/files/openLog';
 import { seededRandom } from '../../../fixtures/sample/random';
 import { mutatedContainer } from '../../../fuzz/checkContainer';
@@ -201,7 +201,7 @@ describe('opening a log', () => {
     const first = write(`${task}/hsm-abcdefghij2/000000.gz`, gzipSync(raw));
     const saved = write(`exports/hsm-zyxwvut7654.log`, raw);
     const files: string[] = [];
-    for await (const file of logFiles(path.join(folder, 'exports'))) files.push(file);
+    for await (const file of listLogFiles(path.join(folder, 'exports'))) files.push(file);
     assert.deepEqual(files, [first, saved]);
     const [one] = (await readAll(await openLog(first))).records;
     assert.deepEqual([one?.stream, one?.cluster], ['hsm-abcdefghij2', cluster]);
@@ -212,7 +212,7 @@ describe('opening a log', () => {
   it('yields a folder itself if it holds only a rules file', async () => {
     write('nothing/rules.json', '{ "rules": [] }');
     const files: string[] = [];
-    for await (const file of logFiles(path.join(folder, 'nothing'))) files.push(file);
+    for await (const file of listLogFiles(path.join(folder, 'nothing'))) files.push(file);
     assert.deepEqual(files, [path.join(folder, 'nothing')]);
   });
 
@@ -237,7 +237,7 @@ describe('opening a log', () => {
     await assert.rejects(
       async () => {
         for await (const { events: batch } of log.records())
-          records.push(...singleRecords(batch).map(({ message }) => message));
+          records.push(...expandRuns(batch).map(({ message }) => message));
       },
       {
         name: 'HumanError',

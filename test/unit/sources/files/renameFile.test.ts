@@ -3,7 +3,7 @@ import disk from 'node:fs/promises';
 import * as path from 'node:path';
 import { mock } from 'node:test';
 import { renameFile } from '../../../../src/sources/files/renameFile';
-import { nodeSpoolFiles } from '../../../../src/sources/spool/spoolFiles';
+import { nodeCacheFiles } from '../../../../src/sources/spool/spoolFiles';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
 
 describe('renaming a file that a virus scanner has locked', () => {
@@ -27,7 +27,7 @@ describe('renaming a file that a virus scanner has locked', () => {
   for (const code of ['EPERM', 'EACCES', 'EBUSY'])
     it(`stores fetched events after ${code}`, async () => {
       const refusals = refuse(code, 1);
-      await nodeSpoolFiles.write(file, Buffer.from('new'));
+      await nodeCacheFiles.write(file, Buffer.from('new'));
       assert.equal(refusals.callCount(), 1);
       assert.equal(await disk.readFile(file, 'utf8'), 'new');
       assert.deepEqual(await disk.readdir(folder.path), ['a']);

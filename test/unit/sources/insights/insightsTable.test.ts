@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { tableRows } from '../../../../src/sources/insights/insightsTable';
+import { tabulateRows } from '../../../../src/sources/insights/insightsTable';
 
 describe('a table of Logs Insights', () => {
   it('has the columns in the query’s order, even if rows leave some out', () => {
@@ -7,7 +7,7 @@ describe('a table of Logs Insights', () => {
       fields: names.map((name) => [name, `${name}!`] as const),
       pointer: undefined,
     });
-    const { columns, rows } = tableRows([row('b', 'd'), row('d', 'e'), row('a', 'b', 'c', 'd')]);
+    const { columns, rows } = tabulateRows([row('b', 'd'), row('d', 'e'), row('a', 'b', 'c', 'd')]);
 
     assert.deepEqual(columns, ['a', 'b', 'c', 'd', 'e']);
     assert.deepEqual(rows, [
@@ -18,6 +18,6 @@ describe('a table of Logs Insights', () => {
   });
 
   it('is empty without rows', () => {
-    assert.deepEqual(tableRows([]), { columns: [], rows: [], pointers: [] });
+    assert.deepEqual(tabulateRows([]), { columns: [], rows: [], pointers: [] });
   });
 });

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import { queryCommands } from '../../../../src/sources/insights/queryCommands';
+import { splitQuery } from '../../../../src/sources/insights/queryCommands';
 
 describe('the commands of a query', () => {
-  const texts = (query: string): readonly string[] => queryCommands(query).map(({ text }) => text);
+  const texts = (query: string): readonly string[] => splitQuery(query).map(({ text }) => text);
 
   for (const [what, query, expected] of [
     ['are parted by pipes', 'fields a\n| sort b | limit 5', ['fields a', 'sort b', 'limit 5']],
@@ -34,7 +34,7 @@ describe('the commands of a query', () => {
   }
 
   it('have a keyword, a text and an offset', () => {
-    assert.deepEqual(queryCommands('# x\n STATS count(*)'), [
+    assert.deepEqual(splitQuery('# x\n STATS count(*)'), [
       { word: 'stats', text: 'STATS count(*)', at: 5 },
     ]);
   });

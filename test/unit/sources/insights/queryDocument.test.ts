@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import * as fc from 'fast-check';
 import {
-  readQueryDocument,
-  runnableQuery,
-  writeQueryDocument,
+  parseQueryDocument,
+  buildRunnableQuery,
+  formatQueryDocument,
   type HeaderError,
   type RunnableQuery,
 } from '../../../../src/sources/insights/queryDocument';
@@ -13,7 +13,7 @@ const now = Date.UTC(2026, 2, 12, 3, 30);
 const moments = { now, newest: undefined, offsetMinutes: () => 60 };
 
 const read = (document: string): RunnableQuery | readonly HeaderError[] =>
-  runnableQuery(readQueryDocument(document), moments);
+  buildRunnableQuery(parseQueryDocument(document), moments);
 
 function query(document: string): RunnableQuery {
   const found = read(document);
@@ -89,7 +89,7 @@ describe('a query document', () => {
   });
 
   it('places the value of an empty key after its colon', () => {
-    const empty = readQueryDocument('# range:\nfields a').header.get('range');
+    const empty = parseQueryDocument('# range:\nfields a').header.get('range');
     assert.deepEqual(empty, { value: '', place: { from: 8, to: 8 } });
   });
 
@@ -139,7 +139,7 @@ describe('a query document', () => {
 
   it('is read back unchanged after being written for a library query', () => {
     for (const { title, description, text } of queryLibrary()) {
-      const document = writeQueryDocument({
+      const document = formatQueryDocument({
         connection: 'prod',
         logGroups: ['/aws/cloudhsm/cluster-a'],
         range: '7d',
@@ -148,9 +148,9 @@ describe('a query document', () => {
       });
       const found = query(document);
       assert.equal(found.text.trim(), text.trim());
-      assert.equal(readQueryDocument(document).title, title);
+      assert.equal(parseQueryDocument(document).title, title);
       assert.equal(found.connection, 'prod');
-      assert.equal(document.indexOf(found.text), readQueryDocument(document).textAt);
+      assert.equal(document.indexOf(found.text), parseQueryDocument(document).textAt);
     }
   });
 
@@ -162,7 +162,7 @@ describe('a query document', () => {
     fc.assert(
       fc.property(fc.array(line), fc.constantFrom('\n', '\r\n'), (lines, end) => {
         const document = lines.join(end);
-        const { text, textAt } = readQueryDocument(document);
+        const { text, textAt } = parseQueryDocument(document);
         assert.equal(document.slice(textAt), text);
         const found = read(document);
         if ('text' in found) return;

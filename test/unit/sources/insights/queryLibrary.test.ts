@@ -3,9 +3,9 @@ import { categoryOf } from '../../../../src/log/event/category';
 import { fieldOf } from '../../../../src/log/event/auditEvent';
 import { OutcomeCode } from '../../../../src/log/event/outcome';
 import type { AuditLog } from '../../../../src/log/table/auditLog';
-import { Kind } from '../../../../src/log/table/eventTable';
+import { RowKind } from '../../../../src/log/table/eventTable';
 import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchSource';
-import { auditParse } from '../../../../src/log/cloudwatchSearch/auditParse';
+import { auditParseCommands } from '../../../../src/log/cloudwatchSearch/auditParse';
 import type { InsightsTable } from '../../../../src/sources/insights/insightsTable';
 import { runInsights } from '../../../../src/sources/insights/insightsRun';
 import { queryLibrary } from '../../../../src/sources/insights/queryLibrary';
@@ -28,7 +28,7 @@ describe('the library of queries', () => {
   const streams: readonly IndexedStream[] = insightsStreams();
   const audit = streams.flatMap(({ name, events, log }) =>
     events.flatMap(({ timestamp }, row): IndexedEvent[] =>
-      log.table.kind(row) === Kind.audit ? [{ stream: name, timestamp, row, log }] : [],
+      log.table.kind(row) === RowKind.audit ? [{ stream: name, timestamp, row, log }] : [],
     ),
   );
   let endpoint: Endpoint;
@@ -79,7 +79,7 @@ describe('the library of queries', () => {
     return groups;
   };
   const failed = ({ log, row }: IndexedEvent): boolean =>
-    log.table.ended(row) === OutcomeCode.failure;
+    log.table.outcome(row) === OutcomeCode.failure;
   const opcode = ({ log, row }: IndexedEvent): string | undefined => log.table.opcode(row);
   const shown = (timestamp: number): string =>
     new Date(timestamp).toISOString().replace('T', ' ').replace('Z', '');
@@ -120,7 +120,7 @@ describe('the library of queries', () => {
 
   it('reads every field as the decoder does @slow', async () => {
     const table = await tableOf(
-      `${auditParse}\n| filter ispresent(opcode)\n| display @logStream, @timestamp, sequence, rebootCounter, opcode, sessionHandle, responseText, userName, userType, targetUserName, targetUserType, privateKey, publicKey, key, failure`,
+      `${auditParseCommands}\n| filter ispresent(opcode)\n| display @logStream, @timestamp, sequence, rebootCounter, opcode, sessionHandle, responseText, userName, userType, targetUserName, targetUserType, privateKey, publicKey, key, failure`,
     );
     const rows = audit.map((indexed) => {
       const { log, row } = indexed;

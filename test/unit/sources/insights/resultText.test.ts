@@ -7,10 +7,10 @@ import {
   type QueryResult,
 } from '../../../../src/sources/insights/queryResultStore';
 import { formatCost, formatEstimate } from '../../../../src/sources/insights/queryCost';
-import { resultText } from '../../../../src/sources/insights/resultText';
+import { renderQueryResult } from '../../../../src/sources/insights/resultText';
 import { resultCsv, resultNdjson } from '../../../../src/sources/insights/tableText';
 import { EagerClock } from '../../../fixtures/eagerClock';
-import { scratchSpool } from '../fetch/scratchSpool';
+import { scratchCache } from '../fetch/scratchSpool';
 
 const now = 1_750_000_000_000;
 const range = { from: now - 86_400_000, to: now };
@@ -40,7 +40,7 @@ const result: QueryResult = {
   table,
 };
 const shown = (changed: Partial<InsightsTable> = {}) =>
-  resultText({ ...result, table: { ...table, ...changed } }, 'en');
+  renderQueryResult({ ...result, table: { ...table, ...changed } }, 'en');
 
 describe('the result of a query as text', () => {
   const lines = (text: string): readonly string[] => text.trimEnd().split('\n');
@@ -68,7 +68,7 @@ describe('the result of a query as text', () => {
     const note = (to: string): string => {
       const asked = { from: Date.parse('2026-03-12T03:00:00Z'), to: Date.parse(to) };
       const query = { ...result.query, range: asked };
-      return lines(resultText({ ...result, query }, 'en').text)[2] ?? '';
+      return lines(renderQueryResult({ ...result, query }, 'en').text)[2] ?? '';
     };
     const words = / 2026-03-12T03:00:00\.000Z to 2026-03-12T04:00:00\.000Z$/;
     assert.match(note('2026-03-12T04:00:00.001Z'), words);
@@ -126,9 +126,9 @@ describe('the result of a query as a file', () => {
 
 describe('the result of a query on the disk', () => {
   it('is restored in the next window by its key', async () => {
-    const scratch = await scratchSpool(new EagerClock(now));
+    const scratch = await scratchCache(new EagerClock(now));
     try {
-      await new QueryResultStore(scratch.spool).keep('a', result);
+      await new QueryResultStore(scratch.cache).keep('a', result);
       const next = new QueryResultStore(scratch.other());
       assert.deepEqual(await next.result('a'), result);
       assert.equal(await next.result('b'), undefined);
@@ -138,10 +138,10 @@ describe('the result of a query on the disk', () => {
   });
 
   it('is restored even if it has no rows', async () => {
-    const scratch = await scratchSpool(new EagerClock(now));
+    const scratch = await scratchCache(new EagerClock(now));
     try {
       const empty = { ...result, table: { ...table, columns: [], rows: [], pointers: [] } };
-      const kept = new QueryResultStore(scratch.spool);
+      const kept = new QueryResultStore(scratch.cache);
       await kept.keep('a', empty);
       assert.deepEqual(await kept.result('a'), empty);
     } finally {

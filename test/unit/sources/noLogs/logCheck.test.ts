@@ -5,7 +5,7 @@ import type {
 } from '../../../../src/sources/clusterHealth/healthSource';
 import { HumanError } from '../../../../src/sources/humanError';
 import type { CheckStep } from '../../../../src/sources/noLogs/checkStep';
-import { checkLogs, verdict } from '../../../../src/sources/noLogs/logCheck';
+import { runLogChecks, summarizeSteps } from '../../../../src/sources/noLogs/logCheck';
 import type { LogSource, SearchOptions } from '../../../../src/sources/logSource';
 import type { Cluster, LogStream } from '../../../../src/sources/logGroup';
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
@@ -98,7 +98,7 @@ function sourceOf(account: Account): LogSource {
 /* oxlint-enable typescript/require-await */
 
 const check = (account: Partial<Account> = {}): Promise<readonly CheckStep[]> =>
-  checkLogs({
+  runLogChecks({
     cluster,
     source: sourceOf({ ...healthy, ...account }),
     region: 'eu-central-1',
@@ -113,12 +113,12 @@ describe('the check of why there are no logs', () => {
   it('passes every step of a cluster whose logs are there', async () => {
     const all = await check();
     assert.equal(outcomes(all), 'ppppppp');
-    assert.match(verdict(all), /^Nothing is wrong/);
+    assert.match(summarizeSteps(all), /^Nothing is wrong/);
     const source = new SampleSource();
     for await (const { items } of source.clusters()) {
       const [sample] = items;
       assert.ok(sample);
-      const steps = await checkLogs({
+      const steps = await runLogChecks({
         cluster: sample,
         source,
         region: undefined,
@@ -132,7 +132,7 @@ describe('the check of why there are no logs', () => {
   it('says what failed first, what to do, and with which command', async () => {
     const gone = await check({ facts: undefined, role: undefined, groups: [], streams: [] });
     assert.equal(outcomes(gone), 'fffuuuu');
-    assert.match(verdict(gone), /^Start with the first step that failed/);
+    assert.match(summarizeSteps(gone), /^Start with the first step that failed/);
     assert.match(gone[0]!.finding, /no cluster cluster-abcdefghij2 in eu-central-1/);
     assert.equal(
       gone[0]!.command,
@@ -221,7 +221,7 @@ describe('the check of why there are no logs', () => {
       },
     };
     const asked = { cluster, source: throttled, region: undefined, profile: undefined, now };
-    const step = (await checkLogs(asked)).at(-1);
+    const step = (await runLogChecks(asked)).at(-1);
     assert.equal(step?.outcome, 'unknown');
     assert.match(step.remedy ?? '', /again in a minute/);
   });
@@ -237,7 +237,7 @@ describe('the check of why there are no logs', () => {
     const both = await check({
       streams: [stream('hsm-a', now - 200 * day), stream('hsm-b', now - 201 * day)],
     });
-    assert.match(verdict(both), /^Nothing failed, but some steps could not be checked/);
+    assert.match(summarizeSteps(both), /^Nothing failed, but some steps could not be checked/);
     assert.match(both[5]!.finding, /200 days ago\. Silent for more than a week: hsm-a, hsm-b\.$/);
     const never = await check({ streams: [stream('hsm-a', now), stream('hsm-b', undefined)] });
     assert.equal(outcomes(never), 'pppppup');
@@ -296,7 +296,7 @@ describe('the check of why there are no logs', () => {
       },
     };
     const asked = { cluster, source, region: undefined, profile: undefined, now };
-    const steps = await checkLogs(asked);
+    const steps = await runLogChecks(asked);
     assert.equal(outcomes(steps), 'pppppppp');
     assert.match(steps[7]!.finding, /not tested: logs:StartLiveTail, logs:StartQuery, /);
     assert.deepEqual(
@@ -307,7 +307,7 @@ describe('the check of why there are no logs', () => {
     source.search = () => {
       throw new HumanError('You may not do logs:FilterLogEvents.');
     };
-    const denied = await checkLogs(asked);
+    const denied = await runLogChecks(asked);
     assert.equal(outcomes(denied), 'pppppppf');
     assert.match(denied[7]!.finding, /FilterLogEvents/);
   });
@@ -339,6 +339,6 @@ describe('the check of why there are no logs', () => {
     abort.abort(new Error('given up'));
     const denied = sourceOf({ ...healthy, denied: ['logs:DescribeLogGroups'] });
     const asked = { cluster, source: denied, region: undefined, profile: undefined, now };
-    await assert.rejects(checkLogs(asked, abort.signal), /given up/);
+    await assert.rejects(runLogChecks(asked, abort.signal), /given up/);
   });
 });

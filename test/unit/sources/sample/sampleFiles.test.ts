@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { commands } from '../../../../src/cli/commands';
+import { cliCommands } from '../../../../src/cli/commands';
 import { parseCommandLine } from '../../../../src/cli/commandLine';
 import {
-  readStreams,
+  readSampleStreams,
   sampleFolder,
   sampleLogFolder,
 } from '../../../../src/sources/sample/sampleFiles';
@@ -27,7 +27,7 @@ describe('the files of the sample', () => {
   });
 
   it('give back every event with its text and time', () => {
-    assert.deepEqual(new Set(readStreams()), new Set(tellStory(sampleSeed)));
+    assert.deepEqual(new Set(readSampleStreams()), new Set(tellStory(sampleSeed)));
   });
 
   it('are named by --sample in every command that takes files', () => {
@@ -37,10 +37,10 @@ describe('the files of the sample', () => {
       review: ['--incident', '00d8', '--reason', 'Planned', '--rules', 'rules.json'],
       verify: ['--against', 'checkpoint.json'],
     };
-    for (const { name } of commands.filter(({ operands }) => operands?.includes('FILE'))) {
+    for (const { name } of cliCommands.filter(({ operands }) => operands?.includes('FILE'))) {
       const subject = required[name] ?? [];
-      const asked = parseCommandLine([name, ...subject, '--sample'], commands);
-      assert.deepEqual(asked.kind === 'run' && asked.words.words, [sampleLogFolder], name);
+      const asked = parseCommandLine([name, ...subject, '--sample'], cliCommands);
+      assert.deepEqual(asked.kind === 'run' && asked.args.operands, [sampleLogFolder], name);
     }
   });
 });

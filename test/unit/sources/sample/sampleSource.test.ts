@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { HumanError } from '../../../../src/sources/humanError';
-import type { ReadOptions } from '../../../../src/sources/logSource';
+import type { StreamReadOptions } from '../../../../src/sources/logSource';
 import type { Cluster, LogStream } from '../../../../src/sources/logGroup';
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
 import { all } from '../pages';
@@ -71,7 +71,7 @@ describe('sample source', () => {
       { direction: 'older', from: 'older:99999999' },
       { direction: 'newer', from: '' },
       { direction: 'newer', from: 'newer' },
-    ] satisfies ReadOptions[]) {
+    ] satisfies StreamReadOptions[]) {
       await assert.rejects(all(source.read(streams[0]!, options)), HumanError);
     }
   });

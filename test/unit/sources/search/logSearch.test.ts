@@ -3,7 +3,7 @@ import { Readable } from 'node:stream';
 import {
   searchableRange,
   searchLogs,
-  type Search,
+  type LogSearchRequest,
   type SearchResult,
 } from '../../../../src/sources/search/logSearch';
 import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchSource';
@@ -12,7 +12,7 @@ import { HumanError } from '../../../../src/sources/humanError';
 import type { LogSource } from '../../../../src/sources/logSource';
 import type { Cluster, StoredEvent } from '../../../../src/sources/logGroup';
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
-import { matching, type SearchQuery } from '../../../../src/log/cloudwatchSearch/searchQuery';
+import { filterByQuery, type SearchQuery } from '../../../../src/log/cloudwatchSearch/searchQuery';
 import { endOfTime } from '../../../../src/sources/timeRange';
 import { fillWithSample } from '../../../endpoint/sampleData';
 import { startEndpoint, type Endpoint } from '../../../endpoint/server';
@@ -30,7 +30,7 @@ describe('searching a cluster', () => {
   let source: LogSource;
   let cluster: Cluster;
   let stored: (StoredEvent & { readonly stream: string })[];
-  let range: Search['range'];
+  let range: LogSearchRequest['range'];
 
   before(async () => {
     endpoint = await startEndpoint({ pageLimits: { events: 40 } });
@@ -56,7 +56,7 @@ describe('searching a cluster', () => {
 
   const search = (
     query: SearchQuery,
-    options: Partial<Search> & { signal?: AbortSignal; from?: LogSource } = {},
+    options: Partial<LogSearchRequest> & { signal?: AbortSignal; from?: LogSource } = {},
   ): Promise<SearchResult> =>
     searchLogs(
       options.from ?? source,
@@ -70,7 +70,7 @@ describe('searching a cluster', () => {
   const texts = (events: readonly (StoredEvent & { readonly stream: string })[]): string[] =>
     events.map(({ stream, timestamp, message }) => `${stream} ${timestamp} ${message}`).sort();
   const wanted = (query: SearchQuery): string[] =>
-    texts(matching(query, stored, ({ message }) => message));
+    texts(filterByQuery(query, stored, ({ message }) => message));
 
   const queries: readonly SearchQuery[] = [
     {},
@@ -118,7 +118,7 @@ describe('searching a cluster', () => {
     assert.equal(asked.length, 1);
     const inside = stored.filter(({ timestamp }) => timestamp >= hour.from && timestamp < hour.to);
     const query = { filter: searchedBy({ opcodes: ['CN_LOGIN'] }) };
-    assert.deepEqual(texts(events), texts(matching(query, inside, ({ message }) => message)));
+    assert.deepEqual(texts(events), texts(filterByQuery(query, inside, ({ message }) => message)));
   });
 
   it('splits a dense slice among its readers, and requests no part twice @slow', async () => {
@@ -196,9 +196,11 @@ describe('searching a cluster', () => {
 
   it('finds the latest failure with one request', async () => {
     const failed = { filter: searchedBy({ outcomes: ['failure'] }) } as const;
-    const [newest = assert.fail()] = matching(failed, stored, ({ message }) => message).toSorted(
-      (one, other) => other.timestamp - one.timestamp,
-    );
+    const [newest = assert.fail()] = filterByQuery(
+      failed,
+      stored,
+      ({ message }) => message,
+    ).toSorted((one, other) => other.timestamp - one.timestamp);
     endpoint.requests.length = 0;
     const abort = new AbortController();
     const { events } = await searchLogs(

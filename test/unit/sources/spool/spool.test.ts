@@ -3,12 +3,12 @@ import { appendFile, readdir, truncate, utimes, writeFile } from 'node:fs/promis
 import * as path from 'node:path';
 import { HumanError } from '../../../../src/sources/humanError';
 import type { StoredEvent } from '../../../../src/sources/logGroup';
-import type { Spool } from '../../../../src/sources/spool/spool';
-import { nodeSpoolFiles, type SpoolFiles } from '../../../../src/sources/spool/spoolFiles';
-import { settleMs, StreamSpool } from '../../../../src/sources/spool/streamSpool';
+import type { EventCache } from '../../../../src/sources/spool/spool';
+import { nodeCacheFiles, type CacheFiles } from '../../../../src/sources/spool/spoolFiles';
+import { settleMs, StreamCache } from '../../../../src/sources/spool/streamSpool';
 import { allTime } from '../../../../src/sources/timeRange';
 import { EagerClock } from '../../../fixtures/eagerClock';
-import { scratchSpool, spooled, type ScratchSpool } from '../fetch/scratchSpool';
+import { scratchCache, spooled, type ScratchCache } from '../fetch/scratchSpool';
 
 const now = 1_750_000_000_000;
 
@@ -19,44 +19,44 @@ function events(first: number, count: number, text = 'event'): StoredEvent[] {
   }));
 }
 
-async function write(spool: StreamSpool, from: number, to: number, text?: string, readAt = now) {
-  const writer = spool.writer(readAt);
+async function write(cache: StreamCache, from: number, to: number, text?: string, readAt = now) {
+  const writer = cache.createWriter(readAt);
   await writer.add(events(from, to - from, text), { from, to });
-  await spool.commit(writer);
+  await cache.commit(writer);
 }
 
 describe('the spool', () => {
   let clock: EagerClock;
-  let scratch: ScratchSpool;
-  let spool: Spool;
+  let scratch: ScratchCache;
+  let cache: EventCache;
 
   beforeEach(async () => {
     clock = new EagerClock(now);
-    scratch = await scratchSpool(clock, { limit: () => 2500 });
-    ({ spool } = scratch);
+    scratch = await scratchCache(clock, { limit: () => 2500 });
+    ({ cache } = scratch);
   });
   afterEach(() => scratch.remove());
 
-  const names = async (stream: StreamSpool): Promise<string[]> =>
+  const names = async (stream: StreamCache): Promise<string[]> =>
     readdir(stream.folder).catch(() => []);
 
   it('fetches a segment again if it fails its checksum', async () => {
-    const stream = await spool.open(['a']);
+    const stream = await cache.open(['a']);
     await write(stream, 0, 10);
     const text = (await names(stream)).find((name) => name.endsWith('.text'));
     await writeFile(path.join(stream.folder, text!), 'x', { flag: 'r+' });
-    assert.deepEqual((await scratch.other().open(['a'])).wanted(allTime), [allTime]);
+    assert.deepEqual((await scratch.other().open(['a'])).rangesToFetch(allTime), [allTime]);
   });
 
   it('refuses a page that would leave a hole in its segment', async () => {
-    const writer = (await spool.open(['a'])).writer(now);
+    const writer = (await cache.open(['a'])).createWriter(now);
     await writer.add(events(0, 10), { from: 0, to: 10 });
     await assert.rejects(writer.add(events(20, 10), { from: 20, to: 30 }), /not adjacent/);
   });
 
   it('keeps texts unchanged, whichever direction the pages are written in', async () => {
-    const stream = await spool.open(['a']);
-    const writer = stream.writer(now);
+    const stream = await cache.open(['a']);
+    const writer = stream.createWriter(now);
     await writer.add(events(30, 5), { from: 30, to: 40 });
     await writer.add(events(20, 10), { from: 20, to: 30 });
     await writer.add([], { from: 5, to: 20 });
@@ -68,7 +68,7 @@ describe('the spool', () => {
       ...events(2, 1),
       ...events(20, 2),
     ]);
-    assert.deepEqual(stream.covered(allTime), [{ from: 0, to: 40 }]);
+    assert.deepEqual(stream.cachedRanges(allTime), [{ from: 0, to: 40 }]);
   });
 
   it('continues reading when another process replaces a segment', async () => {
@@ -78,10 +78,10 @@ describe('the spool', () => {
       timestamp: Math.floor(at / 7),
     }));
     const range = { from: 0, to: 200 };
-    const stream = await spool.open(['a']);
+    const stream = await cache.open(['a']);
     await stream.add(all, range, now);
-    const other = new StreamSpool(
-      nodeSpoolFiles,
+    const other = new StreamCache(
+      nodeCacheFiles,
       stream.folder,
       () => 'other',
       () => now,
@@ -103,9 +103,9 @@ describe('the spool', () => {
   });
 
   it('does not join halves of a surrogate pair across two events', async () => {
-    const stream = await spool.open(['a']);
+    const stream = await cache.open(['a']);
     const halves = ['a\ud83d', '\udd11b'].map((message, index) => ({ timestamp: index, message }));
-    const writer = stream.writer(now);
+    const writer = stream.createWriter(now);
     await writer.add(halves, { from: 0, to: 2 });
     await stream.commit(writer);
     const texts = (await spooled(stream)).map(({ message }) => message);
@@ -113,8 +113,8 @@ describe('the spool', () => {
   });
 
   it('shows nothing of a segment before it is committed', async () => {
-    const stream = await spool.open(['a']);
-    const writer = stream.writer(now);
+    const stream = await cache.open(['a']);
+    const writer = stream.createWriter(now);
     await writer.add(events(0, 5), { from: 0, to: 5 });
 
     assert.deepEqual(await spooled(stream), []);
@@ -122,7 +122,7 @@ describe('the spool', () => {
   });
 
   it('prefers the latest read where two windows overlap, and duplicates no event', async () => {
-    const here = await spool.open(['a']);
+    const here = await cache.open(['a']);
     const there = await scratch.other().open(['a']);
     await write(here, 0, 20, 'here', now);
     await write(there, 10, 30, 'there', now + 1);
@@ -139,28 +139,30 @@ describe('the spool', () => {
   });
 
   it('asks again for a time that was read before it had settled', async () => {
-    const stream = await spool.open(['a']);
-    const writer = stream.writer(now);
+    const stream = await cache.open(['a']);
+    const writer = stream.createWriter(now);
     await writer.add([], { from: 0, to: now });
     await stream.commit(writer);
 
-    assert.deepEqual(stream.wanted({ from: 0, to: now }), [{ from: now - settleMs, to: now }]);
-    assert.deepEqual(stream.covered({ from: 0, to: now }), [{ from: 0, to: now }]);
+    assert.deepEqual(stream.rangesToFetch({ from: 0, to: now }), [
+      { from: now - settleMs, to: now },
+    ]);
+    assert.deepEqual(stream.cachedRanges({ from: 0, to: now }), [{ from: 0, to: now }]);
   });
 
   it('treats a truncated text file as missing', async () => {
-    const stream = await spool.open(['a']);
+    const stream = await cache.open(['a']);
     await write(stream, 0, 20);
     const text = (await names(stream)).find((name) => name.endsWith('.text'));
     await truncate(path.join(stream.folder, text!), 10);
 
     const other = await scratch.other().open(['a']);
 
-    assert.deepEqual(other.covered(allTime), []);
+    assert.deepEqual(other.cachedRanges(allTime), []);
   });
 
   it('deletes segments that newer ones have replaced', async () => {
-    const stream = await spool.open(['a']);
+    const stream = await cache.open(['a']);
     await write(stream, 5, 10, 'old', now);
     await write(stream, 0, 20, 'new', now + 1);
 
@@ -173,13 +175,13 @@ describe('the spool', () => {
   it('evicts the least recently used stream, but none that is in use', async () => {
     for (const name of ['old', 'older', 'open']) {
       clock.time = now + { old: 2, older: 1, open: 0 }[name]!;
-      const stream = await spool.open([name]);
+      const stream = await cache.open([name]);
       await write(stream, 0, 30);
-      if (name !== 'open') spool.release(stream);
+      if (name !== 'open') cache.release(stream);
     }
     clock.time = now + 3_600_000;
 
-    await spool.makeRoom();
+    await cache.makeRoom();
 
     const left = async (name: string) => (await spooled(await scratch.other().open([name]))).length;
     assert.deepEqual([await left('old'), await left('older'), await left('open')], [30, 0, 30]);
@@ -187,14 +189,14 @@ describe('the spool', () => {
 
   it('evicts parts of an open stream only outside the range being read', async () => {
     const range = { from: 100, to: 130 };
-    const stream = await spool.open(['a'], range);
+    const stream = await cache.open(['a'], range);
     for (const [index, from] of [0, 30, 60, 100].entries()) {
       await write(stream, from, from + 30, 'event', now + index);
     }
 
-    await spool.makeRoom();
+    await cache.makeRoom();
 
-    assert.deepEqual(stream.covered(allTime), [{ from: 60, to: 90 }, range]);
+    assert.deepEqual(stream.cachedRanges(allTime), [{ from: 60, to: 90 }, range]);
     const other = await scratch.other().open(['a']);
     assert.deepEqual(await spooled(other), [...events(60, 30), ...events(100, 30)]);
   });
@@ -202,22 +204,22 @@ describe('the spool', () => {
   it('may evict a stream as soon as it has released it', async () => {
     for (const name of ['old', 'new']) {
       clock.time += 1000;
-      const stream = await spool.open([name]);
+      const stream = await cache.open([name]);
       await write(stream, 0, 50);
-      spool.release(stream);
+      cache.release(stream);
     }
-    await spool.makeRoom();
+    await cache.makeRoom();
     const left = async (name: string) => (await spooled(await scratch.other().open([name]))).length;
     assert.deepEqual([await left('old'), await left('new')], [0, 50]);
   });
 
   it('does not evict a released stream that another window is writing to', async () => {
-    const stream = await spool.open(['a']);
+    const stream = await cache.open(['a']);
     await write(stream, 0, 100);
-    const writer = (await scratch.other().open(['a'])).writer(now);
+    const writer = (await scratch.other().open(['a'])).createWriter(now);
     await writer.add(events(100, 5), { from: 100, to: 105 });
-    spool.release(stream);
-    await assert.rejects(spool.makeRoom(), HumanError);
+    cache.release(stream);
+    await assert.rejects(cache.makeRoom(), HumanError);
     await writer.commit();
     const { length } = await spooled(await scratch.other().open(['a']));
     assert.equal(length, 105);
@@ -229,10 +231,10 @@ describe('the spool', () => {
     const isListed = new Promise<void>((resolve) => (listed = resolve));
     const mayGoOn = new Promise<void>((resolve) => (goOn = resolve));
     let isSlow = false;
-    const files: SpoolFiles = {
-      ...nodeSpoolFiles,
+    const files: CacheFiles = {
+      ...nodeCacheFiles,
       list: async (folder) => {
-        const names = await nodeSpoolFiles.list(folder);
+        const names = await nodeCacheFiles.list(folder);
         if (isSlow) {
           listed();
           await mayGoOn;
@@ -248,15 +250,15 @@ describe('the spool', () => {
     await write(stream, 10, 20);
     goOn();
     await looking;
-    assert.deepEqual(stream.covered(allTime), [{ from: 0, to: 20 }]);
+    assert.deepEqual(stream.cachedRanges(allTime), [{ from: 0, to: 20 }]);
   });
 
   it('does not evict a stream that another window has just used', async () => {
     const other = scratch.other();
     await write(await other.open(['a']), 0, 50);
-    await write(await spool.open(['b']), 0, 50);
+    await write(await cache.open(['b']), 0, 50);
 
-    await assert.rejects(spool.makeRoom(), (error) => {
+    await assert.rejects(cache.makeRoom(), (error) => {
       assert.ok(error instanceof HumanError);
       assert.match(error.message, /allows 0 MB/);
       return true;
@@ -265,7 +267,7 @@ describe('the spool', () => {
   });
 
   it('deletes the leftover files of a killed window after a day', async () => {
-    const stream = await spool.open(['a']);
+    const stream = await cache.open(['a']);
     await write(stream, 0, 3);
     const left = ['killed.text', '0_1_2_3_4_x.index.part'].map((name) =>
       path.join(stream.folder, name),
@@ -276,10 +278,10 @@ describe('the spool', () => {
       await utimes(file, now / 1000, now / 1000);
     }
 
-    await spool.makeRoom();
+    await cache.makeRoom();
     assert.equal((await names(stream)).length, 5);
     clock.time += 2 * 86_400_000;
-    await spool.makeRoom();
+    await cache.makeRoom();
 
     assert.equal((await names(stream)).length, 3);
     assert.deepEqual(await spooled(stream), events(0, 3));

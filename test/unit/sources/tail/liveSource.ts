@@ -5,7 +5,7 @@ import type {
   LiveOptions,
   LiveUpdate,
   LogSource,
-  ReadOptions,
+  StreamReadOptions,
 } from '../../../../src/sources/logSource';
 import type { ListPage } from '../../../../src/sources/listPage';
 import type { LogStream, StoredEvent, StreamName } from '../../../../src/sources/logGroup';
@@ -61,7 +61,7 @@ export class LiveSource implements LogSource {
     yield { items, hasMore: false };
   }
 
-  async *read({ name }: StreamName, options: ReadOptions): AsyncIterable<EventPage> {
+  async *read({ name }: StreamName, options: StreamReadOptions): AsyncIterable<EventPage> {
     this.reads++;
     this.beforePage();
     const stream = this.streamsByName.get(name);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { liveForOneSession } from '../../../../src/sources/tail/livePolicy';
-import { tail, type TailState } from '../../../../src/sources/tail/tail';
+import { tailEvents, type TailState } from '../../../../src/sources/tail/tail';
 import type { StoredEvent } from '../../../../src/sources/logGroup';
 import { HumanError } from '../../../../src/sources/humanError';
 import { endOfTime } from '../../../../src/sources/timeRange';
@@ -37,7 +37,7 @@ describe('a live tail', () => {
     const { signal } = stopping;
     const watch = clock.sleep(milliseconds).then(() => stopping.abort());
     const onState = (state: TailState): void => void states.push(state);
-    for await (const events of tail({
+    for await (const events of tailEvents({
       source,
       cluster,
       since: () => since,
@@ -395,7 +395,7 @@ describe('a tail with a wrong local clock', () => {
     const texts: string[] = [];
     const { signal } = stopping;
     const watch = clock.sleep(10_500).then(() => stopping.abort());
-    for await (const events of tail({
+    for await (const events of tailEvents({
       source,
       cluster,
       since: (time) => time - 5000,
@@ -424,7 +424,7 @@ describe('a tail with a wrong local clock', () => {
     source.beforePage = () => (source.clockAhead = -ahead - 700);
     const texts: string[] = [];
     const watch = clock.sleep(60_000).then(() => stopping.abort());
-    for await (const events of tail({
+    for await (const events of tailEvents({
       source,
       cluster,
       since: (time) => time - 5000,
@@ -451,7 +451,7 @@ describe('a tail with a wrong local clock', () => {
       if (asked === 9) stopping.abort();
     };
     const texts: string[] = [];
-    for await (const events of tail({
+    for await (const events of tailEvents({
       source,
       cluster,
       streams: ['hsm-a'],

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { tail, type TailOptions } from '../../../../src/sources/tail/tail';
+import { tailEvents, type TailOptions } from '../../../../src/sources/tail/tail';
 import { HumanError } from '../../../../src/sources/humanError';
 import { EndlessPagesError } from '../../../../src/sources/pageGuard';
 import { EagerClock } from '../../../fixtures/eagerClock';
@@ -33,7 +33,7 @@ describe('a tail by polling', () => {
     const texts: string[] = [];
     source.beforePage = change;
     const { signal } = stopping;
-    for await (const events of tail({
+    for await (const events of tailEvents({
       source,
       cluster,
       streams: ['hsm-a'],
@@ -72,7 +72,7 @@ describe('a tail by polling', () => {
     };
     const batches: string[][] = [];
     const { signal } = stopping;
-    for await (const events of tail({
+    for await (const events of tailEvents({
       source,
       cluster,
       since: () => now - 5000,
@@ -96,7 +96,7 @@ describe('a tail by polling', () => {
       source.streamsByName.set('hsm-a', expired);
       source.add('hsm-b', event(now, 'other'));
       const seen = new Set<string>();
-      for await (const events of tail({
+      for await (const events of tailEvents({
         source,
         cluster,
         clock,
@@ -146,7 +146,7 @@ describe('a tail by polling', () => {
     const given: [string, boolean][] = [];
     const { signal } = stopping;
     const options = { source, cluster, streams: ['hsm-a'], clock, signal };
-    for await (const events of tail({ ...options, since: () => from })) {
+    for await (const events of tailEvents({ ...options, since: () => from })) {
       given.push(...events.map((one): [string, boolean] => [one.event.message, one.isLate]));
     }
     assert.deepEqual(given, [
@@ -164,7 +164,7 @@ describe('a tail by polling', () => {
     const end = now + 30_000;
     const texts: string[] = [];
     const { signal } = stopping;
-    for await (const events of tail({ source, cluster, since: () => now, clock, signal })) {
+    for await (const events of tailEvents({ source, cluster, since: () => now, clock, signal })) {
       texts.push(...events.map(({ event: { message } }) => message));
       const second = Math.floor((clock.now() - now) / 1000);
       if (busy.seconds < second) source.add('quiet', event(clock.now(), `quiet ${busy.seconds++}`));
@@ -231,7 +231,7 @@ describe('a tail by polling', () => {
     };
     const heaps: number[] = [];
     const { signal } = stopping;
-    for await (const events of tail({
+    for await (const events of tailEvents({
       source,
       cluster,
       streams: ['hsm-a'],

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { setImmediate } from 'node:timers/promises';
 import { bundledRules } from '../../../../src/cluster/findings/rules/rule';
 import { atOnce } from '../../../../src/log/slices';
-import { clientLogOf } from '../../../../src/log/client/indexing/clientIndex';
-import { ModelWork } from '../../../../src/vscode/explorer/modelWork';
+import { indexClientLog } from '../../../../src/log/client/indexing/clientIndex';
+import { ModelScheduler } from '../../../../src/vscode/explorer/modelWork';
 import type { NamedClientLog } from '../../../../src/answers/explorerModel/client/clientTimeline';
 import { clientRecord } from '../../../fixtures/clientLines';
 import { busyDays, clusterStory, recordLogs } from '../../../fixtures/cluster/clusterStory';
@@ -12,19 +12,19 @@ import { emptyExplorer, exploredCluster, linesOf } from '../../../fixtures/explo
 describe("the work on an explorer's model", () => {
   const cluster = clusterStory();
   const logs = recordLogs(cluster.events).map(({ log, name }) => ({ log, name, origin: name }));
-  const client = { name: 'app.log', log: atOnce(clientLogOf(clientRecord())) };
+  const client = { name: 'app.log', log: atOnce(indexClientLog(clientRecord())) };
 
   /** Work that pauses after every step, and is done by the next turn of the event loop. */
   function stepwise(
     inBackground = (): void => undefined,
     rest = () => Promise.resolve(),
-    report: (error: unknown) => void = assert.ifError,
+    logError: (error: unknown) => void = assert.ifError,
   ) {
     const model = emptyExplorer(cluster);
     const given = { logs, clients: [] as NamedClientLog[], isReading: false, now: 0 };
     const foreground = { now: () => given.now, pause: () => Promise.resolve(), sliceMs: 0 };
     const background = { ...foreground, pause: () => Promise.resolve().then(inBackground) };
-    const work = new ModelWork(
+    const work = new ModelScheduler(
       model,
       {
         logs: () => ({ logs: given.logs, clients: given.clients, edition: 0, readTo: '' }),
@@ -36,7 +36,7 @@ describe("the work on an explorer's model", () => {
         }),
         rules: () => Promise.resolve({ rules: bundledRules, exceptions: [] }),
         changed: () => undefined,
-        report,
+        logError,
       },
       { foreground, background },
       { events: 1, pause: rest },

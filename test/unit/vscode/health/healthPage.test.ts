@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { healthCsv } from '../../../../src/vscode/health/healthExport';
+import { formatHealthCsv } from '../../../../src/vscode/health/healthExport';
 import { pageHtml } from '../../../../src/webview/pageHtml';
 import type { HealthPage } from '../../../../src/webview/health/messages';
 import { minute, pageOf, sessionAlarm, sessionsOf } from '../../../fixtures/healthPages';
@@ -164,7 +164,7 @@ describe('the page of a health view', () => {
       ]),
     ]);
     assert.equal(
-      healthCsv(made),
+      formatHealthCsv(made),
       "metric,hsm,time,value,unit\r\nHsmSessionCount,'=cmd,1970-01-01T00:00:00.000Z,1,count\r\nHsmSessionCount,'=cmd,1970-01-01T00:09:00.000Z,2,count\r\n",
     );
   });

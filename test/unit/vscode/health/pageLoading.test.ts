@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { loadParts, type LoadedParts } from '../../../../src/vscode/health/pageLoading';
+import { loadHealthParts, type LoadedParts } from '../../../../src/vscode/health/pageLoading';
 import { HumanError } from '../../../../src/sources/humanError';
 import { sampleNow } from '../../../../src/sources/sample/sampleHealth';
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
@@ -20,7 +20,7 @@ describe('the parts of a health page', () => {
       });
     }
     const [cluster] = await listedItems(source.clusters());
-    const parts = loadParts(
+    const parts = loadHealthParts(
       broken,
       cluster!,
       { ...range, from },
@@ -41,7 +41,7 @@ describe('the parts of a health page', () => {
     });
     const [cluster] = await listedItems(source.clusters());
     const { signal } = new AbortController();
-    const parts = loadParts(slow, cluster!, range, signal, () => Promise.resolve());
+    const parts = loadHealthParts(slow, cluster!, range, signal, () => Promise.resolve());
 
     const { value: early } = (await parts.next()) as { value: LoadedParts };
     assert.ok(early.metrics);
@@ -77,7 +77,7 @@ describe('the parts of a health page', () => {
       facts: () => Promise.resolve({ ...facts, hsms }),
     });
     const { signal } = new AbortController();
-    const parts = await lastOf(loadParts(failing, cluster!, range, signal, endless));
+    const parts = await lastOf(loadHealthParts(failing, cluster!, range, signal, endless));
     assert.match(
       parts!.summary.sentence,
       /^CloudHSM reports hsm-c2pmvg5lsoa as degraded\..* No recent data from hsm-dead\.$/,

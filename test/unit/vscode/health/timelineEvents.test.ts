@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import { readStreams } from '../../../../src/sources/sample/sampleFiles';
+import { readSampleStreams } from '../../../../src/sources/sample/sampleFiles';
 import type { AuditLog } from '../../../../src/log/table/auditLog';
-import { trailEvent } from '../../../../src/log/trail/trailEvent';
-import { timelineEvents } from '../../../../src/vscode/health/timelineEvents';
-import { loadEvents } from '../../../../src/vscode/health/timelineLoading';
+import { parseTrailEvent } from '../../../../src/log/trail/trailEvent';
+import { buildTimelineEvents } from '../../../../src/vscode/health/timelineEvents';
+import { loadTimelineEvents } from '../../../../src/vscode/health/timelineLoading';
 import { HumanError } from '../../../../src/sources/humanError';
 import { sampleNow } from '../../../../src/sources/sample/sampleHealth';
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
@@ -20,12 +20,12 @@ describe('the timeline of a health view', () => {
     const [cluster] = await listedItems(from.clusters());
     const { signal } = new AbortController();
     const health = await from.health();
-    return (await lastOf(loadEvents(from, health, cluster!, month, signal, endless)))!;
+    return (await lastOf(loadTimelineEvents(from, health, cluster!, month, signal, endless)))!;
   }
 
   it('puts failures, users, keys, backups and initialisation on lanes, and CloudTrail below', async () => {
     const { streams, trail } = await load();
-    const { timeline } = timelineEvents(streams, trail);
+    const { timeline } = buildTimelineEvents(streams, trail);
     assert.deepEqual(timeline.lanes, [
       'Failures',
       'Users',
@@ -49,7 +49,7 @@ describe('the timeline of a health view', () => {
       [...timeline.times],
       [...timeline.times].sort((one, other) => one - other),
     );
-    const failures = readStreams()
+    const failures = readSampleStreams()
       .flatMap(({ events }) => events)
       .filter(({ message, timestamp }) => timestamp >= month.from && message.includes('HSM Error'));
     assert.equal(counts[0], failures.length);
@@ -63,10 +63,10 @@ describe('the timeline of a health view', () => {
 
   it('maps each row to its event', async () => {
     const { streams, trail } = await load();
-    const events = timelineEvents(streams, trail);
+    const events = buildTimelineEvents(streams, trail);
     const { timeline } = events;
     for (let row = 0; row < timeline.times.length; row++) {
-      const stands = events.place(row);
+      const stands = events.locate(row);
       assert.ok(stands);
       if (stands.kind === 'trail') continue;
       const log: AuditLog = streams.find(({ stream }) => stream === stands.stream)!.log;
@@ -75,28 +75,31 @@ describe('the timeline of a health view', () => {
       );
       assert.equal(log.table.opcode(found!), timeline.kinds[timeline.kind[row]!]);
     }
-    assert.equal(events.place(timeline.times.length), undefined);
+    assert.equal(events.locate(timeline.times.length), undefined);
   });
 
   it('knows which sources have events in a time range', async () => {
     const { streams, trail } = await load();
-    const events = timelineEvents(streams, trail);
-    const all = events.within(month);
+    const events = buildTimelineEvents(streams, trail);
+    const all = events.sourcesWithin(month);
     assert.deepEqual(all, { streams: streams.map(({ stream }) => stream), hasTrail: true });
     const [first] = events.timeline.times;
-    const early = events.within({ from: first!, to: first! + 1 });
+    const early = events.sourcesWithin({ from: first!, to: first! + 1 });
     assert.equal(early.streams.length + Number(early.hasTrail), 1);
-    assert.deepEqual(events.within({ from: 0, to: 1 }), { streams: [], hasTrail: false });
+    assert.deepEqual(events.sourcesWithin({ from: 0, to: 1 }), { streams: [], hasTrail: false });
   });
 
   it('assumes that an unread time range may have events', async () => {
     const { streams, trail } = await load();
     const cut = streams.map((one) => ({ ...one, cutAt: 10_000 }));
-    const events = timelineEvents(cut, trail, 5000);
+    const events = buildTimelineEvents(cut, trail, 5000);
     const all = cut.map(({ stream }) => stream);
-    assert.deepEqual(events.within({ from: 0, to: 1 }), { streams: all, hasTrail: true });
-    assert.deepEqual(events.within({ from: 6000, to: 7000 }), { streams: all, hasTrail: false });
-    assert.deepEqual(events.within({ from: 10_000, to: 10_001 }).streams, []);
+    assert.deepEqual(events.sourcesWithin({ from: 0, to: 1 }), { streams: all, hasTrail: true });
+    assert.deepEqual(events.sourcesWithin({ from: 6000, to: 7000 }), {
+      streams: all,
+      hasTrail: false,
+    });
+    assert.deepEqual(events.sourcesWithin({ from: 10_000, to: 10_001 }).streams, []);
   });
 
   it('leaves out what CloudTrail has of other clusters', async () => {
@@ -123,23 +126,23 @@ describe('the timeline of a health view', () => {
   });
 
   it('shows what a caller named as plain text', () => {
-    const event = trailEvent({
+    const event = parseTrailEvent({
       eventName: 'a\u202eb',
       eventSource: 'x',
       eventTime: '2026-03-02T08:41:07Z',
     });
-    assert.deepEqual(timelineEvents([], [event]).timeline.kinds, ['a\\u202eb']);
+    assert.deepEqual(buildTimelineEvents([], [event]).timeline.kinds, ['a\\u202eb']);
   });
 
   it('has room for as many names as there are events @slow', () => {
     const count = 70_000;
-    const call = trailEvent({ eventName: 'Call', eventSource: 'x' });
+    const call = parseTrailEvent({ eventName: 'Call', eventSource: 'x' });
     const events = Array.from({ length: count }, (_, index) => ({
       ...call,
       name: `Call${index}`,
       time: index * 1000,
     }));
-    const { kind, kinds } = timelineEvents([], events).timeline;
+    const { kind, kinds } = buildTimelineEvents([], events).timeline;
     assert.equal(kinds[kind[count - 1]!], `Call${count - 1}`);
   });
 

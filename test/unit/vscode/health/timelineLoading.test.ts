@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { loadEvents } from '../../../../src/vscode/health/timelineLoading';
+import { loadTimelineEvents } from '../../../../src/vscode/health/timelineLoading';
 import type { HealthSource } from '../../../../src/sources/clusterHealth/healthSource';
 import { HumanError } from '../../../../src/sources/humanError';
 import type { LogSource } from '../../../../src/sources/logSource';
@@ -43,7 +43,7 @@ const health: Partial<HealthSource> = {
 describe('the events of a timeline', () => {
   it('include what was read of each stream, with the reason why the rest was not', async () => {
     const { streams, notes } = (await lastOf(
-      loadEvents(
+      loadTimelineEvents(
         source as LogSource,
         health as HealthSource,
         cluster,
@@ -84,7 +84,7 @@ describe('the events of a timeline', () => {
     };
     const { signal } = new AbortController();
     const whole = { ...throttled } as HealthSource;
-    for await (const { notes } of loadEvents(
+    for await (const { notes } of loadTimelineEvents(
       source as LogSource,
       whole,
       cluster,
@@ -107,7 +107,7 @@ describe('the events of a timeline', () => {
       },
     };
     const loaded: (readonly [number, number | undefined, readonly string[]])[] = [];
-    const events = loadEvents(
+    const events = loadTimelineEvents(
       source as LogSource,
       slow as HealthSource,
       cluster,

@@ -34,10 +34,10 @@ const settled = (): Promise<void> => new Promise((resolve) => setImmediate(resol
 describe('a list that is fetched page by page', () => {
   it('fetches its first page once, however many callers ask for it', async () => {
     const { list, asked } = listOf();
-    const both = Promise.all([list.begin(), list.begin()]);
+    const both = Promise.all([list.loadFirst(), list.loadFirst()]);
     asked[0]!.give(['a'], true);
     await both;
-    await list.begin();
+    await list.loadFirst();
     assert.equal(asked.length, 1);
     assert.deepEqual(list.loaded, ['a']);
     assert.equal(list.hasMore, true);
@@ -45,10 +45,10 @@ describe('a list that is fetched page by page', () => {
 
   it('drops duplicate items, and skips a page that has only duplicates', async () => {
     const { list, asked } = listOf();
-    const begun = list.begin();
+    const begun = list.loadFirst();
     asked[0]!.give(['a', 'b'], true);
     await begun;
-    const more = list.more();
+    const more = list.loadMore();
     asked[1]!.give(['b'], true);
     await settled();
     asked[2]!.give(['a', 'c']);
@@ -60,7 +60,7 @@ describe('a list that is fetched page by page', () => {
   it('gives a caller that waited during a reset the new list', async () => {
     const { list, asked } = listOf();
     let ended = false;
-    const begun = list.begin().then(() => (ended = true));
+    const begun = list.loadFirst().then(() => (ended = true));
     list.reset();
     assert.equal(asked[0]!.signal.aborted, true);
     asked[0]!.give(['old']);
@@ -73,12 +73,12 @@ describe('a list that is fetched page by page', () => {
 
   it('requests a page only once, even if an older fetch ends in between', async () => {
     const { list, asked } = listOf();
-    const old = list.begin();
+    const old = list.loadFirst();
     list.reset();
-    const begun = list.begin();
+    const begun = list.loadFirst();
     asked[0]!.give(['old']);
     await settled();
-    const again = list.begin();
+    const again = list.loadFirst();
     assert.equal(asked.length, 2);
     asked[1]!.give(['new']);
     await Promise.all([old, begun, again]);
@@ -88,24 +88,24 @@ describe('a list that is fetched page by page', () => {
 
   it('ignores the failure of an abandoned fetch', async () => {
     const { list, asked } = listOf();
-    const begun = list.begin();
+    const begun = list.loadFirst();
     list.stop();
     assert.equal(asked[0]!.signal.aborted, true);
     asked[0]!.fail(new Error('late'));
     await begun;
     assert.equal(list.error, undefined);
-    await list.begin();
-    await list.more();
+    await list.loadFirst();
+    await list.loadMore();
     assert.equal(asked.length, 1);
     assert.equal(list.isStopped, true);
   });
 
   it('keeps its items when a page fails, until a reset', async () => {
     const { list, asked } = listOf();
-    const begun = list.begin();
+    const begun = list.loadFirst();
     asked[0]!.give(['a'], true);
     await begun;
-    const more = list.more();
+    const more = list.loadMore();
     const failure = new Error('gone');
     asked[1]!.fail(failure);
     await more;

@@ -15,7 +15,7 @@ describe('the scrolling of a table', () => {
     for (const lines of [0, 1, 20, 21, 400_000, 3_200_000]) {
       const scroller = scrollerOf(lines);
       scroller.moveToTrack(scroller.track);
-      assert.equal(scroller.shown.end, lines);
+      assert.equal(scroller.visible.end, lines);
       assert.ok(scroller.track <= 8_000_000);
     }
   });
@@ -25,7 +25,7 @@ describe('the scrolling of a table', () => {
     scroller.moveTo(1_000_000 * lineHeight);
     scroller.moveBy(3);
     assert.equal(scroller.offset, 1_000_000 * lineHeight + 3);
-    assert.deepEqual(scroller.shown, { first: 1_000_000, end: 1_000_021 });
+    assert.deepEqual(scroller.visible, { first: 1_000_000, end: 1_000_021 });
   });
 
   it('restores a position from the scroll bar to within one line', () => {
@@ -33,8 +33,8 @@ describe('the scrolling of a table', () => {
       fc.property(fc.nat({ max: 3_200_000 }), fc.nat({ max: 3_200_000 }), (lines, line) => {
         const scroller = scrollerOf(lines);
         scroller.moveTo(line * lineHeight);
-        const { offset, trackPlace } = scroller;
-        scroller.moveToTrack(trackPlace);
+        const { offset, trackOffset } = scroller;
+        scroller.moveToTrack(trackOffset);
         assert.ok(Math.abs(scroller.offset - offset) < lineHeight);
       }),
     );
@@ -54,6 +54,6 @@ describe('the scrolling of a table', () => {
     const scroller = scrollerOf(1000);
     scroller.moveTo(900 * lineHeight);
     scroller.resize(50, 440);
-    assert.deepEqual(scroller.shown, { first: 30, end: 50 });
+    assert.deepEqual(scroller.visible, { first: 30, end: 50 });
   });
 });

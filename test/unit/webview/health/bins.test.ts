@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import * as fc from 'fast-check';
-import { binEvents, nearestRow, zoomed } from '../../../../src/webview/health/bins';
-import { summary, valueText } from '../../../../src/webview/health/values';
+import { binEvents, findNearestRow, zoomRange } from '../../../../src/webview/health/bins';
+import { summariseSeries, formatChartValue } from '../../../../src/webview/health/values';
 
 const lanes = ['one', 'two', 'three'];
 
@@ -64,7 +64,7 @@ describe('the bins of a timeline', () => {
             .filter((row) => timeline.lane[row] === lane)
             .map((row) => Math.abs(timeline.times[row]! - time))
             .filter((distance) => distance <= reach);
-          const row = nearestRow(timeline, lane, time, reach);
+          const row = findNearestRow(timeline, lane, time, reach);
           if (away.length === 0) assert.equal(row, undefined);
           else assert.equal(Math.abs(timeline.times[row!]! - time), Math.min(...away));
         },
@@ -84,7 +84,7 @@ describe('the shown part of a timeline', () => {
         (factor, share, shift) => {
           const range = { from: 2e8, to: 6e8 };
           const at = range.from + share * (range.to - range.from);
-          const next = zoomed(range, whole, factor, at, shift);
+          const next = zoomRange(range, whole, factor, at, shift);
           assert.ok(next.from >= whole.from && next.to <= whole.to + 1e-6 && next.to > next.from);
           if (shift === 0 && factor < 1) {
             const place = (at - next.from) / (next.to - next.from);
@@ -99,20 +99,20 @@ describe('the shown part of a timeline', () => {
 describe('the words of the page', () => {
   const words = { healthy: 'healthy', unhealthy: 'unhealthy' };
   it('format a value according to its unit', () => {
-    assert.equal(valueText('yes or no', 1, words), 'unhealthy');
-    assert.equal(valueText('yes or no', 0, words), 'healthy');
-    assert.equal(valueText('°C', 48.25, words), '48.3 °C');
-    assert.equal(valueText('count', 2048, words), '2,048');
-    assert.equal(valueText('bytes/s', 1234567, words), '1.2 MB/s');
+    assert.equal(formatChartValue('yes or no', 1, words), 'unhealthy');
+    assert.equal(formatChartValue('yes or no', 0, words), 'healthy');
+    assert.equal(formatChartValue('°C', 48.25, words), '48.3 °C');
+    assert.equal(formatChartValue('count', 2048, words), '2,048');
+    assert.equal(formatChartValue('bytes/s', 1234567, words), '1.2 MB/s');
   });
 
   it('summarise a series, ignoring its gaps', () => {
-    assert.deepEqual(summary([null, 3, null, 1, 2, null]), {
+    assert.deepEqual(summariseSeries([null, 3, null, 1, 2, null]), {
       newest: 2,
       lowest: 1,
       highest: 3,
       points: 3,
     });
-    assert.equal(summary([null]).newest, undefined);
+    assert.equal(summariseSeries([null]).newest, undefined);
   });
 });

@@ -1,14 +1,18 @@
 import assert from 'node:assert/strict';
-import { Clock } from '../../../../src/answers/explorerModel/clock';
+import { TimeFormatter } from '../../../../src/answers/explorerModel/clock';
 import * as fc from 'fast-check';
-import { left, right, TimelineScale } from '../../../../src/webview/health/timelineScale';
+import {
+  leftMargin,
+  rightMargin,
+  TimelineScale,
+} from '../../../../src/webview/health/timelineScale';
 
 describe('the scale of a timeline', () => {
   it('has the ends of the range at its margins', () => {
-    const scale = new TimelineScale(left + 200 + right, { from: 1000, to: 3000 });
-    assert.equal(scale.xOf(1000), left);
-    assert.equal(scale.xOf(3000), left + 200);
-    assert.equal(scale.timeAt(left + 100), 2000);
+    const scale = new TimelineScale(leftMargin + 200 + rightMargin, { from: 1000, to: 3000 });
+    assert.equal(scale.xOf(1000), leftMargin);
+    assert.equal(scale.xOf(3000), leftMargin + 200);
+    assert.equal(scale.timeAt(leftMargin + 100), 2000);
   });
 
   it('converts a position back to its time', () => {
@@ -27,14 +31,14 @@ describe('the scale of a timeline', () => {
   it('does not divide by zero in a window that is narrower than its margins', () => {
     const scale = new TimelineScale(10, { from: 0, to: 1000 });
     assert.equal(scale.plotWidth, 1);
-    assert.equal(scale.timeAt(left), 0);
+    assert.equal(scale.timeAt(leftMargin), 0);
   });
 });
 
 describe('the ticks of a narrow chart', () => {
   it('are as many as have room for their dates', () => {
     const range = { from: Date.UTC(2026, 8, 1, 12), to: Date.UTC(2026, 9, 1, 12) };
-    const clock = new Clock({ now: () => range.to, locale: 'en' });
+    const clock = new TimeFormatter({ now: () => range.to, locale: 'en' });
     assert.deepEqual(
       new TimelineScale(340, range).ticks(clock).map(({ label }) => label),
       ['September 11', 'September 21'],

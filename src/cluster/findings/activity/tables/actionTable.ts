@@ -3,37 +3,37 @@ import type { Verb } from '../../../../log/reference/opcode';
 import type { ExactNumber } from '../../../../log/text/exactNumber';
 import { isMasked } from '../../../../log/text/masking';
 import { formatInteger } from '../../../../log/text/quantities';
-import type { Actor } from '../../../record/actors';
+import type { CommandSender } from '../../../record/actors';
 import { documentedName, verbOf } from '../../../record/commands';
-import { logOf, placeOf, rowOf, type Place } from '../../../record/recordLog';
-import { type Sharing, sharingOf } from '../../../record/sharing';
-import type { KeyLife } from '../../../record/tables/keys';
+import { logOf, toEventRef, rowOf, type EventRef } from '../../../record/recordLog';
+import { type Sharing, readSharing } from '../../../record/sharing';
+import type { KeyEntry } from '../../../record/tables/keys';
 import { moveToWrappingStep } from '../../../record/wrappingKeys';
 import type { ColumnOf } from '../../rules/tableSchemas';
-import { testOf, type Value, type Where } from '../../rules/values';
+import { compileCondition, type FactValue, type Where } from '../../rules/values';
 import { distinct } from '../../series';
-import { actionSentence } from '../actionWords';
+import { formatActions } from '../actionWords';
 import type { MentionedKey } from '../keyWords';
 import type { RecordFacts } from '../recordFacts';
 import type { Sender } from '../senders';
-import { noFailures, type Failures } from '../refusedLogins';
+import { noWrongPasswords, type WrongPasswords } from '../refusedLogins';
 import type { FactRow, Involved, LoginEvent, TableRows } from './factRow';
 
 type Columns = ColumnOf<'actions'>;
 
-export function* actionRows(facts: RecordFacts, { opcode = '*' }: Where): TableRows {
-  const { places, times } = yield* facts.events.commands(testOf(opcode));
-  for (const [at, event] of places.entries()) yield new ActionRow(facts, event, times[at] ?? NaN);
+export function* readActionRows(facts: RecordFacts, { opcode = '*' }: Where): TableRows {
+  const { refs, times } = yield* facts.events.readCommands(compileCondition(opcode));
+  for (const [at, event] of refs.entries()) yield new ActionRow(facts, event, times[at] ?? NaN);
 }
 
 export class ActionRow implements FactRow<Columns> {
   private knownSender: Sender | null = null;
-  private life: KeyLife | undefined | null = null;
+  private knownKey: KeyEntry | undefined | null = null;
   private wrapping: ExactNumber | undefined | null = null;
 
   constructor(
     private readonly facts: RecordFacts,
-    readonly event: Place,
+    readonly event: EventRef,
     readonly time: number,
   ) {}
 
@@ -52,9 +52,9 @@ export class ActionRow implements FactRow<Columns> {
 
   /** Whether its target is a crypto user created in the same login. Such an account has access to no older key. */
   get isOnUserOfLogin(): boolean {
-    const { made } = this.facts.userAt(this.user ?? '', this.time) ?? {};
-    const making = made && new ActionRow(this.facts, made.event, made.time);
-    return making?.createsAdmin === false && making.login?.event === this.login?.event;
+    const { created } = this.facts.userAt(this.user ?? '', this.time) ?? {};
+    const creation = created && new ActionRow(this.facts, created.event, created.time);
+    return creation?.createsAdmin === false && creation.login?.event === this.login?.event;
   }
 
   get isActivation(): boolean {
@@ -62,11 +62,11 @@ export class ActionRow implements FactRow<Columns> {
   }
 
   get sharing(): Sharing {
-    return sharingOf(this.facts.record, this.event);
+    return readSharing(this.facts.record, this.event);
   }
 
-  private get actor(): Actor {
-    return this.facts.record.actor(this.event);
+  private get actor(): CommandSender {
+    return this.facts.record.senderOf(this.event);
   }
 
   get sender(): Sender {
@@ -102,8 +102,8 @@ export class ActionRow implements FactRow<Columns> {
   get labelledKeys(): readonly MentionedKey[] {
     const { facts, event, time } = this;
     const other = facts.otherKeyOf(event);
-    const or = other !== undefined && { or: facts.labelled(other, time) };
-    return facts.keysOf(event).map((handle) => ({ ...facts.labelled(handle, time), ...or }));
+    const or = other !== undefined && { or: facts.mentionKey(other, time) };
+    return facts.keysOf(event).map((handle) => ({ ...facts.mentionKey(handle, time), ...or }));
   }
 
   /** Its handles, plus the second candidate if the event does not show which key is meant. */
@@ -113,21 +113,21 @@ export class ActionRow implements FactRow<Columns> {
 
   get labelledWrappingKey(): MentionedKey | undefined {
     const { wrappingKey } = this;
-    return wrappingKey === undefined ? undefined : this.facts.labelled(wrappingKey, this.time);
+    return wrappingKey === undefined ? undefined : this.facts.mentionKey(wrappingKey, this.time);
   }
 
-  get keyKind(): KeyLife['kind'] {
+  get keyKind(): KeyEntry['kind'] {
     const { key } = this;
     return key && this.facts.record.names.kindOf(key);
   }
 
-  get key(): KeyLife | undefined {
-    if (this.life === null) this.life = this.facts.keyOf(this.event);
-    return this.life;
+  get key(): KeyEntry | undefined {
+    if (this.knownKey === null) this.knownKey = this.facts.findKey(this.event);
+    return this.knownKey;
   }
 
   /** The command that had deleted its persistent key, if the handle named no key at that time. */
-  get keyDeletion(): Place | undefined {
+  get keyDeletion(): EventRef | undefined {
     const { facts, event, time } = this;
     const { kind, ended } =
       facts.record.keys.withHandleAt(facts.keysOf(event)[0] ?? 0, time - 1) ?? {};
@@ -147,15 +147,15 @@ export class ActionRow implements FactRow<Columns> {
     return (this.wrapping = step === undefined ? undefined : this.facts.keysOf(step)[0]);
   }
 
-  get wrappingLife(): KeyLife | undefined {
+  get wrappingEntry(): KeyEntry | undefined {
     return this.facts.record.keys.withHandleAt(this.wrappingKey ?? 0, this.time);
   }
 
   /** The event that names the wrapping key. */
-  get wrappingEvent(): Place | undefined {
+  get wrappingEvent(): EventRef | undefined {
     const { event, facts, verb } = this;
     const step = verb === 'export' ? moveToWrappingStep(facts.record.fieldsOf(event)) : undefined;
-    return step && placeOf(logOf(event), step.row);
+    return step && toEventRef(logOf(event), step.row);
   }
 
   /** Only a password change can target the sender's own account. */
@@ -194,16 +194,16 @@ export class ActionRow implements FactRow<Columns> {
 
   /** Whether its key was created or imported in the same login, or else by the same unnamed sender. */
   get isOnKeyOfLogin(): boolean {
-    const { made } = this.key ?? {};
-    const making = made && new ActionRow(this.facts, made.event, made.time);
-    if (this.sender === undefined || making?.sender !== this.sender) return false;
-    return making.login?.event === this.login?.event;
+    const { created } = this.key ?? {};
+    const creation = created && new ActionRow(this.facts, created.event, created.time);
+    if (this.sender === undefined || creation?.sender !== this.sender) return false;
+    return creation.login?.event === this.login?.event;
   }
 
   /** The wrong passwords before the command's login. */
-  get failures(): Failures {
+  get failures(): WrongPasswords {
     const { login } = this;
-    return login === undefined ? noFailures : this.facts.failuresBefore(login);
+    return login === undefined ? noWrongPasswords : this.facts.failuresBefore(login);
   }
 
   get involved(): Involved {
@@ -211,7 +211,7 @@ export class ActionRow implements FactRow<Columns> {
     return { users: [this.by, this.user], keys, hsms: [this.hsm], login: this.login };
   }
 
-  value(column: Columns): Value {
+  value(column: Columns): FactValue {
     const { facts, event, time } = this;
     switch (column) {
       case 'opcode':
@@ -236,13 +236,13 @@ export class ActionRow implements FactRow<Columns> {
       case 'wrappingKey':
         return this.wrappingKey?.toString();
       case 'takenIn':
-        return facts.isTakenIn(event);
+        return facts.wasReceived(event);
       case 'failuresBeforeLogin':
         return this.failures.count;
     }
   }
 
-  get events(): readonly Place[] {
+  get events(): readonly EventRef[] {
     return distinct([
       ...this.failures.events,
       ...this.facts.evidenceOf(this.event),
@@ -252,7 +252,7 @@ export class ActionRow implements FactRow<Columns> {
 
   get sentence(): string {
     const count = this.failures.count();
-    const summary = actionSentence([this]);
+    const summary = formatActions([this]);
     if (count < 2) return summary;
     return `${summary} ${l10n.t('That login came after {0} wrong passwords.', formatInteger(count))}`;
   }

@@ -1,15 +1,15 @@
 import * as l10n from '@vscode/l10n';
-import type { Place } from '../../../record/recordLog';
-import type { Gap } from '../../../record/tables/hsms';
+import type { EventRef } from '../../../record/recordLog';
+import type { HsmGap } from '../../../record/tables/hsms';
 import type { ColumnOf } from '../../rules/tableSchemas';
-import type { Value, Where } from '../../rules/values';
+import type { FactValue, Where } from '../../rules/values';
 import { byTime } from '../../series';
 import type { RecordFacts } from '../recordFacts';
 import type { FactRow, TableRows } from './factRow';
 
 type Columns = ColumnOf<'cluster'>;
 
-export function* clusterRows(facts: RecordFacts): TableRows {
+export function* readClusterRows(facts: RecordFacts): TableRows {
   if (facts.record.first <= facts.end) yield new ClusterRow(facts);
 }
 
@@ -25,25 +25,25 @@ class ClusterRow implements FactRow<Columns> {
     this.time = facts.end;
   }
 
-  shownFor(where: Where): ClusterRow {
+  adaptTo(where: Where): ClusterRow {
     return new ClusterRow(this.facts, where.officers === undefined && where.hsms !== undefined);
   }
 
-  value(column: Columns): Value {
+  value(column: Columns): FactValue {
     const { facts, time } = this;
-    if (column === 'hsms') return facts.isPart ? undefined : facts.membersAt(time).length;
-    return facts.isWhole ? facts.officersAt(time) : undefined;
+    if (column === 'hsms') return facts.isPart ? undefined : facts.hsmsAt(time).length;
+    return facts.showsAllUsers ? facts.countOfficers(time) : undefined;
   }
 
   /** The latest changes to the number of officers. */
-  get events(): readonly Place[] {
+  get events(): readonly EventRef[] {
     const { record } = this.facts;
     const changes = record.users
       .filter(({ type }) => type === 'CN_CRYPTO_OFFICER')
-      .flatMap(({ made, activated, ended }) => {
+      .flatMap(({ created, activated, ended }) => {
         // The last event gives the incident its id, and released versions missed an activation without `User Name`.
         const isCited = activated && record.fieldsOf(activated.event).user !== undefined;
-        return [made, isCited ? activated : undefined, ended];
+        return [created, isCited ? activated : undefined, ended];
       })
       .filter((one) => one !== undefined)
       .filter(({ time }) => time <= this.time);
@@ -51,18 +51,18 @@ class ClusterRow implements FactRow<Columns> {
     return changes.slice(-5).map(({ event }) => event);
   }
 
-  get gaps(): readonly Gap[] {
+  get gaps(): readonly HsmGap[] {
     return this.facts.gapsBetween(-Infinity, this.time);
   }
 
   get sentence(): string {
     if (this.isAboutHsms) {
-      const { length } = this.facts.membersAt(this.time);
+      const { length } = this.facts.hsmsAt(this.time);
       return length === 1
         ? l10n.t('The cluster has 1 HSM.')
         : l10n.t('The cluster has {0} HSMs.', length);
     }
-    const count = this.facts.officersAt(this.time);
+    const count = this.facts.countOfficers(this.time);
     return count === 1
       ? l10n.t('The cluster has 1 admin.')
       : l10n.t('The cluster has {0} admins.', count);

@@ -1,15 +1,15 @@
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../../log/slices';
-import { exactOf, type ExactNumber } from '../../../../log/text/exactNumber';
+import { toExactNumber, type ExactNumber } from '../../../../log/text/exactNumber';
 import { capitalised } from '../../../../log/text/printable';
 import type { NamedKey } from '../../../names/clusterNames';
-import { inventoryAtEnd, isLasting, type InventoryKey } from '../../../names/inventory';
-import { keyColumns, inventoryCell } from '../../../names/inventoryColumns';
-import { endsEarly, firstSeen } from '../../../names/listedLives';
-import type { Place } from '../../../record/recordLog';
+import { inventoryAtEnd, mayBePersistent, type InventoryKey } from '../../../names/inventory';
+import { keyColumns, buildInventoryCell } from '../../../names/inventoryColumns';
+import { endsBeforeListing, firstSeen } from '../../../names/listedLives';
+import type { EventRef } from '../../../record/recordLog';
 import { formatLength } from '../../phrases';
 import type { ColumnOf } from '../../rules/tableSchemas';
-import type { Bounds, Value, Where } from '../../rules/values';
+import type { DurationBounds, FactValue, Where } from '../../rules/values';
 import { day, distinct, hour } from '../../series';
 import { formatKeys, type MentionedKey } from '../keyWords';
 import type { RecordFacts } from '../recordFacts';
@@ -17,21 +17,21 @@ import type { FactRow, Involved, TableRows } from './factRow';
 
 export type CurrentKeyColumn = ColumnOf<'currentKeys'>;
 
-export function* currentKeyRows(facts: RecordFacts): TableRows {
-  yield* yield* currentKeys(facts);
+export function* readCurrentKeyRows(facts: RecordFacts): TableRows {
+  yield* yield* listCurrentKeys(facts);
 }
 
-export function* currentKeys(facts: RecordFacts): Steps<readonly CurrentKeyRow[]> {
+export function* listCurrentKeys(facts: RecordFacts): Steps<readonly CurrentKeyRow[]> {
   const { keys, completeSince } = yield* inventoryAtEnd(facts);
-  const table = { facts, completeSince, shown: keyColumns() };
-  return keys.filter(isLasting).map((key) => new CurrentKeyRow(table, key));
+  const table = { facts, completeSince, columns: keyColumns() };
+  return keys.filter(mayBePersistent).map((key) => new CurrentKeyRow(table, key));
 }
 
 /** What all rows share. */
 interface Table {
   readonly facts: RecordFacts;
   readonly completeSince: number;
-  readonly shown: ReturnType<typeof keyColumns>;
+  readonly columns: ReturnType<typeof keyColumns>;
 }
 
 export class CurrentKeyRow implements FactRow<CurrentKeyColumn> {
@@ -58,22 +58,22 @@ export class CurrentKeyRow implements FactRow<CurrentKeyColumn> {
   }
 
   get mention(): MentionedKey {
-    return this.table.facts.labelled(this.handle, this.time);
+    return this.table.facts.mentionKey(this.handle, this.time);
   }
 
   private get handle(): ExactNumber {
-    return exactOf(BigInt(this.key.handle));
+    return toExactNumber(BigInt(this.key.handle));
   }
 
   private get listed(): NamedKey | undefined {
     return this.table.facts.record.names.key(this.handle, this.time);
   }
 
-  shownFor(where: Where): CurrentKeyRow {
+  adaptTo(where: Where): CurrentKeyRow {
     return new CurrentKeyRow(this.table, this.key, Object.keys(where));
   }
 
-  value(column: CurrentKeyColumn): Value {
+  value(column: CurrentKeyColumn): FactValue {
     const { key, table } = this;
     switch (column) {
       case 'key':
@@ -85,7 +85,7 @@ export class CurrentKeyRow implements FactRow<CurrentKeyColumn> {
       case 'label':
         return key.label ?? (this.hasEmptyLabel ? '' : undefined);
       default:
-        return inventoryCell(table.shown, column, key).value ?? undefined;
+        return buildInventoryCell(table.columns, column, key).value ?? undefined;
     }
   }
 
@@ -94,7 +94,7 @@ export class CurrentKeyRow implements FactRow<CurrentKeyColumn> {
     return source === 'list' && !inconsistent.includes('label');
   }
 
-  private get age(): Bounds {
+  private get age(): DurationBounds {
     const { key, time } = this;
     if (key.made !== null) return { least: time - key.made, most: time - key.made };
     return { least: Math.max(0, time - this.knownSince), most: Infinity };
@@ -110,26 +110,26 @@ export class CurrentKeyRow implements FactRow<CurrentKeyColumn> {
     const { listed } = this;
     const isOnlyListed = listed?.inLog === 'unseen' && this.key.event === undefined;
     // It may have been created after the log was saved.
-    if (isOnlyListed && endsEarly(record, listed.listing.time)) return Infinity;
-    const life = isOnlyListed ? undefined : record.keys.withHandleAt(this.handle, this.time);
-    const seen = life === undefined ? (listed?.listing.time.at ?? Infinity) : firstSeen(life);
-    if (record.isFromStart || life?.appeared !== undefined || facts.lacksOtherHsms(seen))
+    if (isOnlyListed && endsBeforeListing(record, listed.listing.time)) return Infinity;
+    const entry = isOnlyListed ? undefined : record.keys.withHandleAt(this.handle, this.time);
+    const seen = entry === undefined ? (listed?.listing.time.at ?? Infinity) : firstSeen(entry);
+    if (record.isFromStart || entry?.appeared !== undefined || facts.lacksOtherHsms(seen))
       return seen;
     // An earlier key may have had its handle.
-    const lives = record.keys.withHandle(this.handle);
-    if (lives.length > 0 && firstSeen(lives.at(0)) < seen) return seen;
+    const entries = record.keys.withHandle(this.handle);
+    if (entries.length > 0 && firstSeen(entries.at(0)) < seen) return seen;
     return Math.min(seen, facts.gapsBetween(-Infinity, seen).at(-1)?.to ?? facts.first);
   }
 
   /** The time since the last export. It is a range, because missing events may hide a later export. */
-  private get sinceExport(): Bounds {
+  private get sinceExport(): DurationBounds {
     const { key, time, table } = this;
     const most = key.lastExport === null ? Infinity : time - key.lastExport;
     const least = Math.min(most, Math.max(0, time - table.completeSince));
     return { least: key.isFullyLogged ? most : least, most };
   }
 
-  get events(): readonly Place[] {
+  get events(): readonly EventRef[] {
     const { event, exportEvent } = this.key;
     const cited = distinct([
       event,
@@ -140,13 +140,17 @@ export class CurrentKeyRow implements FactRow<CurrentKeyColumn> {
 
   get sentence(): string {
     const { key, mentioned, age } = this;
-    const { shown } = this.table;
+    const { columns } = this.table;
     const name = capitalised(this.subject.name);
     const least = formatAge(age.least);
     const facts = (['type', 'owner', 'extractable', 'neverExtractable'] as const)
       .filter((column) => mentioned.includes(column))
       .map((column) =>
-        l10n.t('{0}: {1}.', shown[column].title, inventoryCell(shown, column, key).text ?? ''),
+        l10n.t(
+          '{0}: {1}.',
+          columns[column].title,
+          buildInventoryCell(columns, column, key).text ?? '',
+        ),
       );
     return [
       age.least === age.most

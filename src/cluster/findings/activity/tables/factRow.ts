@@ -1,15 +1,15 @@
-import type { Place } from '../../../record/recordLog';
-import type { Gap } from '../../../record/tables/hsms';
-import type { Covers } from '../../rules/rule';
+import type { EventRef } from '../../../record/recordLog';
+import type { HsmGap } from '../../../record/tables/hsms';
+import type { ReviewCounts } from '../../rules/rule';
 import type { Guidance } from '../../rules/ruleWords';
-import type { Value, Where } from '../../rules/values';
+import type { FactValue, Where } from '../../rules/values';
 
 /** A login, by the event that recorded it first. */
 export interface LoginEvent {
   readonly user: string;
   /** Unix µs. */
   readonly time: number;
-  readonly event: Place;
+  readonly event: EventRef;
 }
 
 /** Who and what a row is about. Names are untrusted. */
@@ -31,27 +31,29 @@ export interface FactRow<Column extends string = string> {
   readonly since?: number | undefined;
   /** What it adds to the numbers that a review records or compares. */
   readonly amounts?:
-    | (Pick<Covers, 'refusals' | 'missing' | 'retentionDays'> & { readonly lockouts?: number })
+    | (Pick<ReviewCounts, 'refusals' | 'missing' | 'retentionDays'> & {
+        readonly lockouts?: number;
+      })
     | undefined;
   /** Undefined for a row about state. */
-  readonly event?: Place | undefined;
+  readonly event?: EventRef | undefined;
   readonly involved: Involved;
   /** For a row that is an incident by itself: an id that is the same on every run, and a name to show. */
   readonly subject?: { readonly id: string; readonly name: string };
-  value(column: Column): Value;
+  value(column: Column): FactValue;
   /** The evidence, in time order. A finding is shown at `event`, or else at the last of these. */
-  readonly events: readonly Place[];
+  readonly events: readonly EventRef[];
   readonly sure: 'recorded' | 'inferred';
   /** Gaps that could change the result. */
-  readonly gaps?: readonly Gap[];
+  readonly gaps?: readonly HsmGap[];
   /** Only the rows of tables have one. Detectors describe their own rows. */
   readonly sentence?: string;
   /** The sentence in parts, if it is short enough for a headline. */
-  readonly clause?: { readonly who: string; readonly did: string };
+  readonly clause?: { readonly who: string; readonly action: string };
   /** Replaces the guidance of a built-in rule. */
   readonly guidance?: Guidance | undefined;
   /** Adapts the sentence and evidence to a rule's conditions. */
-  shownFor?(where: Where): FactRow<Column>;
+  adaptTo?(where: Where): FactRow<Column>;
 }
 
 /** The rows of a table up to the end of the audited period, in time order, with undefined between steps. */

@@ -1,31 +1,31 @@
 import * as l10n from '@vscode/l10n';
-import type { Place } from '../../../record/recordLog';
-import { copyDelay } from '../../../record/tables/copies';
+import type { EventRef } from '../../../record/recordLog';
+import { copyDelayUsecs } from '../../../record/tables/copies';
 import type { Hsm } from '../../../record/tables/hsms';
-import type { KeyLife } from '../../../record/tables/keys';
+import type { KeyEntry } from '../../../record/tables/keys';
 import type { Change } from '../../../record/tables/presence';
 import { formatNames, formatSender } from '../../phrases';
 import type { ColumnOf } from '../../rules/tableSchemas';
-import { testOf, type Value, type Where } from '../../rules/values';
+import { compileCondition, type FactValue, type Where } from '../../rules/values';
 import { eachInSteps } from '../../series';
 import { formatKeys } from '../keyWords';
-import { reconnectTime, type RecordFacts } from '../recordFacts';
+import { reconnectUsecs, type RecordFacts } from '../recordFacts';
 import type { FactRow, Involved, TableRows } from './factRow';
 
 type Columns = ColumnOf<'keys'>;
 
-export function* keyRows(facts: RecordFacts, where: Where): TableRows {
-  const wantsSessionKeys = testOf(where.kind ?? '*')('session');
+export function* readKeyRows(facts: RecordFacts, where: Where): TableRows {
+  const wantsSessionKeys = compileCondition(where.kind ?? '*')('session');
   const keys = wantsSessionKeys ? facts.record.keys : facts.lastingKeys;
   const rows: KeyRow[] = [];
   // Newer clients copy a key to one other HSM, and the service does the rest without an event.
   const copying = { everywhere: 0, all: 0 };
   yield* eachInSteps(keys.length, (index) => {
     const key = keys.at(index);
-    const { kind, made } = key;
-    if (made === undefined || made.time >= facts.to) return;
-    rows.push(new KeyRow(facts, key, made, copying));
-    const missing = kind === 'token' ? missingOn(facts, key, made) : undefined;
+    const { kind, created } = key;
+    if (created === undefined || created.time >= facts.to) return;
+    rows.push(new KeyRow(facts, key, created, copying));
+    const missing = kind === 'token' ? findHsmsWithoutKey(facts, key, created) : undefined;
     if (missing !== undefined) copying.all++;
     if (missing?.length === 0) copying.everywhere++;
   });
@@ -33,39 +33,44 @@ export function* keyRows(facts: RecordFacts, where: Where): TableRows {
 }
 
 /** How many token keys reached every HSM. A missing copy means something only if most did. */
-interface Copying {
+interface CopyCounts {
   readonly everywhere: number;
   readonly all: number;
 }
 
 /** The HSMs on which a new key was never seen; undefined if their logs are inconclusive. */
-function missingOn(facts: RecordFacts, key: KeyLife, made: Change): readonly Hsm[] | undefined {
-  const done = made.time + copyDelay;
-  const members = facts.membersAt(made.time);
-  const canTell =
+function findHsmsWithoutKey(
+  facts: RecordFacts,
+  key: KeyEntry,
+  created: Change,
+): readonly Hsm[] | undefined {
+  const done = created.time + copyDelayUsecs;
+  const members = facts.hsmsAt(created.time);
+  const canDecide =
     facts.canCompareHsms &&
     members.length > 1 &&
     !(key.ended !== undefined && key.ended.time < done);
-  if (!canTell) return undefined;
+  if (!canDecide) return undefined;
   // Only a listing shows that this key is persistent, and it also shows whether every HSM has it.
   const listed = key.kind === 'token' ? undefined : facts.record.names.keyOf(key);
   if (listed?.isToken === true && listed.inconsistent?.includes('cluster-coverage') !== true)
     return [];
   const { marks } = key;
   const isJoining = ({ first, firstLogin }: Hsm): boolean => {
-    if (made.time - first >= reconnectTime) return false;
-    const login = facts.record.hsmLoginOf(made.event)?.login.known ?? Infinity;
-    return first > facts.first + copyDelay && login + copyDelay < firstLogin;
+    if (created.time - first >= reconnectUsecs) return false;
+    const login = facts.record.hsmLoginOf(created.event)?.login.known ?? Infinity;
+    return first > facts.first + copyDelayUsecs && login + copyDelayUsecs < firstLogin;
   };
   const unseen = members.filter(
     (hsm) =>
       !marks.some((mark) => mark.hsm === hsm) &&
-      !hsm.restores.some(({ at }) => at > made.time) &&
+      !hsm.restores.some(({ at }) => at > created.time) &&
       !isJoining(hsm),
   );
   const missing = unseen.filter(
     (hsm) =>
-      facts.wroteAfter(hsm, made.time) && facts.gapsBetween(made.time, done, hsm.name).length === 0,
+      facts.wroteAfter(hsm, created.time) &&
+      facts.gapsBetween(created.time, done, hsm.name).length === 0,
   );
   return missing.length === 0 && unseen.length > 0 ? undefined : missing;
 }
@@ -76,32 +81,32 @@ class KeyRow implements FactRow<Columns> {
 
   constructor(
     private readonly facts: RecordFacts,
-    private readonly key: KeyLife,
-    private readonly made: Change,
-    private readonly copying: Copying,
+    private readonly key: KeyEntry,
+    private readonly created: Change,
+    private readonly copying: CopyCounts,
   ) {
-    this.time = made.time;
+    this.time = created.time;
   }
 
-  get event(): Place {
-    return this.made.event;
+  get event(): EventRef {
+    return this.created.event;
   }
 
   get involved(): Involved {
-    const { facts, key, made } = this;
-    const hsms = [facts.hsmOf(made.event), ...(this.missingOn ?? [])];
+    const { facts, key, created } = this;
+    const hsms = [facts.hsmOf(created.event), ...(this.missingOn ?? [])];
     return { users: [this.by], keys: [String(key.handle)], hsms };
   }
 
   private get missingOn(): readonly string[] | undefined {
-    return missingOn(this.facts, this.key, this.made)?.map(({ name }) => name);
+    return findHsmsWithoutKey(this.facts, this.key, this.created)?.map(({ name }) => name);
   }
 
   private get by(): string | undefined {
-    return this.facts.record.actor(this.made.event).name;
+    return this.facts.record.senderOf(this.created.event).name;
   }
 
-  value(column: Columns): Value {
+  value(column: Columns): FactValue {
     const { key, facts } = this;
     switch (column) {
       case 'key':
@@ -117,16 +122,16 @@ class KeyRow implements FactRow<Columns> {
     }
   }
 
-  get events(): readonly Place[] {
-    return this.facts.evidenceOf(this.made.event);
+  get events(): readonly EventRef[] {
+    return this.facts.evidenceOf(this.created.event);
   }
 
   get sentence(): string {
-    const { by, key, facts, made, missingOn: missing = [] } = this;
+    const { by, key, facts, created, missingOn: missing = [] } = this;
     const summary = l10n.t(
       '{0} created {1}.',
       formatSender(by),
-      formatKeys([facts.labelled(key.handle, made.time)]),
+      formatKeys([facts.mentionKey(key.handle, created.time)]),
     );
     if (missing.length === 0) return summary;
     return `${summary} ${l10n.t('It was not seen on {0}.', formatNames(missing))}`;

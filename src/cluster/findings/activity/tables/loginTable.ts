@@ -1,29 +1,29 @@
 import * as l10n from '@vscode/l10n';
-import { memoized } from '../../../../log/maps';
+import { memoize } from '../../../../log/maps';
 import { formatInteger } from '../../../../log/text/quantities';
-import { roleOf } from '../../../record/clusterState';
-import type { Place } from '../../../record/recordLog';
+import { roleOfUserType } from '../../../record/clusterState';
+import type { EventRef } from '../../../record/recordLog';
 import type { Login } from '../../../record/tables/loginColumns';
 import { formatLength, formatName } from '../../phrases';
 import type { ColumnOf } from '../../rules/tableSchemas';
-import { testOf, type Value, type Where } from '../../rules/values';
+import { compileCondition, type FactValue, type Where } from '../../rules/values';
 import type { RecordFacts } from '../recordFacts';
-import type { Failures } from '../refusedLogins';
+import type { WrongPasswords } from '../refusedLogins';
 import type { FactRow, Involved, TableRows } from './factRow';
 
 type Columns = ColumnOf<'logins'>;
 
-export function* loginRows(facts: RecordFacts, { user = '*' }: Where): TableRows {
-  const isWanted = memoized(testOf(user));
+export function* readLoginRows(facts: RecordFacts, { user = '*' }: Where): TableRows {
+  const isWanted = memoize(compileCondition(user));
   let seen = 0;
   for (const login of facts.record.logins) {
-    if (isWanted(login.user)) yield loginRow(facts, login);
+    if (isWanted(login.user)) yield toLoginRow(facts, login);
     else if (++seen % 16 === 0) yield undefined;
   }
 }
 
 /** Undefined if the log has only the logout, or if the login is after the audited period. */
-export function loginRow(facts: RecordFacts, login: Login): LoginRow | undefined {
+export function toLoginRow(facts: RecordFacts, login: Login): LoginRow | undefined {
   const { since, event } = login;
   if (since === undefined || event === undefined || !(since < facts.to)) return undefined;
   return new LoginRow(facts, login, since, event);
@@ -36,7 +36,7 @@ export class LoginRow implements FactRow<Columns> {
     private readonly facts: RecordFacts,
     private readonly login: Login,
     readonly time: number,
-    readonly event: Place,
+    readonly event: EventRef,
   ) {}
 
   get user(): string {
@@ -52,26 +52,26 @@ export class LoginRow implements FactRow<Columns> {
     return { users: [user], hsms: [hsm], login: { user, time, event } };
   }
 
-  get failures(): Failures {
+  get failures(): WrongPasswords {
     return this.facts.failuresBefore(this);
   }
 
-  value(column: Columns): Value {
+  value(column: Columns): FactValue {
     const { facts, login, time } = this;
     switch (column) {
       case 'user':
       case 'hsm':
         return login[column];
       case 'role':
-        return roleOf(login.userType) ?? undefined;
+        return roleOfUserType(login.userType) ?? undefined;
       case 'failuresBefore':
         return this.failures.count;
       case 'otherOfficers':
-        return facts.officersAt(time, login.user);
+        return facts.countOfficers(time, login.user);
     }
   }
 
-  get events(): readonly Place[] {
+  get events(): readonly EventRef[] {
     return [...this.failures.events, this.event];
   }
 

@@ -1,23 +1,23 @@
 import * as l10n from '@vscode/l10n';
 import { formatDuration } from '../../../../log/time/moments';
-import { roleOf } from '../../../record/clusterState';
-import { lossOf } from '../../../record/lostUsers';
-import type { Place } from '../../../record/recordLog';
-import { copyDelay } from '../../../record/tables/copies';
-import type { Gap, Hsm } from '../../../record/tables/hsms';
+import { roleOfUserType } from '../../../record/clusterState';
+import { findUserLoss } from '../../../record/lostUsers';
+import type { EventRef } from '../../../record/recordLog';
+import { copyDelayUsecs } from '../../../record/tables/copies';
+import type { HsmGap, Hsm } from '../../../record/tables/hsms';
 import {
-  hsmsHolding,
-  isOn,
+  findHoldingHsms,
+  isOnHsm,
   lastMark,
   lastMomentWithHsm,
   lastRestore,
   type Change,
 } from '../../../record/tables/presence';
-import type { UserLife } from '../../../record/tables/users';
+import type { UserEntry } from '../../../record/tables/users';
 import { formatName, formatNames } from '../../phrases';
 import type { Guidance } from '../../rules/ruleWords';
 import type { ColumnOf } from '../../rules/tableSchemas';
-import type { Value, Where } from '../../rules/values';
+import type { FactValue, Where } from '../../rules/values';
 import { hour } from '../../series';
 import type { RecordFacts } from '../recordFacts';
 import { describeClause } from '../wording';
@@ -25,16 +25,16 @@ import type { FactRow, Involved, TableRows } from './factRow';
 
 type Columns = ColumnOf<'users'>;
 
-export function* userRows(facts: RecordFacts, where: Where = {}): TableRows {
+export function* readUserRows(facts: RecordFacts, where: Where = {}): TableRows {
   const { record, end } = facts;
-  const held = lastMomentWithHsm(record.hsms, end);
+  const lastHsmTime = lastMomentWithHsm(record.hsms, end);
   const ends = record.hsms.flatMap(({ ended = Infinity }) => (ended <= end ? ended - 1 : []));
   ends.sort((one, other) => other - one);
   // If all HSMs were deleted, compare them just before each of the last deletions, so that findings do not vanish.
-  const moments = held < end ? ends.filter((time) => held - time < hour) : [end];
+  const moments = lastHsmTime < end ? ends.filter((time) => lastHsmTime - time < hour) : [end];
   for (const user of record.users) {
     const rowAt = (time: number): UserRow => new UserRow(facts, user, time);
-    const last = rowAt(held);
+    const last = rowAt(lastHsmTime);
     const { loss } = last;
     const times = loss ? [ends.find((time) => rowAt(time).on.length > 0) ?? []].flat() : moments;
     const partial = times.map(rowAt).find((row) => row.on.length > 0 && row.missingOn.length > 0);
@@ -59,25 +59,25 @@ class UserRow implements FactRow<Columns> {
   /** @param at when the HSMs are compared: at the end of the period, unless they were gone by then */
   constructor(
     private readonly facts: RecordFacts,
-    private readonly user: UserLife,
+    private readonly user: UserEntry,
     private readonly at: number,
     private readonly isAboutHsms = true,
   ) {
     this.time = facts.end;
-    this.on = hsmsHolding(user, facts.record.hsms, at) ?? [];
-    this.loss = lossOf(facts.record, user, facts.end);
+    this.on = findHoldingHsms(user, facts.record.hsms, at) ?? [];
+    this.loss = findUserLoss(facts.record, user, facts.end);
   }
 
   get since(): number | undefined {
     if (this.on.length === 0) return this.loss?.time;
-    return this.missingOn.length > 0 ? (this.deletion ?? this.user.made)?.time : undefined;
+    return this.missingOn.length > 0 ? (this.deletion ?? this.user.created)?.time : undefined;
   }
 
   get involved(): Involved {
     return { users: [this.user.name], hsms: this.missingOn.map(({ name }) => name) };
   }
 
-  shownFor(where: Where): UserRow {
+  adaptTo(where: Where): UserRow {
     return new UserRow(this.facts, this.user, this.at, where.missingOn !== undefined);
   }
 
@@ -90,11 +90,11 @@ class UserRow implements FactRow<Columns> {
   get missingOn(): readonly Hsm[] {
     const { facts, at: time, on } = this;
     if (!this.isAboutHsms) return [];
-    if (on.length === 0) return facts.membersAt(time);
+    if (on.length === 0) return facts.hsmsAt(time);
     if (!facts.canCompareHsms) return [];
     // A deleted user is reported as restored only if the log shows which backup each HSM was restored from.
     if (this.deletion !== undefined && !on.every((hsm) => this.isContentKnown(hsm))) return [];
-    return facts.membersAt(time).filter((hsm) => this.isMissingOn(hsm, time));
+    return facts.hsmsAt(time).filter((hsm) => this.isMissingOn(hsm, time));
   }
 
   /** Whether no gap could hide a newer backup than the one the HSM seems to be restored from. */
@@ -111,8 +111,8 @@ class UserRow implements FactRow<Columns> {
    */
   private isMissingOn(hsm: Hsm, time: number): boolean {
     const { facts, user } = this;
-    const changedAt = Math.max(user.made?.time ?? -Infinity, this.deletion?.time ?? -Infinity);
-    if (isOn(user, hsm, time) || time <= changedAt + copyDelay) return false;
+    const changedAt = Math.max(user.created?.time ?? -Infinity, this.deletion?.time ?? -Infinity);
+    if (isOnHsm(user, hsm, time) || time <= changedAt + copyDelayUsecs) return false;
     const restore = lastRestore(hsm, time);
     const mark = lastMark(user.marks, hsm, time);
     if (mark?.isThere === false && mark.time >= (restore?.at ?? -Infinity)) return true;
@@ -130,14 +130,14 @@ class UserRow implements FactRow<Columns> {
   /** Whether the last HSM lacked the user. */
   private get isGone(): boolean {
     const { hsms } = this.facts.record;
-    return !hsmsHolding(this.user, hsms, lastMomentWithHsm(hsms, this.time))?.length;
+    return !findHoldingHsms(this.user, hsms, lastMomentWithHsm(hsms, this.time))?.length;
   }
 
   /** When the user was last logged in, or else created. */
-  private get lastSeen(): { readonly time: number; readonly event: Place | undefined } {
+  private get lastSeen(): { readonly time: number; readonly event: EventRef | undefined } {
     const { facts, user } = this;
     const login = facts.lastLoginOf(user.name);
-    const first = user.made ?? user.appeared;
+    const first = user.created ?? user.appeared;
     const since = first?.time ?? facts.record.first;
     return login !== undefined && login.until >= since
       ? { time: login.until, event: login.event }
@@ -146,15 +146,15 @@ class UserRow implements FactRow<Columns> {
 
   /** How long the user has certainly been inactive, in µs. */
   private get silence(): number {
-    return this.time - Math.max(this.lastSeen.time, this.facts.wholeSince);
+    return this.time - Math.max(this.lastSeen.time, this.facts.completeSince);
   }
 
-  value(column: Columns): Value {
+  value(column: Columns): FactValue {
     switch (column) {
       case 'user':
         return this.user.name;
       case 'role':
-        return roleOf(this.user.type) ?? undefined;
+        return roleOfUserType(this.user.type) ?? undefined;
       case 'missingOn':
         return this.missingOn.length;
       case 'silence':
@@ -162,34 +162,34 @@ class UserRow implements FactRow<Columns> {
     }
   }
 
-  get events(): readonly Place[] {
-    const { made, passwords } = this.user;
+  get events(): readonly EventRef[] {
+    const { created, passwords } = this.user;
     const password = passwords.findLast(({ time }) => time <= this.time);
     const end = this.on.length === 0 ? this.loss : this.deletion;
-    const changes = [made, password, end].flatMap((one) => one?.event ?? []);
+    const changes = [created, password, end].flatMap((one) => one?.event ?? []);
     const { event } = this.lastSeen;
     const isShownAtChange = this.missingOn.length > 0 && changes.length > 0;
     return event === undefined || isShownAtChange ? changes : [...changes, event];
   }
 
-  get gaps(): readonly Gap[] {
+  get gaps(): readonly HsmGap[] {
     const since =
       this.missingOn.length > 0
-        ? (this.user.made?.time ?? this.facts.record.first)
+        ? (this.user.created?.time ?? this.facts.record.first)
         : this.lastSeen.time;
     return this.facts.gapsBetween(since, this.time);
   }
 
-  get clause(): { readonly who: string; readonly did: string } {
+  get clause(): { readonly who: string; readonly action: string } {
     const who = formatName(this.user.name);
     if (this.on.length === 0)
-      return { who, did: l10n.t('is unknown on every HSM, although the log shows no deletion') };
+      return { who, action: l10n.t('is unknown on every HSM, although the log shows no deletion') };
     const [there = '', missing = ''] = [this.on, this.missingOn].map((hsms) =>
       formatNames(hsms.map(({ name }) => name)),
     );
     if (missing === '') {
       const silence = formatDuration(BigInt(Math.round(this.silence)));
-      return { who, did: l10n.t('has not logged in for {0}', silence) };
+      return { who, action: l10n.t('has not logged in for {0}', silence) };
     }
     const [differs, outlives] =
       this.at === this.time
@@ -200,7 +200,10 @@ class UserRow implements FactRow<Columns> {
               : 'existed on {0}, but not on {1}',
             'was deleted, but still existed on {0}',
           ];
-    return { who, did: l10n.t(this.deletion === undefined ? differs : outlives, there, missing) };
+    return {
+      who,
+      action: l10n.t(this.deletion === undefined ? differs : outlives, there, missing),
+    };
   }
 
   get guidance(): Guidance | undefined {
@@ -208,7 +211,7 @@ class UserRow implements FactRow<Columns> {
   }
 
   get sentence(): string {
-    const { who, did } = this.clause;
-    return describeClause(who, did).sentence;
+    const { who, action } = this.clause;
+    return describeClause(who, action).sentence;
   }
 }

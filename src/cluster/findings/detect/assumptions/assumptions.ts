@@ -6,12 +6,12 @@ import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../../log/slices';
 import { formatInteger } from '../../../../log/text/quantities';
 import { joinSentences } from '../../phrases';
-import type { Occasions } from '../../../record/tables/occasions';
+import type { AssumptionTally } from '../../../record/tables/occasions';
 import type { AuditContext } from '../../activity/auditContext';
 import { keyRules } from '../../activity/stakes';
 import type { RuleId } from '../../rules/rule';
 import { endOf } from '../../series';
-import { filterReadings } from '../events/missing';
+import { filterExplanation } from '../events/missing';
 import * as explained from './explained';
 import * as measures from './measures';
 
@@ -26,10 +26,10 @@ interface Definition {
   /** The rules whose findings its failure would explain. */
   readonly rules: readonly RuleId[];
   /** Selects the findings of those rules that its failure explains; by default all. */
-  readonly explains?: explained.Test;
+  readonly explains?: explained.FindingTest;
   /** Whether its failure alone leaves the verdict sound. */
   readonly isMild?: boolean;
-  readonly measure: (context: AuditContext) => Occasions | Steps<Occasions>;
+  readonly measure: (context: AuditContext) => AssumptionTally | Steps<AssumptionTally>;
 }
 
 const layout = {
@@ -51,7 +51,7 @@ const definitions = {
     rules: ['unknown-command'],
     explains: explained.isWidelySent,
     isMild: true,
-    measure: measures.knownOpcodes,
+    measure: measures.countKnownOpcodes,
   },
   'commands-follow-logins': {
     claim: 'a command has a login on its connection',
@@ -73,7 +73,7 @@ const definitions = {
       'Either these HSMs lay out their session handles in another way, or one log holds the events of several HSMs.',
     rules: [],
     isMild: true,
-    measure: measures.onePartition,
+    measure: measures.countSamePartition,
   },
   'approval-tokens': {
     claim: 'the approval of a quorum is logged before the command',
@@ -82,7 +82,7 @@ const definitions = {
     readings:
       'Either these HSMs log no approvals, or the quorum does not protect user management. “quorum token-sign list-quorum-values” in CloudHSM CLI shows which.',
     rules: ['user-without-quorum'],
-    measure: measures.approvalTokens,
+    measure: measures.countApprovals,
   },
   'readable-key-handles': {
     claim: 'an event names its key by a number',
@@ -92,7 +92,7 @@ const definitions = {
       'Either these HSMs print key handles in another form, or the log was edited to hide which keys were used.',
     rules: ['hsms-differ', ...Object.values(keyRules), ...copyRules, ...listRules],
     explains: explained.mayBeOnSessionKeys,
-    measure: measures.readableKeyHandles,
+    measure: measures.countReadableHandles,
   },
   'equal-key-handles': {
     claim: 'a key has the same handle on every HSM',
@@ -102,7 +102,7 @@ const definitions = {
       'Either each of these HSMs has its own handles, or other keys are inserted than those that were extracted.',
     rules: ['hsms-differ', 'key-deleted', ...copyRules, ...listRules],
     explains: explained.isOnKeys,
-    measure: measures.equalKeyHandles,
+    measure: measures.countEqualHandles,
   },
   'logged-copies': {
     claim: 'the copy of a new key is logged on both HSMs',
@@ -111,7 +111,7 @@ const definitions = {
     readings:
       'Either these HSMs log only one half of a copy, or the keys go to an HSM whose log was not read.',
     rules: copyRules,
-    measure: measures.loggedCopies,
+    measure: measures.countLoggedCopies,
   },
   'end-markers': {
     claim: 'the log of a deleted HSM ends with a marker',
@@ -121,7 +121,7 @@ const definitions = {
       'Either these HSMs were deleted and write no marker, or they are cut off or the ends of their logs were removed. CloudTrail shows each DeleteHsm.',
     rules: ['hsm-silent'],
     explains: ({ rows }, { facts }) => endOf(rows) >= facts.end,
-    measure: measures.endMarkers,
+    measure: measures.countEndMarkers,
   },
   'rare-gaps': {
     claim: 'every event reaches the log',
@@ -131,7 +131,7 @@ const definitions = {
       'Either these HSMs do not deliver every event or the export was filtered, or someone keeps removing events.',
     rules: ['events-missing'],
     explains: explained.isSmallGap,
-    measure: measures.rareGaps,
+    measure: measures.countGaplessDays,
   },
 } as const satisfies Record<string, Definition>;
 
@@ -146,10 +146,10 @@ export interface Assumption extends Required<Omit<Definition, 'measure'>> {
   readonly occasions: number;
   readonly held: number;
   readonly missedDays: number;
-  readonly result: Occasions['result'];
+  readonly result: AssumptionTally['result'];
 }
 
-export function* assumptionsOf(context: AuditContext): Steps<readonly Assumption[]> {
+export function* checkAssumptions(context: AuditContext): Steps<readonly Assumption[]> {
   const all: Assumption[] = [];
   for (const id of Object.keys(definitions) as AssumptionId[]) {
     const { measure, ...definition }: Definition = definitions[id];
@@ -157,14 +157,14 @@ export function* assumptionsOf(context: AuditContext): Steps<readonly Assumption
     const { count, held, missedDays, result } = 'result' in measured ? measured : yield* measured;
     const counts = { occasions: count, held, missedDays, result };
     const isFiltered = id === 'rare-gaps' && context.facts.looksFiltered();
-    const words = {
+    const texts = {
       claim: l10n.t(definition.claim),
       unit: l10n.t(definition.unit),
       failure: l10n.t(isFiltered ? 'The log looks filtered' : definition.failure),
-      readings: l10n.t(isFiltered ? filterReadings : definition.readings),
+      readings: l10n.t(isFiltered ? filterExplanation : definition.readings),
       adviceFrom: isFiltered ? definition.rules[0] : undefined,
     };
-    all.push({ id, explains: () => true, isMild: false, ...definition, ...words, ...counts });
+    all.push({ id, explains: () => true, isMild: false, ...definition, ...texts, ...counts });
   }
   return all;
 }
@@ -174,10 +174,10 @@ const untestable = 12;
 
 /** Summarises how many assumptions the log confirms, contradicts and cannot test. */
 export function formatAssumptions(all: readonly Assumption[]): string {
-  const of = (result: Assumption['result']) => all.filter((one) => one.result === result);
-  const holding = of('holds');
-  const failing = of('fails');
-  const unseen = of('not-seen');
+  const withResult = (result: Assumption['result']) => all.filter((one) => one.result === result);
+  const holding = withResult('holds');
+  const failing = withResult('fails');
+  const unseen = withResult('not-seen');
   const claims = failing.map(({ claim }) => l10n.t('that {0}', claim)).join(', ');
   return joinSentences(
     l10n.t(
@@ -192,6 +192,6 @@ export function formatAssumptions(all: readonly Assumption[]): string {
 }
 
 /** `3 of 26 HSMs whose logs end` */
-export function formatCounts({ held, occasions, unit }: Assumption): string {
+export function formatHeldCount({ held, occasions, unit }: Assumption): string {
   return l10n.t('{0} of {1} {2}', formatInteger(held), formatInteger(occasions), unit);
 }

@@ -1,27 +1,27 @@
 /** Counts how often each assumption holds in a log, up to the end of the period. */
 import { partitionOf } from '../../../../log/event/sessionHandle';
-import { groupedBy } from '../../../../log/maps';
+import { groupBy } from '../../../../log/maps';
 import { firstAtLeast } from '../../../../log/ordering/binarySearch';
-import type { Command } from '../../../../log/reference/opcode';
+import type { ReplayCommand } from '../../../../log/reference/opcode';
 import type { Steps } from '../../../../log/slices';
 import { commandOf, isUnknownOpcode } from '../../../record/commands';
-import { logOf, noEvent, type Place, rowOf } from '../../../record/recordLog';
-import { copyDelay } from '../../../record/tables/copies';
-import { Occasions } from '../../../record/tables/occasions';
+import { logOf, noEvent, type EventRef, rowOf } from '../../../record/recordLog';
+import { copyDelayUsecs } from '../../../record/tables/copies';
+import { AssumptionTally } from '../../../record/tables/occasions';
 import type { AuditContext } from '../../activity/auditContext';
 import type { RecordFacts } from '../../activity/recordFacts';
 import { ActionRow } from '../../activity/tables/actionTable';
 import { day, dayOf, eachInSteps, startOf, visitInSteps } from '../../series';
-import { silencesOf } from '../events/silentHsms';
+import { findHsmSilences } from '../events/silentHsms';
 
 /** Of each opcode, at most this many events are counted, evenly spread. */
 const maxSample = 2000;
 
 /** Samples the successful events of some commands, including their copies on other HSMs. */
-export function sampleOf(
+export function sampleCommands(
   { events }: RecordFacts,
-  ...commands: readonly Command[]
-): readonly Place[] {
+  ...commands: readonly ReplayCommand[]
+): readonly EventRef[] {
   return events.opcodesOf(...commands).flatMap((opcode) => {
     const all = events.withCopies(opcode);
     const length = Math.min(all.length, maxSample);
@@ -33,14 +33,14 @@ export function sampleOf(
 }
 
 /** @param test whether the assumption holds for an event; undefined if the event says nothing about it */
-function* counted(
-  events: readonly Place[],
+function* countOccasions(
+  events: readonly EventRef[],
   leastShare: number,
   facts: RecordFacts,
-  test: (event: Place, time: number) => boolean | undefined,
-): Steps<Occasions> {
-  const occasions = new Occasions(leastShare);
-  const visit = (event: Place): void => {
+  test: (event: EventRef, time: number) => boolean | undefined,
+): Steps<AssumptionTally> {
+  const occasions = new AssumptionTally(leastShare);
+  const visit = (event: EventRef): void => {
     const time = facts.record.timeOf(event);
     const isHeld = test(event, time);
     if (isHeld !== undefined) occasions.add(isHeld, time);
@@ -50,8 +50,8 @@ function* counted(
 }
 
 /** Counts the successful events whose opcode is known. */
-export function* knownOpcodes({ facts }: AuditContext): Steps<Occasions> {
-  const occasions = new Occasions(1);
+export function* countKnownOpcodes({ facts }: AuditContext): Steps<AssumptionTally> {
+  const occasions = new AssumptionTally(1);
   for (const opcode of facts.events.opcodes.keys()) {
     const events = facts.events.withCopies(opcode);
     if (!isUnknownOpcode(opcode)) occasions.addHeld(events.length);
@@ -62,23 +62,23 @@ export function* knownOpcodes({ facts }: AuditContext): Steps<Occasions> {
 }
 
 /** Counts the logins whose session handle has the same first byte as the previous login of the same boot. */
-export function onePartition({ facts }: AuditContext): Steps<Occasions> {
+export function countSamePartition({ facts }: AuditContext): Steps<AssumptionTally> {
   const last = new Map<string, number>();
-  return counted(sampleOf(facts, 'login'), 0.9, facts, (event) => {
+  return countOccasions(sampleCommands(facts, 'login'), 0.9, facts, (event) => {
     const [table, row] = [facts.record.tableOf(event), rowOf(event)];
     const session = table.exactSession(row);
     if (session === undefined || facts.record.isMixed) return undefined;
-    const start = `${facts.hsmOf(event)} ${table.startKey(row)}`;
-    const [before, own] = [last.get(start), partitionOf(session)];
-    last.set(start, own);
+    const boot = `${facts.hsmOf(event)} ${table.bootKey(row)}`;
+    const [before, own] = [last.get(boot), partitionOf(session)];
+    last.set(boot, own);
     return before === undefined ? undefined : before === own;
   });
 }
 
 /** Counts the approved changes to other users after a quorum was set. One approval shows that tokens are logged. */
-export function approvalTokens({ facts }: AuditContext): Steps<Occasions> {
-  const changes = sampleOf(facts, 'create-user', 'delete-user', 'change-password');
-  return counted(changes, 0, facts, (event, time) => {
+export function countApprovals({ facts }: AuditContext): Steps<AssumptionTally> {
+  const changes = sampleCommands(facts, 'create-user', 'delete-user', 'change-password');
+  return countOccasions(changes, 0, facts, (event, time) => {
     if (facts.originalOf(event) !== event || !(time > facts.firstQuorum)) return undefined;
     const row = new ActionRow(facts, event, time);
     const approvals = row.isOwnAccount === false ? row.value('approvals') : undefined;
@@ -87,40 +87,46 @@ export function approvalTokens({ facts }: AuditContext): Steps<Occasions> {
 }
 
 /** Counts the creations and deletions of keys that have a readable handle. */
-export function readableKeyHandles({ facts }: AuditContext): Steps<Occasions> {
-  const events = sampleOf(facts, 'generate-key', 'import-key', 'destroy-key', 'tombstone-key');
-  return counted(events, 0.9, facts, (event) => facts.keysOf(event).length > 0);
+export function countReadableHandles({ facts }: AuditContext): Steps<AssumptionTally> {
+  const events = sampleCommands(
+    facts,
+    'generate-key',
+    'import-key',
+    'destroy-key',
+    'tombstone-key',
+  );
+  return countOccasions(events, 0.9, facts, (event) => facts.keysOf(event).length > 0);
 }
 
 /** Counts the insertions near an extraction that name the extracted key. */
-export function* equalKeyHandles(context: AuditContext): Steps<Occasions> {
+export function* countEqualHandles(context: AuditContext): Steps<AssumptionTally> {
   const { facts } = context;
-  const extractions = yield* context.shared(extractionTimes);
-  return yield* counted(sampleOf(facts, 'insert-key'), 0.5, facts, (event, time) =>
+  const extractions = yield* context.shared(readExtractionTimes);
+  return yield* countOccasions(sampleCommands(facts, 'insert-key'), 0.5, facts, (event, time) =>
     isNear(extractions, time) && facts.keysOf(event).length > 0
-      ? facts.record.copyOf(logOf(event), rowOf(event)) !== undefined
+      ? facts.record.originalOf(logOf(event), rowOf(event)) !== undefined
       : undefined,
   );
 }
 
 /** Counts the copies of new keys that have both an extraction and an insertion, where the logs could show both. */
-export function* loggedCopies(context: AuditContext): Steps<Occasions> {
+export function* countLoggedCopies(context: AuditContext): Steps<AssumptionTally> {
   const { facts } = context;
-  const extractions = yield* context.shared(extractionTimes);
-  const insertions = yield* timesOf('insert-key', facts);
-  const events = sampleOf(facts, 'extract-key', 'insert-key');
-  return yield* counted(events, 0.5, facts, (event, time) => {
+  const extractions = yield* context.shared(readExtractionTimes);
+  const insertions = yield* readTimes('insert-key', facts);
+  const events = sampleCommands(facts, 'extract-key', 'insert-key');
+  return yield* countOccasions(events, 0.5, facts, (event, time) => {
     const row = new ActionRow(facts, event, time);
-    const { made } = row.key ?? {};
-    if (made === undefined || Math.abs(time - made.time) >= copyDelay) return undefined;
-    if (!facts.canCompareHsms || facts.membersAt(time).length < 2) return undefined;
-    if (!facts.isComplete(made.time, time + copyDelay)) return undefined;
+    const { created } = row.key ?? {};
+    if (created === undefined || Math.abs(time - created.time) >= copyDelayUsecs) return undefined;
+    if (!facts.canCompareHsms || facts.hsmsAt(time).length < 2) return undefined;
+    if (!facts.isComplete(created.time, time + copyDelayUsecs)) return undefined;
     return isNear(commandOf(row) === 'extract-key' ? insertions : extractions, time);
   });
 }
 
 /** The times of a command on any HSM, ascending. */
-function* timesOf(command: Command, facts: RecordFacts): Steps<Float64Array> {
+function* readTimes(command: ReplayCommand, facts: RecordFacts): Steps<Float64Array> {
   const events = facts.events.ofCommand(command);
   // Each time overwrites its event, to save memory.
   const times: Float64Array = events;
@@ -129,35 +135,35 @@ function* timesOf(command: Command, facts: RecordFacts): Steps<Float64Array> {
   return times.sort();
 }
 
-export function extractionTimes({ facts }: AuditContext): Steps<Float64Array> {
-  return timesOf('extract-key', facts);
+export function readExtractionTimes({ facts }: AuditContext): Steps<Float64Array> {
+  return readTimes('extract-key', facts);
 }
 
 /** @param times ascending */
 export function isNear(times: ArrayLike<number>, time: number): boolean {
-  return (times[firstAtLeast(times, time - copyDelay)] ?? Infinity) <= time + copyDelay;
+  return (times[firstAtLeast(times, time - copyDelayUsecs)] ?? Infinity) <= time + copyDelayUsecs;
 }
 
 /** Counts the HSMs whose logs end with a marker, among those that end while the others go on. */
-export function* endMarkers(context: AuditContext): Steps<Occasions> {
+export function* countEndMarkers(context: AuditContext): Steps<AssumptionTally> {
   const { record, to, isPart, canCompareHsms } = context.facts;
-  const occasions = new Occasions(0.5);
+  const occasions = new AssumptionTally(0.5);
   for (const { ended = Infinity } of record.hsms) if (ended < to) occasions.add(true, ended);
   if (isPart || !canCompareHsms || record.hsms.length < 2) return occasions;
-  for (const { rows, isOpen } of yield* context.shared(silencesOf))
+  for (const { rows, isOpen } of yield* context.shared(findHsmSilences))
     if (isOpen) occasions.add(false, startOf(rows.slice(-1)));
   return occasions;
 }
 
 /** Counts each HSM's days without a small gap. The assumption fails only if such gaps are frequent. */
-export function* rareGaps({ facts, thresholds }: AuditContext): Steps<Occasions> {
+export function* countGaplessDays({ facts, thresholds }: AuditContext): Steps<AssumptionTally> {
   const { record, to, isPart, end } = facts;
   const gaps = record.gaps.filter(
     (gap) => !gap.isBeginning && gap.to < to && gap.last - gap.first < thresholds.smallGap,
   );
-  const occasions = new Occasions(gaps.length < thresholds.frequentGaps ? 0 : 1);
+  const occasions = new AssumptionTally(gaps.length < thresholds.frequentGaps ? 0 : 1);
   if (isPart || !facts.canCompareHsms) return occasions;
-  const byHsm = groupedBy(gaps, ({ hsm }) => hsm);
+  const byHsm = groupBy(gaps, ({ hsm }) => hsm);
   for (const { name, first, last } of record.hsms) {
     const missed = new Set(byHsm.get(name)?.map((gap) => dayOf(gap.to)));
     for (const one of missed) occasions.add(false, one * day);

@@ -1,6 +1,6 @@
 /** The findings in CloudHSM's own calls. Without CloudTrail, see `answers/questions/unaskedRules.ts`. */
 import * as l10n from '@vscode/l10n';
-import { groupedBy } from '../../../../log/maps';
+import { groupBy } from '../../../../log/maps';
 import { formatUtcDay } from '../../../../log/time/moments';
 import type { ClusterCalls } from '../../../names/clusterCalls';
 import type { EventRefs } from '../../../record/recordLog';
@@ -10,39 +10,48 @@ import type { RecordFacts } from '../../activity/recordFacts';
 import type { Routine } from '../../activity/routine';
 import { formatNames, formatSender } from '../../phrases';
 import { isSerious } from '../../rules/rule';
-import { day, dayOf, distinct, endOf, longestPause, runsOf, startOf, timesOf } from '../../series';
-import { isOpen, timeOf, type Finding } from '../finding';
-import type { Member, ObservationGroup, Observed } from '../observations';
-import { callRules, ruledCalls, uncountedHsms, type RuledCall } from './callRules';
+import {
+  day,
+  dayOf,
+  distinct,
+  endOf,
+  longestPause,
+  splitRuns,
+  startOf,
+  itemTimes,
+} from '../../series';
+import { isOpen, findingTime, type Finding } from '../finding';
+import type { ObservedItem, ObservationGroup, SourceCheck } from '../observations';
+import { callRules, classifyCalls, explainUncountedHsms, type ClassifiedCall } from './callRules';
 import { describeCalls } from './callWords';
 
 /** An occasion of more than this many times an identity's usual calls is not routine. */
 const manyCallsFactor = 3;
 
-export function observedCalls(facts: RecordFacts): readonly Observed[] {
+export function observeCalls(facts: RecordFacts): readonly SourceCheck[] {
   const { calls } = facts.record.names;
   if (calls === undefined) return [];
-  const unread = unreadReason(facts, calls);
-  const uncounted = uncountedHsms(facts);
+  const unread = explainUnreadPeriod(facts, calls);
+  const uncounted = explainUncountedHsms(facts);
   const isCounted = !calls.all.some(({ name }) => name === 'DeleteHsm');
-  const elsewhere = unreadRegions(facts, calls);
+  const elsewhere = explainUnreadRegions(facts, calls);
   const notTested = callRules.map((rule) => {
     const reason = unread ?? (rule === 'last-hsm-deleted' && !isCounted ? uncounted : undefined);
     const isOnCopies = rule === 'backup-shared' || rule === 'cluster-cloned';
     return { rule, reason: distinct([reason, isOnCopies ? elsewhere : undefined]).join(' ') };
   });
-  const ruled = ruledCalls(facts, calls);
+  const ruled = classifyCalls(facts, calls);
   const habits = (context: AuditContext): readonly Habit[] =>
-    Array.from(groupedBy(ruled, habitOf).values(), (own) => judged(own, calls, context));
-  const groups: Observed['groups'] = (found, context) =>
-    habits(context).flatMap(({ reported }) => reported.map((one) => groupOf(one, found)));
-  const routine: Observed['routine'] = (context) =>
-    habits(context).flatMap(({ usual }) => routineOf(usual, context));
+    Array.from(groupBy(ruled, habitKey).values(), (own) => judgeHabit(own, calls, context));
+  const groups: SourceCheck['groups'] = (found, context) =>
+    habits(context).flatMap(({ reported }) => reported.map((one) => buildGroup(one, found)));
+  const routine: SourceCheck['routine'] = (context) =>
+    habits(context).flatMap(({ usual }) => buildRoutine(usual, context));
   return [{ rules: callRules, groups, routine, notTested }];
 }
 
 /** Says which part of the audited period CloudTrail was not read for. */
-function unreadReason(facts: RecordFacts, { sources }: ClusterCalls): string | undefined {
+function explainUnreadPeriod(facts: RecordFacts, { sources }: ClusterCalls): string | undefined {
   const all = sources.map(({ calls }) => calls);
   const [unread] = all.flatMap((one) => one.unread ?? []);
   if (unread !== undefined) return unread;
@@ -76,7 +85,10 @@ function unreadReason(facts: RecordFacts, { sources }: ClusterCalls): string | u
  * destination, and CloudTrail's history holds one region.
  * Source: CloudTrail User Guide, view-cloudtrail-events.
  */
-function unreadRegions(facts: RecordFacts, { all, sources }: ClusterCalls): string | undefined {
+function explainUnreadRegions(
+  facts: RecordFacts,
+  { all, sources }: ClusterCalls,
+): string | undefined {
   const copies = all.filter(
     ({ name, event, time }) =>
       name === 'CopyBackupToRegion' && !event.rejection && !(time >= facts.to),
@@ -97,11 +109,11 @@ function unreadRegions(facts: RecordFacts, { all, sources }: ClusterCalls): stri
 }
 
 /** Names the caller. All sessions of an assumed role count as one identity. */
-function callerOf({ event: { identity, who } }: RuledCall): string | undefined {
+function callerOf({ event: { identity, who } }: ClassifiedCall): string | undefined {
   return /:assumed-role\/([^/]+)/.exec(identity.arn ?? '')?.[1] ?? who;
 }
 
-function habitOf(call: RuledCall): string {
+function habitKey(call: ClassifiedCall): string {
   const { rule, name, level, why, recipients, retentionDays, event } = call;
   const action = rule === 'backup-shared' ? rule : name;
   const caller = [event.identity.account, event.identity.type, callerOf(call)];
@@ -110,25 +122,30 @@ function habitOf(call: RuledCall): string {
 
 /** Similar calls of one identity: the occasions to report, and the calls that are routine. */
 interface Habit {
-  readonly reported: readonly (readonly RuledCall[])[];
-  readonly usual: readonly RuledCall[];
+  readonly reported: readonly (readonly ClassifiedCall[])[];
+  readonly usual: readonly ClassifiedCall[];
 }
 
-function judged(own: readonly RuledCall[], calls: ClusterCalls, context: AuditContext): Habit {
+function judgeHabit(
+  own: readonly ClassifiedCall[],
+  calls: ClusterCalls,
+  context: AuditContext,
+): Habit {
   const { facts, thresholds } = context;
-  const occasions = runsOf(own, thresholds.occasionPause, day);
+  const occasions = splitRuns(own, thresholds.occasionPause, day);
   const dated = own.filter(({ time }) => time > 0);
-  const isRoutine = context.isRegular(timesOf(dated));
+  const isRoutine = context.isRegular(itemTimes(dated));
   const rule = own[0]?.rule;
   const isUpkeep = rule === 'backup-copied' || rule === 'backup-deleted';
   const known = calls.sources.reduce((least, one) => Math.min(least, one.calls.from), Infinity);
   const wasRunning =
-    isRoutine && startOf(dated) - Math.max(known, facts.first) <= 2 * longestPause(timesOf(dated));
+    isRoutine &&
+    startOf(dated) - Math.max(known, facts.first) <= 2 * longestPause(itemTimes(dated));
   const sizes = occasions.map(({ length }) => length).sort((one, other) => one - other);
   const limit = manyCallsFactor * (sizes[sizes.length >> 1] ?? 0);
-  const [reported, usual]: [(readonly RuledCall[])[], RuledCall[][]] = [[], []];
+  const [reported, usual]: [(readonly ClassifiedCall[])[], ClassifiedCall[][]] = [[], []];
   for (const [at, occasion] of occasions.entries()) {
-    const report = (how: Partial<RuledCall>) =>
+    const report = (how: Partial<ClassifiedCall>) =>
       reported.push(occasion.map((one) => ({ ...one, ...how })));
     const isRepeat = isRoutine && at > 0;
     if (!(startOf(occasion) > 0)) report({});
@@ -145,7 +162,7 @@ function judged(own: readonly RuledCall[], calls: ClusterCalls, context: AuditCo
   return { reported, usual: usual.flat() };
 }
 
-function groupOf(calls: readonly RuledCall[], found: readonly Finding[]): ObservationGroup {
+function buildGroup(calls: readonly ClassifiedCall[], found: readonly Finding[]): ObservationGroup {
   const { rule = 'call-refused', level, why, time = NaN } = calls[0] ?? {};
   // The level is low if `few-hsms` already reports the empty cluster.
   const isReported =
@@ -156,7 +173,7 @@ function groupOf(calls: readonly RuledCall[], found: readonly Finding[]): Observ
         one.measure?.measured === 0 &&
         isOpen(one) &&
         isSerious(one.level) &&
-        Math.abs(timeOf(one) - time) < day / 24,
+        Math.abs(findingTime(one) - time) < day / 24,
     );
   const members = calls.map((call) => {
     const { event, name, recipients } = call;
@@ -168,7 +185,7 @@ function groupOf(calls: readonly RuledCall[], found: readonly Finding[]): Observ
           call,
         };
   });
-  const describe = (some: readonly (Member & { readonly call: RuledCall })[]) =>
+  const describe = (some: readonly (ObservedItem & { readonly call: ClassifiedCall })[]) =>
     describeCalls(
       some.map(({ call }) => call),
       rule === 'last-hsm-deleted',
@@ -176,7 +193,7 @@ function groupOf(calls: readonly RuledCall[], found: readonly Finding[]): Observ
   return { rule, level: isReported ? 'low' : level, why, members, sure: 'recorded', describe };
 }
 
-function routineOf(all: readonly RuledCall[], { facts }: AuditContext): readonly Routine[] {
+function buildRoutine(all: readonly ClassifiedCall[], { facts }: AuditContext): readonly Routine[] {
   const calls = all.filter(({ time }) => dayOf(time) <= dayOf(facts.end));
   const [first] = calls;
   if (first === undefined || endOf(calls) < facts.from) return [];
@@ -184,12 +201,12 @@ function routineOf(all: readonly RuledCall[], { facts }: AuditContext): readonly
     first.rule === 'backup-copied'
       ? l10n.t('copies backups to {0}', formatNames(first.recipients) || l10n.t('another region'))
       : l10n.t('deletes backups');
-  const days = groupedBy(calls, ({ time }) => dayOf(time) * day);
+  const days = groupBy(calls, ({ time }) => dayOf(time) * day);
   return [
     {
       ...{ user: undefined, isOf: () => false, verb: 'backup', object: 'cluster', what },
       who: formatSender(callerOf(first)),
-      howOften: formatRate(Float64Array.from(timesOf(calls))),
+      howOften: formatRate(Float64Array.from(itemTimes(calls))),
       count: calls.length,
       first: first.time,
       last: endOf(calls),

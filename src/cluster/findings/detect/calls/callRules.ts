@@ -3,7 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { hsmId, type ClusterCall, type ClusterCalls } from '../../../names/clusterCalls';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { Level, RuleId } from '../../rules/rule';
-import { lackOf } from '../needs';
+import { explainLack } from '../needs';
 
 export const callRules: readonly RuleId[] = [
   'backup-shared',
@@ -16,7 +16,7 @@ export const callRules: readonly RuleId[] = [
   'call-refused',
 ];
 
-export interface RuledCall extends ClusterCall {
+export interface ClassifiedCall extends ClusterCall {
   readonly rule: RuleId;
   /** By default the rule's. */
   readonly level?: Level | undefined;
@@ -31,12 +31,12 @@ export interface RuledCall extends ClusterCall {
 const defaultRetentionDays = 90;
 
 /** The calls up to the end of the period that fall under a rule, in time order. */
-export function ruledCalls(facts: RecordFacts, calls: ClusterCalls): readonly RuledCall[] {
+export function classifyCalls(facts: RecordFacts, calls: ClusterCalls): readonly ClassifiedCall[] {
   const retention = new Map<string | undefined, number>();
   const deleted = new Set<string | undefined>();
   const regions = new Set<string>();
   const added = new Set<string | undefined>();
-  const ruleOf = (call: ClusterCall): Omit<RuledCall, keyof ClusterCall> | undefined => {
+  const classify = (call: ClusterCall): Omit<ClassifiedCall, keyof ClusterCall> | undefined => {
     const { name, cluster, hsm, retentionDays: days, event } = call;
     if (event.rejection !== undefined) {
       const isHarmless = /^Create(Hsm|Cluster)$/.test(name) && call.backups.length === 0;
@@ -84,15 +84,15 @@ export function ruledCalls(facts: RecordFacts, calls: ClusterCalls): readonly Ru
     }
   };
   return calls.all.flatMap((call) => {
-    const ruled = call.time >= facts.to ? undefined : ruleOf(call);
+    const ruled = call.time >= facts.to ? undefined : classify(call);
     return ruled === undefined ? [] : { ...call, ...ruled };
   });
 }
 
 /** Why the logs cannot show which HSM was the last; undefined if they can. */
-export function uncountedHsms(facts: RecordFacts): string | undefined {
+export function explainUncountedHsms(facts: RecordFacts): string | undefined {
   const { record } = facts;
-  const lack = lackOf(facts, 'whole log');
+  const lack = explainLack(facts, 'whole log');
   if (lack !== undefined) return lack;
   if (record.hsms.length === 1 && facts.lacksOtherHsms(record.last - 1))
     return l10n.t('The logs of the other HSMs are missing.');
@@ -109,7 +109,7 @@ function isEmptied(
   deleted: ReadonlySet<string | undefined>,
 ): boolean {
   const { hsms } = facts.record;
-  if (!(time >= facts.first) || uncountedHsms(facts) !== undefined) return false;
+  if (!(time >= facts.first) || explainUncountedHsms(facts) !== undefined) return false;
   const gone = new Set(hsms.filter(({ ended = Infinity }) => ended <= time).map(hsmId));
   const logged = hsms.filter((hsm) => hsm.first <= time || facts.lacksBeginning(hsm)).map(hsmId);
   return [...added, ...logged].every((id) => deleted.has(id) || gone.has(id));

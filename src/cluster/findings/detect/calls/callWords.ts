@@ -18,7 +18,7 @@ export function describeCalls(calls: readonly ClusterCall[], isLastHsm: boolean)
   const [first] = calls;
   if (first === undefined) return { headline: '', sentence: '' };
   const { who, rejection } = first.event;
-  const [done, attempt] = phrasesOf(first, calls, isLastHsm);
+  const [done, attempt] = formatPhrases(first, calls, isLastHsm);
   const headline =
     rejection === undefined
       ? `${formatSender(who)} ${done}`
@@ -34,7 +34,7 @@ export function describeCalls(calls: readonly ClusterCall[], isLastHsm: boolean)
 }
 
 /** Returns the action in the past tense, and as an infinitive to follow “tried to”. */
-function phrasesOf(
+function formatPhrases(
   { name, recipients, cluster, retentionDays: days }: ClusterCall,
   calls: readonly ClusterCall[],
   isLastHsm: boolean,

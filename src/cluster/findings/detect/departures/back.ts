@@ -6,29 +6,35 @@ import type { AuditContext } from '../../activity/auditContext';
 import type { LoginRow } from '../../activity/tables/loginTable';
 import { describeClause, type Wording } from '../../activity/wording';
 import { formatLength, formatName } from '../../phrases';
-import { dayOf, daysOf, eachInSteps, longestPause, week } from '../../series';
-import type { Detection, Detector, Search } from '../detector';
+import { dayOf, countDays, eachInSteps, longestPause, week } from '../../series';
+import type { Detection, Detector, DetectorRun } from '../detector';
 import type { Measure } from '../finding';
-import { adminLogins, isAdmin, isReconnection, loginsOfClients, UsualHours } from './offHours';
-import { olderLogins } from './olderLogins';
+import {
+  mergeAdminLogins,
+  isAdmin,
+  isReconnection,
+  listClientLogins,
+  UsualHours,
+} from './offHours';
+import { findOlderLogins } from './olderLogins';
 
 /** A pause of this many times the longest before stands out, even with little history. */
 const clearFactor = 7;
 /** With little history, a pause must be this much longer than `retiredAfter`. */
-const thinPastMargin = week;
+const shortHistoryMarginUsecs = week;
 
 export const returningAccounts: Detector<LoginRow> = {
   rules: ['unusual-login'],
   needs: ['whole log', ({ retiredAfter }) => retiredAfter],
   isCircumstantial: true,
   *find(context) {
-    for (const logins of loginsOfClients(context)) yield* returnsOf(logins, context);
+    for (const logins of listClientLogins(context)) yield* findReturns(logins, context);
   },
 };
 
 function describeReturn({ user }: LoginRow, { measured, days }: Measure): Wording {
   const length = formatLength(measured);
-  const did =
+  const action =
     days === 0
       ? l10n.t('logged in for the first time in at least {0}', length)
       : l10n.t('logged in after {0} of silence', length);
@@ -36,7 +42,7 @@ function describeReturn({ user }: LoginRow, { measured, days }: Measure): Wordin
     days === 0 ? 'at least {0} without a login' : '{0} without a login',
     length,
   );
-  return { ...describeClause(formatName(user), did), asCause };
+  return { ...describeClause(formatName(user), action), asCause };
 }
 
 function formatEarlierLogins({ usual = 0, days = 0 }: Measure): string {
@@ -49,25 +55,25 @@ function formatEarlierLogins({ usual = 0, days = 0 }: Measure): string {
   );
 }
 
-function* returnsOf(logins: Activity, context: AuditContext): Search<Detection<LoginRow>> {
+function* findReturns(logins: Activity, context: AuditContext): DetectorRun<Detection<LoginRow>> {
   const { facts, thresholds } = context;
   const { retiredAfter, unusedAfter, rhythmDays, pauseFactor } = thresholds;
   const { times, user } = logins;
   const found: { readonly index: number; readonly measure: Measure }[] = [];
   const { left: older = -Infinity } =
-    (yield* context.shared(olderLogins)).get(logins.subject) ?? {};
+    (yield* context.shared(findOlderLogins)).get(logins.subject) ?? {};
   let days = 0;
   let longest = 0;
   /** Measures the silence before a login. An account that was still logged in, or at work, was not silent. */
   const silenceBefore = (at: number, time: number): number => {
-    const made = facts.userAt(user ?? logins.loginOf(at).user, time)?.made?.time ?? -Infinity;
+    const created = facts.userAt(user ?? logins.loginOf(at).user, time)?.created?.time ?? -Infinity;
     const left = at === 0 ? facts.first : (logins.loginOf(at - 1).until ?? times[at - 1] ?? 0);
     const worked = context
       .workOf(logins.subject)
       .filter(({ first }) => first < time)
       .map((one) => one.timeAt(one.indexAt(time) - 1));
     const stayed = older < time || at === 0 ? older : left;
-    return time - Math.max(left, stayed, ...worked, facts.wholeSince, made);
+    return time - Math.max(left, stayed, ...worked, facts.completeSince, created);
   };
   yield* eachInSteps(times.length, (at) => {
     const time = times[at] ?? 0;
@@ -75,7 +81,7 @@ function* returnsOf(logins: Activity, context: AuditContext): Search<Detection<L
     const limit =
       days >= rhythmDays
         ? Math.max(retiredAfter, pauseFactor * longest)
-        : Math.max(retiredAfter + thinPastMargin, clearFactor * longest);
+        : Math.max(retiredAfter + shortHistoryMarginUsecs, clearFactor * longest);
     const measured = time - before >= limit ? silenceBefore(at, time) : 0;
     if (measured >= limit && !isReconnection(logins, at, context))
       found.push({ index: at, measure: { unit: 'µs', measured, usual: longest, limit, days } });
@@ -83,7 +89,7 @@ function* returnsOf(logins: Activity, context: AuditContext): Search<Detection<L
     if (at > 0) longest = Math.max(longest, time - before);
   });
   for (const { index, measure } of found) {
-    const login = logins.loginAt(index);
+    const login = logins.loginRowAt(index);
     if (login === undefined) continue;
     const { days: before = 0, usual = 0 } = measure;
     const isClear = before >= rhythmDays && measure.measured >= clearFactor * usual;
@@ -117,14 +123,14 @@ function* isRareVisit(
   const later = logins.times.subarray(index);
   const [time = 0] = later;
   const hours = new UsualHours(context.thresholds);
-  const admins = (yield* context.shared(adminLogins))?.times ?? [];
+  const admins = (yield* context.shared(mergeAdminLogins))?.times ?? [];
   for (const one of [...admins, ...logins.times]
     .filter((other) => other < time)
     .sort((a, b) => a - b))
     hours.add(one);
   const isOdd = hours.days >= pastDays && hours.isUnusual(time);
   if (isAdmin(logins)) return !isOdd;
-  if (daysOf(later) >= routineDays && pauseFactor * longestPause(later) >= measured) return true;
+  if (countDays(later) >= routineDays && pauseFactor * longestPause(later) >= measured) return true;
   // If earlier logins may have expired, one day of history says nothing about an account's pauses.
   const isUnknown = days === 0 || (days === 1 && !context.facts.record.isFromStart);
   // Someone who works on and off may have been on holiday.

@@ -1,13 +1,13 @@
 /** Finds commands that keep failing. Refused logins have their own detectors in `refusedLogins.ts`. */
 import * as l10n from '@vscode/l10n';
-import type { Command, Verb } from '../../../../log/reference/opcode';
+import type { ReplayCommand, Verb } from '../../../../log/reference/opcode';
 import { knownResponse } from '../../../../log/search/shapeWords';
 import { printable } from '../../../../log/text/printable';
 import { formatInteger } from '../../../../log/text/quantities';
 import { commandOf, verbOf } from '../../../record/commands';
 import { rowOf } from '../../../record/recordLog';
 import { busyResponses } from '../../../record/tables/eventLists';
-import { formatSenders, sendersOf } from '../../activity/actionWords';
+import { formatSenders, nameSenders } from '../../activity/actionWords';
 import type { Activity } from '../../activity/activity';
 import { formatSubject } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
@@ -17,7 +17,7 @@ import type { ActionRow } from '../../activity/tables/actionTable';
 import { describeClause, type Wording } from '../../activity/wording';
 import { formatLength, formatNames, formatTimes } from '../../phrases';
 import type { Guidance } from '../../rules/ruleWords';
-import { daysOf, distinct, endOf, lengthOf } from '../../series';
+import { countDays, distinct, endOf, lengthOf } from '../../series';
 import type { Detector } from '../detector';
 import { formatRefusers } from '../events/refusalWords';
 import { isStillGoing } from '../events/refusals';
@@ -25,9 +25,9 @@ import { isStillGoing } from '../events/refusals';
 /** Routine failures count as new at this many times their earlier peak. */
 const worseFactor = 3;
 /** An hourly job may start a little late, which must not split its failures. In µs. */
-const jitter = 60e6;
+const jitterUsecs = 60e6;
 
-export const failing: Detector<ActionRow> = {
+export const failingCommands: Detector<ActionRow> = {
   rules: ['failed-commands'],
   needs: [],
   *find(context) {
@@ -38,7 +38,7 @@ export const failing: Detector<ActionRow> = {
       const isUsual = context.isRoutine(activity);
       const isOld = isUsual && context.isEarly(activity.first);
       let peak = 0;
-      for (const range of activity.runs(occasionPause + jitter)) {
+      for (const range of activity.runs(occasionPause + jitterUsecs)) {
         const measured = range.to - range.from;
         const limit =
           isUsual && peak > 0 ? Math.max(manyFailures, worseFactor * peak) : failedCommands;
@@ -80,7 +80,7 @@ export const failing: Detector<ActionRow> = {
 
 function formatFailingDays(activity: Activity, context: AuditContext): string {
   const length = formatLength(context.length);
-  const days = daysOf(activity.times);
+  const days = countDays(activity.times);
   return days === 1
     ? l10n.t('In {0}, this failure occurred on no other day.', length)
     : l10n.t('In {0}, this failure occurred on {1} days.', length, days);
@@ -106,7 +106,7 @@ function areAttempts(rows: readonly ActionRow[], facts: RecordFacts): boolean {
 }
 
 /** What a headline calls several commands, by their verb or command. */
-const nouns: Partial<Record<Verb | Command, string>> = {
+const nouns: Partial<Record<Verb | ReplayCommand, string>> = {
   create: 'key creations',
   import: 'key imports',
   export: 'key exports',
@@ -145,14 +145,14 @@ function describeFailures(rows: readonly ActionRow[], facts: RecordFacts): Wordi
   );
   const kind = l10n.t(noun === undefined || others.length > 0 ? 'commands' : noun);
   const counted = [formatInteger(rows.length), rows.length === 1 ? l10n.t('command') : kind];
-  const did =
+  const action =
     areAttempts(rows, facts) && rows.every(({ by }) => by === rows[0]?.by)
       ? l10n.t('was refused {0} {1}', ...counted)
       : l10n.t('had {0} failed {1}', ...counted);
   return {
     ...describeClause(
-      sendersOf(rows),
-      response?.short ? `${did} (${l10n.t(response.short)})` : did,
+      nameSenders(rows),
+      response?.short ? `${action} (${l10n.t(response.short)})` : action,
     ),
     sentence: `${whole.join(', ')}. ${reason}`,
   };

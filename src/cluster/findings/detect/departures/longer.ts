@@ -4,10 +4,10 @@ import { formatInteger } from '../../../../log/text/quantities';
 import type { LoginRow } from '../../activity/tables/loginTable';
 import { describeClause, type Wording } from '../../activity/wording';
 import { formatLength, formatName } from '../../phrases';
-import { daysOf, eachInSteps } from '../../series';
+import { countDays, eachInSteps } from '../../series';
 import type { Detection, Detector } from '../detector';
-import { loginsOfClients } from './offHours';
-import { olderLogins } from './olderLogins';
+import { listClientLogins } from './offHours';
+import { findOlderLogins } from './olderLogins';
 
 export const longLogins: Detector<LoginRow> = {
   rules: ['long-login'],
@@ -16,8 +16,8 @@ export const longLogins: Detector<LoginRow> = {
   *find(context) {
     const { facts, thresholds } = context;
     const { longLoginLength, longLoginFactor, longLoginCount, pastDays } = thresholds;
-    const older = yield* context.shared(olderLogins);
-    for (const logins of loginsOfClients(context)) {
+    const older = yield* context.shared(findOlderLogins);
+    for (const logins of listClientLogins(context)) {
       const { times } = logins;
       const found: Detection<LoginRow>[] = [];
       let longest = older.get(logins.subject)?.longest ?? 0;
@@ -38,8 +38,8 @@ export const longLogins: Detector<LoginRow> = {
         }
         if (measured >= limit && facts.gapsBetween(time, time + measured).length > 0) return;
         const days =
-          measured >= limit && ended >= longLoginCount ? daysOf(times.subarray(0, at)) : 0;
-        const login = days >= pastDays ? logins.loginAt(at) : undefined;
+          measured >= limit && ended >= longLoginCount ? countDays(times.subarray(0, at)) : 0;
+        const login = days >= pastDays ? logins.loginRowAt(at) : undefined;
         const earlier = ended;
         const usual = longest;
         if (login !== undefined)

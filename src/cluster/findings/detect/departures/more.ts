@@ -7,40 +7,40 @@ import { arePairs } from '../../activity/actionWords';
 import type { Activity } from '../../activity/activity';
 import { describeActs } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
-import { isHarmful, mergeKeyOf, ruleOf } from '../../activity/stakes';
+import { isHarmful, mergeKeyOf, ruleForAct } from '../../activity/stakes';
 import type { ActionRow } from '../../activity/tables/actionTable';
 import { formatLength, joinSentences } from '../../phrases';
 import type { RuleId } from '../../rules/rule';
 import { guidanceOf, type Guidance } from '../../rules/ruleWords';
 import { day, lengthOf, startOf, week } from '../../series';
-import type { Detection, Detector, Search } from '../detector';
+import type { Detection, Detector, DetectorRun } from '../detector';
 import type { Measure } from '../finding';
 import { formatRarity } from './rarity';
-import { measureOf, surgesOf, type Surge, type SurgeLimits } from './surges';
+import { surgeMeasure, findSurges, type Surge, type SurgeLimits } from './surges';
 
 /** Bursts that are closer together than this belong to one migration. */
-const migrationPause = week;
+const migrationPauseUsecs = week;
 
-type More = Detection<ActionRow>;
+type SurgeDetection = Detection<ActionRow>;
 
 /** @param window in µs */
-function moreOf(
+function reportSurge(
   rule: RuleId,
   activity: Activity,
   surge: Surge,
   unit: Measure['unit'],
   window: number,
   context: AuditContext,
-): More {
+): SurgeDetection {
   const rows = activity.rows(surge);
-  const days = context.pastOf(activity.subject, startOf(rows));
+  const days = context.countPastDays(activity.subject, startOf(rows));
   const { size, peak, laterDays } = surge;
   return {
     rule,
     activity,
     question: 'more',
     rows,
-    measure: { ...measureOf(surge, unit), days },
+    measure: { ...surgeMeasure(surge, unit), days },
     size,
     describe: (own) => ({
       ...describeActs(activity, own),
@@ -75,7 +75,7 @@ function moreOf(
 
 /** A burst or spree has the advice of the rule for its commands. */
 function guidanceFor(activity: Activity, context: AuditContext): Guidance | undefined {
-  const rule = context.rule(activity.verb === 'create' ? 'surge' : ruleOf(activity));
+  const rule = context.rule(activity.verb === 'create' ? 'surge' : ruleForAct(activity));
   return rule && guidanceOf(rule);
 }
 
@@ -90,7 +90,7 @@ export const bursts: Detector<ActionRow> = {
   },
 };
 
-function* findBursts(activity: Activity, context: AuditContext): Search<More> {
+function* findBursts(activity: Activity, context: AuditContext): DetectorRun<SurgeDetection> {
   const { burstWindow: window, burstKeys, burstUsers, creationFactor } = context.thresholds;
   const { verb, object, times } = activity;
   const isOnKeys = object === 'persistent keys';
@@ -99,13 +99,20 @@ function* findBursts(activity: Activity, context: AuditContext): Search<More> {
   const limits = { window, least, factor: context.thresholds.burstFactor };
   const mayBeMigration = isOnKeys && verb !== 'export' && verb !== 'delete';
   let before = -Infinity;
-  for (const surge of yield* surgesOf(times, yield* targetsOf(activity), limits, context)) {
+  for (const surge of yield* findSurges(times, yield* numberTargets(activity), limits, context)) {
     if (!isBurst(surge, activity, context)) continue;
-    const more = moreOf('burst', activity, surge, isOnKeys ? 'keys' : 'users', window, context);
+    const found = reportSurge(
+      'burst',
+      activity,
+      surge,
+      isOnKeys ? 'keys' : 'users',
+      window,
+      context,
+    );
     // A migration goes on for days, so only its first day keeps its level.
-    const isSequel = mayBeMigration && startOf(more.rows) - before < migrationPause;
-    before = startOf(more.rows);
-    yield { ...more, lowered: [isSequel && 'repeat', !isHarmful(activity) && 'harmless'] };
+    const isSequel = mayBeMigration && startOf(found.rows) - before < migrationPauseUsecs;
+    before = startOf(found.rows);
+    yield { ...found, lowered: [isSequel && 'repeat', !isHarmful(activity) && 'harmless'] };
   }
 }
 
@@ -116,13 +123,13 @@ function isBurst(surge: Surge, activity: Activity, context: AuditContext): boole
   // `firstOccasions` reports the first time, either as the start of a routine or as rare work.
   if (surge.peak === 0 && (isUsual || isMild)) return false;
   if (isUsual && (isMild || context.isEarly(times[surge.from] ?? 0))) return false;
-  return verb === 'export' || !context.isSetUp(times[surge.to - 1] ?? 0);
+  return verb === 'export' || !context.isInSetUp(times[surge.to - 1] ?? 0);
 }
 
 /** Numbers the key or user of each act. */
-function* targetsOf(activity: Activity): Steps<Int32Array | undefined> {
+function* numberTargets(activity: Activity): Steps<Int32Array | undefined> {
   if (activity.verb === 'create') return undefined;
-  if (activity.object === 'persistent keys') return yield* activity.keys();
+  if (activity.object === 'persistent keys') return yield* activity.readKeys();
   const numbers = new Map<string, number>();
   return Int32Array.from(activity.rows(), ({ user }) =>
     user === undefined ? -1 : getOrAdd(numbers, user, () => numbers.size),
@@ -142,7 +149,7 @@ export const sprees: Detector<ActionRow> = {
       if (object === 'admins' || !(isHarmful(activity) || changesKeys)) continue;
       const occasions = [...activity.runs(occasionPause)];
       const starts = Float64Array.from(occasions, ({ from }) => times[from] ?? 0);
-      for (const surge of yield* surgesOf(starts, undefined, limits, context)) {
+      for (const surge of yield* findSurges(starts, undefined, limits, context)) {
         const isUsual = surge.laterDays > 0 || typeof activity.subject === 'object';
         if (isUsual && (surge.peak === 0 || context.isEarly(starts[surge.from] ?? 0))) continue;
         const acts = {
@@ -152,7 +159,7 @@ export const sprees: Detector<ActionRow> = {
         // Rare exports are serious one by one, so a spree that stands for them is too.
         const isRareExport = verb === 'export' && !context.isRoutine(activity);
         yield {
-          ...moreOf('spree', activity, { ...surge, ...acts }, 'occasions', window, context),
+          ...reportSurge('spree', activity, { ...surge, ...acts }, 'occasions', window, context),
           level: isRareExport ? context.rule('key-exported')?.level : undefined,
         };
       }
@@ -173,49 +180,50 @@ export const floods: Detector<ActionRow> = {
       if (subject === undefined || verb === 'fail') continue;
       const canFlood = verb === 'login' || (verb === 'import' && object === 'session keys');
       const flood = { window: burstWindow, least: floodCount, factor: floodFactor };
-      if (canFlood) yield* beyondPast('flood', activity, flood, context);
+      if (canFlood) yield* findRecordHighs('flood', activity, flood, context);
       // Where a rules file has tuned the rule for these acts, that rule alone decides.
-      const isOnKeysOrUsers = ruleOf(activity) !== undefined || verb === 'copy';
+      const isOnKeysOrUsers = ruleForAct(activity) !== undefined || verb === 'copy';
       const own = canFlood ? 'flood' : isOnKeysOrUsers ? 'burst' : undefined;
       const isTuned = canFlood
-        ? context.isSet('floodCount', 'floodFactor')
-        : context.isSet('burstKeys', 'burstUsers', 'burstFactor');
+        ? context.hasThreshold('floodCount', 'floodFactor')
+        : context.hasThreshold('burstKeys', 'burstUsers', 'burstFactor');
       if (own !== undefined && (isTuned || context.rule(own) === undefined)) continue;
       for (const window of [burstWindow, surgeWindow]) {
         // Busy days, such as those of a release, come back too rarely to show as a routine.
         const setsPeak = verb === 'login';
         const limits = { window, least: surgeCount, factor: surgeFactor, setsPeak };
-        for (const more of beyondPast('surge', activity, limits, context))
-          yield more && canFlood ? { ...more, alsoExcusedBy: 'flood' } : more;
+        for (const found of findRecordHighs('surge', activity, limits, context))
+          yield found && canFlood ? { ...found, alsoExcusedBy: 'flood' } : found;
       }
     }
   },
 };
 
-function* beyondPast(
+function* findRecordHighs(
   rule: RuleId,
   activity: Activity,
   limits: SurgeLimits,
   context: AuditContext,
-): Search<More> {
+): DetectorRun<SurgeDetection> {
   const { pastDays, learningPeriod } = context.thresholds;
   const { subject, times, verb } = activity;
-  const born = Math.min(...context.activitiesOf(subject).map((one) => one.first));
-  const pastFrom = born + pastDays * day;
-  for (const surge of yield* surgesOf(times, undefined, { ...limits, pastFrom }, context)) {
+  const firstSeen = Math.min(...context.activitiesOf(subject).map((one) => one.first));
+  const pastFrom = firstSeen + pastDays * day;
+  for (const surge of yield* findSurges(times, undefined, { ...limits, pastFrom }, context)) {
     const time = times[surge.from] ?? 0;
-    if (context.isSetUp(time) || (surge.laterDays > 0 && time - born < learningPeriod)) continue;
+    if (context.isInSetUp(time) || (surge.laterDays > 0 && time - firstSeen < learningPeriod))
+      continue;
     // An account that is as old as the log has no history at first, so its first days are compared with later ones.
     const hasPast =
       time < pastFrom
-        ? context.isEarly(born) &&
+        ? context.isEarly(firstSeen) &&
           surge.peak > 0 &&
-          context.pastOf(subject, Infinity, pastDays + 1) > pastDays
-        : rule === 'flood' || context.pastOf(subject, time, pastDays) >= pastDays;
+          context.countPastDays(subject, Infinity, pastDays + 1) > pastDays
+        : rule === 'flood' || context.countPastDays(subject, time, pastDays) >= pastDays;
     if (!hasPast) continue;
     const unit = verb === 'login' ? 'logins' : 'commands';
     yield {
-      ...moreOf(rule, activity, surge, unit, limits.window, context),
+      ...reportSurge(rule, activity, surge, unit, limits.window, context),
       repeatKey: activity,
       mergeKey: mergeKeyOf(activity) ?? JSON.stringify([activity.kind, subject]),
     };

@@ -1,25 +1,25 @@
 /** Finds work that is new for its subject, or too rare to be routine. */
 import * as l10n from '@vscode/l10n';
-import { groupedBy } from '../../../../log/maps';
+import { groupBy } from '../../../../log/maps';
 import { formatUtcDay } from '../../../../log/time/moments';
-import { sendersOf } from '../../activity/actionWords';
-import type { Activity, Range } from '../../activity/activity';
+import { nameSenders } from '../../activity/actionWords';
+import type { Activity, ActRange } from '../../activity/activity';
 import { describeActs, formatActivity, formatSubject } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
 import { formatUsualRate } from '../../activity/rates';
-import { isOnOwnNewKeys, keyRules, ruleOf } from '../../activity/stakes';
+import { isOnOwnNewKeys, keyRules, ruleForAct } from '../../activity/stakes';
 import type { ActionRow } from '../../activity/tables/actionTable';
 import { describeClause, type Wording } from '../../activity/wording';
 import { formatTimes } from '../../phrases';
 import type { RuleId } from '../../rules/rule';
-import { day, daysOf, endOf, once, startOf, week } from '../../series';
+import { day, countDays, endOf, once, startOf, week } from '../../series';
 import type { Detection, Detector } from '../detector';
 import { isAlwaysReported } from '../events/changesOfControl';
 import { isStrange } from '../events/strangeCommands';
 import { formatRarity } from './rarity';
 
 /** Occasions of rare work that are closer together than this are one run. */
-const runPause = week;
+const runPauseUsecs = week;
 /** Work on this many keys is done in bulk, by a migration or an application. */
 const bulkKeys = 10;
 /** Copies of new keys are counted together for `length`, across a `pause` such as a weekend. */
@@ -30,17 +30,22 @@ type NewAct = Detection<ActionRow>;
 const rules = [...Object.values(keyRules), 'user-changed'] as const;
 
 /** The work on persistent keys and users, which is a finding even without any history. */
-function* workOf(context: AuditContext): Generator<readonly [RuleId, Activity]> {
+function* listSensitiveWork(context: AuditContext): Generator<readonly [RuleId, Activity]> {
   for (const activity of context.activities) {
-    const rule = ruleOf(activity);
+    const rule = ruleForAct(activity);
     if (rule !== undefined && !isAlwaysReported(activity, context)) yield [rule, activity];
   }
 }
 
 /** Reports one occasion of an activity as rare work. */
-function newAct(rule: RuleId, activity: Activity, range: Range, context: AuditContext): NewAct {
+function reportNewAct(
+  rule: RuleId,
+  activity: Activity,
+  range: ActRange,
+  context: AuditContext,
+): NewAct {
   const rows = activity.rows(range);
-  const days = context.pastOf(activity.subject, startOf(rows));
+  const days = context.countPastDays(activity.subject, startOf(rows));
   return {
     rule,
     activity,
@@ -58,23 +63,23 @@ export const firstOccasions: Detector<ActionRow> = {
   needs: ['whole log'],
   *find(context) {
     const { occasionPause } = context.thresholds;
-    for (const [rule, activity] of workOf(context)) {
+    for (const [rule, activity] of listSensitiveWork(context)) {
       const isRoutine = context.isRoutine(activity);
       const [first] = activity.runs(occasionPause, undefined, isRoutine ? day : Infinity);
       if (first === undefined) continue;
-      const found = newAct(rule, activity, first, context);
-      yield isRoutine ? startOfRoutine(found, activity, context) : found;
+      const found = reportNewAct(rule, activity, first, context);
+      yield isRoutine ? reportRoutineStart(found, activity, context) : found;
     }
   },
 };
 
-function startOfRoutine(found: NewAct, activity: Activity, context: AuditContext): NewAct {
+function reportRoutineStart(found: NewAct, activity: Activity, context: AuditContext): NewAct {
   const { occasionPause } = context.thresholds;
   const isOld = context.isEarly(activity.first);
   const end = endOf(found.rows);
   const occasions = (): number => [...activity.runs(occasionPause, undefined, day)].length;
   const later = (): readonly ActionRow[] => {
-    const usual = context.usualOf(activity);
+    const usual = context.withoutIncidents(activity);
     return usual.rows({ from: usual.indexAt(end + 1), to: usual.count });
   };
   return {
@@ -111,22 +116,22 @@ export const laterOccasions: Detector<ActionRow> = {
   needs: ['whole log'],
   *find(context) {
     const { occasionPause, toldOccasions } = context.thresholds;
-    for (const [rule, activity] of workOf(context)) {
+    for (const [rule, activity] of listSensitiveWork(context)) {
       const { verb, times } = activity;
       if (context.isRoutine(activity)) continue;
-      for (const run of activity.runs(runPause)) {
+      for (const run of activity.runs(runPauseUsecs)) {
         const occasions = [...activity.runs(occasionPause, run)];
         // The rest of a long run is one finding, because stored reviews and baselines count it as one.
         const [next] = occasions.splice(toldOccasions);
         if (next !== undefined) occasions.push({ from: next.from, to: run.to });
         for (const [at, range] of occasions.entries()) {
           if (range.from === 0) continue;
-          const found = newAct(rule, activity, range, context);
+          const found = reportNewAct(rule, activity, range, context);
           const before = occasions[at - 1];
           // A migration goes on for days, so only its first day keeps its level.
           const isSequel =
             before !== undefined &&
-            !context.isSetUp(times[before.to - 1] ?? 0) &&
+            !context.isInSetUp(times[before.to - 1] ?? 0) &&
             (verb === 'delete'
               ? isOnOwnNewKeys(found.rows, context)
               : verb === 'import' || (verb !== 'export' && before.to - before.from >= bulkKeys));
@@ -149,15 +154,16 @@ export const newCommands: Detector<ActionRow> = {
       const { subject, verb, object, times } = activity;
       if (subject === undefined || (unknown.get(activity.kind) ?? Infinity) < activity.first)
         continue;
-      if (verb === 'copy') yield keptKeys(activity, context);
+      if (verb === 'copy') yield findNewlyPersistentKeys(activity, context);
       const [first] = activity.runs(occasionPause, undefined, day);
       if (first === undefined) continue;
-      if (context.pastOf(subject, activity.first - occasionPause, pastDays) < pastDays) continue;
+      if (context.countPastDays(subject, activity.first - occasionPause, pastDays) < pastDays)
+        continue;
       const isAsked =
         (verb === 'run' && !isStrange(activity)) ||
         (object === 'session keys' && (verb === 'export' || verb === 'import'));
       if (!isAsked || (context.isEarly(activity.first) && context.isRegular(times))) continue;
-      const found = newAct('unusual-command', activity, first, context);
+      const found = reportNewAct('unusual-command', activity, first, context);
       const why = (): string =>
         l10n.t(
           'On {0} earlier days of work, {1} never {2}.',
@@ -174,29 +180,29 @@ export const newCommands: Detector<ActionRow> = {
  * Finds a subject that used to create only session keys, and whose new keys now reach the other HSMs, as
  * only persistent keys do.
  */
-function keptKeys(copies: Activity, context: AuditContext): NewAct | undefined {
+function findNewlyPersistentKeys(copies: Activity, context: AuditContext): NewAct | undefined {
   const { facts, thresholds } = context;
   const { subject } = copies;
-  const making = context
+  const creations = context
     .activitiesOf(subject)
     .filter(({ verb }) => verb === 'create' || verb === 'import');
   // An application gets its persistent keys on its first day.
-  const born = Math.min(...making.map((one) => one.first));
-  const from = copies.indexAt(born + day);
+  const firstSeen = Math.min(...creations.map((one) => one.first));
+  const from = copies.indexAt(firstSeen + day);
   const [first] = copies.runs(copyRun.pause, { from, to: copies.count }, copyRun.length);
   if (first === undefined || first.to - first.from < bulkKeys) return undefined;
   const rows = copies.rows(first);
   const time = startOf(rows);
-  const earlier = making.map((one) =>
+  const earlier = creations.map((one) =>
     one.times.subarray(0, one.indexAt(time - thresholds.occasionPause)),
   );
-  const days = Math.max(...earlier.map((times) => daysOf(times)));
+  const days = Math.max(...earlier.map((times) => countDays(times)));
   // A lone HSM copies no key.
-  const hadOthers = facts.membersAt(time - thresholds.pastDays * day).length > 1;
+  const hadOthers = facts.hsmsAt(time - thresholds.pastDays * day).length > 1;
   if (days < thresholds.pastDays || !hadOthers || !isOnOwnNewKeys(rows, context)) return undefined;
   if (context.isEarly(time) && context.isRegular(copies.times.subarray(from))) return undefined;
   return {
-    ...newAct('unusual-command', copies, first, context),
+    ...reportNewAct('unusual-command', copies, first, context),
     measure: { unit: 'keys', measured: rows.length, usual: 0, limit: bulkKeys, days },
     why: () =>
       l10n.t(
@@ -208,7 +214,7 @@ function keptKeys(copies: Activity, context: AuditContext): NewAct | undefined {
 }
 
 /** A subject's first work with session keys. */
-export const sessionKeys: Detector<ActionRow> = {
+export const firstSessionKeys: Detector<ActionRow> = {
   rules: ['session-keys'],
   needs: ['whole log'],
   *find(context) {
@@ -217,12 +223,12 @@ export const sessionKeys: Detector<ActionRow> = {
       knownBy === 'connection' || context.subjectOf(subject);
     const describe = (rows: readonly ActionRow[]): Wording =>
       describeClause(
-        sendersOf(rows),
+        nameSenders(rows),
         mayBeOlder(rows, context)
           ? l10n.t('worked with session keys')
           : l10n.t('began to work with session keys'),
       );
-    for (const [first] of groupedBy(all, subjectOf).values())
+    for (const [first] of groupBy(all, subjectOf).values())
       yield { rule: 'session-keys', question: 'new', rows: [first.rowAt(0)], describe };
   },
 };
@@ -231,6 +237,6 @@ export const sessionKeys: Detector<ActionRow> = {
 function mayBeOlder(rows: readonly ActionRow[], context: AuditContext): boolean {
   const { facts } = context;
   const user = context.subjectOf(rows[0]?.by);
-  const isNewUser = typeof user === 'string' && facts.usersNamed(user)[0]?.made !== undefined;
+  const isNewUser = typeof user === 'string' && facts.usersNamed(user)[0]?.created !== undefined;
   return !facts.record.isFromStart && !isNewUser && context.isEarly(startOf(rows));
 }

@@ -2,7 +2,7 @@ import { firstAtLeast } from '../../../../log/ordering/binarySearch';
 import type { Steps } from '../../../../log/slices';
 import type { Activity } from '../../activity/activity';
 import type { AuditContext } from '../../activity/auditContext';
-import { day, dayOf, daysOf, eachInSteps, runsOf } from '../../series';
+import { day, dayOf, countDays, eachInSteps, splitRuns } from '../../series';
 
 /** An occasion on which a routine used a new key, or one that it had not used for a long time. */
 export interface NewValue {
@@ -36,7 +36,7 @@ interface Use {
  * @param values for each act; negative if it is unknown
  * @param needsRepeat whether to require a day on which the routine used no new value
  */
-export function* newValuesOf(
+export function* findNewValues(
   activity: Activity,
   values: Int32Array,
   needsRepeat: boolean,
@@ -56,7 +56,8 @@ export function* newValuesOf(
     const isBack =
       use !== undefined &&
       pause >= Math.max(retiredAfter, pauseFactor * use.longestPause) &&
-      daysOf(times.subarray(activity.indexAt(use.last + day), at), routineDays + 1) > routineDays;
+      countDays(times.subarray(activity.indexAt(use.last + day), at), routineDays + 1) >
+        routineDays;
     if (use === undefined || isBack) {
       use ??= { first: at, began: time, last: time, longestPause: 0, days: 1, open: undefined };
       uses.set(value, use);
@@ -77,7 +78,7 @@ export function* newValuesOf(
     return pause !== undefined || !(age < startPeriod || (age < learningPeriod && isRoutine));
   });
   const allDays = new Set(novel.map(({ time }) => dayOf(time))).size;
-  const usualDays = daysOf(times) - 1 - allDays;
+  const usualDays = countDays(times) - 1 - allDays;
   const hasPattern =
     (allDays <= novelDays || allDays * patternFactor <= usualDays) &&
     !(needsRepeat && usualDays < 1);
@@ -93,7 +94,7 @@ export function* newValuesOf(
   const acts = kept
     .flatMap((start) => start.indexes.map((index) => ({ index, time: times[index] ?? 0, start })))
     .sort((one, other) => one.index - other.index);
-  return runsOf(acts, occasionPause).map((own) => {
+  return splitRuns(acts, occasionPause).map((own) => {
     const { index = 0, time = 0, start } = own[0] ?? {};
     return {
       indexes: own.map((act) => act.index),

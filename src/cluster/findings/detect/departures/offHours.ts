@@ -3,7 +3,7 @@ import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../../log/slices';
 import { formatUtc } from '../../../../log/time/moments';
 import { formatUsers } from '../../activity/actionWords';
-import { Activity, type Range } from '../../activity/activity';
+import { Activity, type ActRange } from '../../activity/activity';
 import { formatSubject } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
 import type { LoginRow } from '../../activity/tables/loginTable';
@@ -79,10 +79,10 @@ export class UsualHours {
 }
 
 /** Finds the runs of logins at unusual hours. An hour stays unusual until it has recurred enough to be a habit. */
-function* unusualOccasions(
+function* findUnusualOccasions(
   logins: Activity,
   context: AuditContext,
-): Steps<readonly (Range & { readonly days: number })[]> {
+): Steps<readonly (ActRange & { readonly days: number })[]> {
   const { occasionPause, hourDays, habitOccasions } = context.thresholds;
   const { times } = logins;
   const usual = new UsualHours(context.thresholds);
@@ -92,7 +92,7 @@ function* unusualOccasions(
   const visit = (at: number): void => {
     const time = times[at] ?? 0;
     // People set up a cluster by hand, at hours that say nothing about its later work.
-    if (context.isSetUp(time)) return;
+    if (context.isInSetUp(time)) return;
     const isUnusual = usual.days >= hourDays && usual.isUnusual(time);
     if (isUnusual && isReconnection(logins, at, context)) return;
     const open = found.at(-1);
@@ -118,20 +118,22 @@ export function isReconnection(logins: Activity, index: number, { facts }: Audit
 }
 
 export function isAdmin(logins: Activity): boolean {
-  return [0, logins.count - 1].some((at) => logins.loginAt(at)?.value('role') === 'crypto officer');
+  return [0, logins.count - 1].some(
+    (at) => logins.loginRowAt(at)?.value('role') === 'crypto officer',
+  );
 }
 
 /** The logins of each subject except the appliance user, which AWS uses at any hour. */
-export function loginsOfClients({ activities }: AuditContext): readonly Activity[] {
+export function listClientLogins({ activities }: AuditContext): readonly Activity[] {
   return activities.filter(
     (one) => one.verb === 'login' && one.loginOf(0).userType !== 'CN_APPLIANCE_USER',
   );
 }
 
 /** The logins of all admins, who log in too seldom to have hours of their own. */
-export function* adminLogins({ activities }: AuditContext): Steps<Activity | undefined> {
+export function* mergeAdminLogins({ activities }: AuditContext): Steps<Activity | undefined> {
   const [first, ...rest] = activities.filter((one) => one.verb === 'login' && isAdmin(one));
-  return first && (yield* Activity.merged([first, ...rest], undefined));
+  return first && (yield* Activity.merge([first, ...rest], undefined));
 }
 
 export const unusualHours: Detector<LoginRow> = {
@@ -139,11 +141,11 @@ export const unusualHours: Detector<LoginRow> = {
   needs: ['whole log', ({ hourDays }) => hourDays * day],
   isCircumstantial: true,
   *find(context) {
-    const users = loginsOfClients(context).filter((one) => !isAdmin(one));
-    for (const activity of distinct([...users, yield* context.shared(adminLogins)])) {
-      for (const { from, to, days } of yield* unusualOccasions(activity, context)) {
+    const users = listClientLogins(context).filter((one) => !isAdmin(one));
+    for (const activity of distinct([...users, yield* context.shared(mergeAdminLogins)])) {
+      for (const { from, to, days } of yield* findUnusualOccasions(activity, context)) {
         const rows = distinct(
-          Array.from({ length: to - from }, (_, at) => activity.loginAt(from + at)),
+          Array.from({ length: to - from }, (_, at) => activity.loginRowAt(from + at)),
         );
         const measure = { unit: 'logins', measured: to - from, usual: 0, days } as const;
         yield {

@@ -11,7 +11,7 @@ export interface OlderLogins {
   readonly left: number;
 }
 
-export function* olderLogins(
+export function* findOlderLogins(
   context: AuditContext,
 ): Steps<ReadonlyMap<ActivitySubject, OlderLogins>> {
   const { record, to } = context.facts;

@@ -1,7 +1,7 @@
 /** Finds a routine that works on, or wraps with, a key that does not fit its pattern. */
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../../log/text/quantities';
-import type { Place } from '../../../record/recordLog';
+import type { EventRef } from '../../../record/recordLog';
 import { none } from '../../../record/tables/columns';
 import { moveToWrappingStep } from '../../../record/wrappingKeys';
 import type { Activity } from '../../activity/activity';
@@ -9,19 +9,19 @@ import { describeActs } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
 import { formatKeys } from '../../activity/keyWords';
 import type { RecordFacts } from '../../activity/recordFacts';
-import { keyRules, ruleOf } from '../../activity/stakes';
+import { keyRules, ruleForAct } from '../../activity/stakes';
 import type { ActionRow } from '../../activity/tables/actionTable';
 import { formatLength } from '../../phrases';
-import { dayOf, eachInSteps, startOf, timesOf, week } from '../../series';
-import type { Detection, Detector, Search } from '../detector';
-import { newValuesOf, type NewValue } from './newValues';
+import { dayOf, eachInSteps, startOf, itemTimes, week } from '../../series';
+import type { Detection, Detector, DetectorRun } from '../detector';
+import { findNewValues, type NewValue } from './newValues';
 
 /** A wrapping key that is first used this soon after it was generated is a rotation. */
-const rotationAge = week;
+const rotationAgeUsecs = week;
 /** With fewer exports than this, a different wrapping key may just be one that is seldom used. */
 const fewExports = 10;
 
-type Odd = Detection<ActionRow>;
+type Outlier = Detection<ActionRow>;
 
 export const outOfPattern: Detector<ActionRow> = {
   rules: [...Object.values(keyRules).filter((id) => id !== keyRules.create), 'unusual-command'],
@@ -30,17 +30,17 @@ export const outOfPattern: Detector<ActionRow> = {
     for (const activity of context.activities) {
       const { verb, object } = activity;
       if (!(verb in keyRules) || verb === 'create' || !context.isRoutine(activity)) continue;
-      if (verb === 'export') yield* wrappingKeys(activity, context);
+      if (verb === 'export') yield* findNewWrappingKeys(activity, context);
       if (object === 'session keys') continue;
-      if (verb !== 'import' && verb !== 'delete') yield* otherKeys(activity, context);
-      yield* olderKeys(activity, context);
+      if (verb !== 'import' && verb !== 'delete') yield* findOtherKeys(activity, context);
+      yield* findOlderKeys(activity, context);
     }
   },
 };
 
-function oddOf(activity: Activity, rows: readonly ActionRow[]): Odd {
+function reportOutlier(activity: Activity, rows: readonly ActionRow[]): Outlier {
   return {
-    rule: ruleOf(activity) ?? 'unusual-command',
+    rule: ruleForAct(activity) ?? 'unusual-command',
     activity,
     question: 'new',
     rows,
@@ -48,9 +48,9 @@ function oddOf(activity: Activity, rows: readonly ActionRow[]): Odd {
   };
 }
 
-function usesOf(activity: Activity, { indexes, pause, days }: NewValue): Odd {
+function reportNewValue(activity: Activity, { indexes, pause, days }: NewValue): Outlier {
   return {
-    ...oddOf(
+    ...reportOutlier(
       activity,
       indexes.map((index) => activity.rowAt(index)),
     ),
@@ -60,59 +60,60 @@ function usesOf(activity: Activity, { indexes, pause, days }: NewValue): Odd {
 }
 
 /** How long after an export its wrapping key may be logged, in µs. */
-const wrapDelay = 2e6;
+const wrapDelayUsecs = 2e6;
 /** Stand-in values for a wrapping key that the log does not name, and for one that was just generated. */
 const unnamed = 2 ** 31 - 1;
 const generated = 2 ** 31 - 2;
 
 /** The wrapping key of an export, as its index among the record's keys. */
-function wrappingValueOf(event: Place, time: number, facts: RecordFacts): number {
+function readWrappingValue(event: EventRef, time: number, facts: RecordFacts): number {
   const wrappingKey = moveToWrappingStep(facts.record.fieldsOf(event))?.key ?? 0;
   if (wrappingKey !== 0) return facts.record.keys.indexAt(wrappingKey, time);
   const table = facts.record.tableOf(event);
   // Not every mechanism logs its key, so a missing one is a change unless it may have been lost.
   const isAtEdge = [0, table.length - 1].some(
-    (row) => Math.abs(table.time(row) - time) <= wrapDelay,
+    (row) => Math.abs(table.time(row) - time) <= wrapDelayUsecs,
   );
-  return isAtEdge || facts.gapsBetween(time, time + wrapDelay).length > 0 ? none : unnamed;
+  return isAtEdge || facts.gapsBetween(time, time + wrapDelayUsecs).length > 0 ? none : unnamed;
 }
 
-function* wrappingKeys(activity: Activity, context: AuditContext): Search<Odd> {
+function* findNewWrappingKeys(activity: Activity, context: AuditContext): DetectorRun<Outlier> {
   const { facts, thresholds } = context;
   const { record } = facts;
-  const { places, count } = activity;
+  const { refs, count } = activity;
   const isOnSessionKeys = activity.object === 'session keys';
   const isOfFamily = typeof activity.subject === 'object';
   const values = new Int32Array(count);
   const isJustGenerated = (at: number, age: number): boolean => {
     const key = values[at] ?? none;
-    const life = key === none || key >= generated ? undefined : record.keys.at(key);
+    const entry = key === none || key >= generated ? undefined : record.keys.at(key);
     return (
-      life?.origin === 'generated' && activity.timeAt(at) - (life.made?.time ?? -Infinity) < age
+      entry?.origin === 'generated' &&
+      activity.timeAt(at) - (entry.created?.time ?? -Infinity) < age
     );
   };
   const read = (at: number): void => {
-    values[at] = wrappingValueOf(places.at(at), activity.timeAt(at), facts);
+    values[at] = readWrappingValue(refs.at(at), activity.timeAt(at), facts);
     // Each account of a family generates its own keys.
     if (isOfFamily && isJustGenerated(at, thresholds.newKeyAge)) values[at] = generated;
   };
   yield* eachInSteps(count, read, 512);
   let adopted = 0;
-  for (const newValue of yield* newValuesOf(activity, values, isOnSessionKeys, context)) {
+  for (const newValue of yield* findNewValues(activity, values, isOnSessionKeys, context)) {
     const [first = 0] = newValue.indexes;
     // Unknown senders may be several applications, each with its own wrapping key.
     if (isOnSessionKeys && activity.rowAt(first).sender === undefined) continue;
     // No one outside knows a key that was generated in an HSM, so it is a rotation. For exports of persistent
     // keys, the routine must also have changed its wrapping key before.
     const isRotation = isOnSessionKeys
-      ? values[first] === unnamed || isJustGenerated(first, rotationAge)
+      ? values[first] === unnamed || isJustGenerated(first, rotationAgeUsecs)
       : newValue.isAdopted && adopted++ > 0;
-    const odd = usesOf(activity, newValue);
+    const odd = reportNewValue(activity, newValue);
     // An application with several keys of its own uses some of them seldom.
     const isFew =
       isOnSessionKeys &&
       odd.rows.length < fewExports &&
-      odd.rows.every(({ wrappingLife }) => wrappingLife?.origin !== 'imported');
+      odd.rows.every(({ wrappingEntry }) => wrappingEntry?.origin !== 'imported');
     yield {
       ...odd,
       lowered: [isRotation ? 'rotation' : isFew && 'few'],
@@ -149,9 +150,9 @@ function formatUsualWrapping(
 }
 
 /** Commands on another key than the few that the routine always works on. */
-function* otherKeys(activity: Activity, context: AuditContext): Search<Odd> {
-  const keys = yield* activity.keys();
-  const found = yield* newValuesOf(activity, keys, true, context);
+function* findOtherKeys(activity: Activity, context: AuditContext): DetectorRun<Outlier> {
+  const keys = yield* activity.readKeys();
+  const found = yield* findNewValues(activity, keys, true, context);
   let adopted = 0;
   for (const newValue of found) {
     if (newValue.pause !== undefined) continue;
@@ -162,16 +163,16 @@ function* otherKeys(activity: Activity, context: AuditContext): Search<Odd> {
         formatInteger(newValue.earlier),
         formatKeys(newValue.usual().flatMap((at) => activity.rowAt(at).labelledKeys)),
       );
-    yield { ...usesOf(activity, newValue), lowered: [isRotation && 'rotation'], why };
+    yield { ...reportNewValue(activity, newValue), lowered: [isRotation && 'rotation'], why };
   }
 }
 
 /** Commands on a key that is far older than any that the routine worked on before. */
-function* olderKeys(activity: Activity, context: AuditContext): Search<Odd> {
+function* findOlderKeys(activity: Activity, context: AuditContext): DetectorRun<Outlier> {
   const { facts, thresholds } = context;
   const { times } = activity;
-  const keys = yield* activity.keys();
-  const measures = new Map<ActionRow, Odd['measure']>();
+  const keys = yield* activity.readKeys();
+  const measures = new Map<ActionRow, Outlier['measure']>();
   const seen = new Set<number>();
   let oldest = 0;
   let agedKeys = 0;
@@ -195,15 +196,15 @@ function* olderKeys(activity: Activity, context: AuditContext): Search<Odd> {
     }
     oldest = Math.max(oldest, age);
     seen.add(number);
-    if (isNew && key?.made !== undefined) agedKeys++;
+    if (isNew && key?.created !== undefined) agedKeys++;
     if (dayOf(time) !== today) [days, today] = [days + 1, dayOf(time)];
   });
   const odd = [...measures.keys()];
-  const isUsual = context.isRegular(timesOf(odd));
-  for (const rows of context.occasionsOf(odd).slice(0, isUsual ? 1 : Infinity)) {
+  const isUsual = context.isRegular(itemTimes(odd));
+  for (const rows of context.splitOccasions(odd).slice(0, isUsual ? 1 : Infinity)) {
     const measure = rows[0] && measures.get(rows[0]);
     yield {
-      ...oddOf(activity, rows),
+      ...reportOutlier(activity, rows),
       measure,
       why: () =>
         l10n.t(

@@ -7,23 +7,23 @@ import type { AuditContext } from '../../activity/auditContext';
 import { formatLength, formatSome } from '../../phrases';
 import { day, distinct } from '../../series';
 import type { Finding } from '../finding';
-import { sameStop, stopped } from './stopped';
+import { sameStopUsecs, stoppedWork } from './stopped';
 
 /** Formats the notice of a silence, given a function that formats Unix µs. */
-export type Quiet = (clock: (usecs: number) => string) => string;
+export type SilenceNotice = (formatTime: (usecs: number) => string) => string;
 
 /** Finds overdue work in a log group that is audited up to the present. Silences among `found` are left out. */
-export function* quietOf(
+export function* findRecentSilence(
   context: AuditContext,
   found: readonly Finding[],
-): Steps<Quiet | undefined> {
+): Steps<SilenceNotice | undefined> {
   const { now, facts, activities } = context;
-  if (!context.rule('routine-stopped') || facts.membersAt(now).length === 0) return undefined;
+  if (!context.rule('routine-stopped') || facts.hsmsAt(now).length === 0) return undefined;
   const work = activities.filter(({ verb }) => !['fail', 'copy', 'backup'].includes(verb));
   const latest = work.reduce((most, { last }) => Math.max(most, last), 0);
-  const overdue = pausedWork(work, context);
+  const overdue = findPausedWork(work, context);
   // The detector also sees one account that stops while others go on.
-  for (const one of stopped.find(context.withoutDelay()))
+  for (const one of stoppedWork.find(context.withoutDelay()))
     if (one?.isOngoing === true && one.activity) overdue.push(one.activity);
     else yield;
   const reported = found.filter((one) => one.question === 'stopped' && one.isOngoing === true);
@@ -34,18 +34,18 @@ export function* quietOf(
   const length = formatLength(now - since);
   const who = distinct(waiting.map(formatSubject));
   const fact =
-    latest < since + sameStop
+    latest < since + sameStopUsecs
       ? l10n.t('The cluster has been quiet for {0}', length)
       : l10n.t('Regular work of {0} has been missing for {1}', formatSome(who, String), length);
   const rest = '{0}, since {1}, which is much longer than usual. Late delivery could explain it.';
-  return (clock) => l10n.t(rest, fact, clock(since));
+  return (formatTime) => l10n.t(rest, fact, formatTime(since));
 }
 
 /**
  * The last frequent work, if all of it has paused for far longer than at this time on nine days in ten.
  * A short log is compared with its other hours.
  */
-function pausedWork(work: readonly Activity[], context: AuditContext): Activity[] {
+function findPausedWork(work: readonly Activity[], context: AuditContext): Activity[] {
   const { now, facts, thresholds, length } = context;
   const { stopLength, stopCount, pauseFactor, pastDays } = thresholds;
   const frequent = work.filter(({ times }) => times.length >= stopCount);

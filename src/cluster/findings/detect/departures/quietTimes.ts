@@ -1,14 +1,14 @@
 /** The harmless explanations for a silence. */
 import { median } from '../../../../log/ordering/median';
 import type { Steps } from '../../../../log/slices';
-import type { Place } from '../../../record/recordLog';
+import type { EventRef } from '../../../record/recordLog';
 import { Unsuccessful } from '../../../record/tables/eventLists';
 import type { Activity, ActivitySubject } from '../../activity/activity';
 import type { AuditContext } from '../../activity/auditContext';
 import { ActionRow } from '../../activity/tables/actionTable';
-import { day, dayOf, endOf, hour, isMost, startOf, week } from '../../series';
-import { silencesOf } from '../events/silentHsms';
-import { overdueAfter, usualWork, type Stretch } from './usualWork';
+import { day, dayOf, endOf, hour, isMajority, startOf, week } from '../../series';
+import { findHsmSilences } from '../events/silentHsms';
+import { findOverdueLimit, measureUsualWork, type TimeInterval } from './usualWork';
 
 /** How much time on either side of a handover is compared, and how many acts in it count as work. */
 const handover = { span: week, acts: 3 };
@@ -16,14 +16,15 @@ const handover = { span: week, acts: 3 };
 const holidayEdge = { length: 4 * hour, factor: 3 };
 
 /** When the account that had the name at a time was deleted, Unix µs; Infinity if it was not. */
-export function deletionOf({ user }: Activity, time: number, { facts }: AuditContext): number {
+export function deletionTime({ user }: Activity, time: number, { facts }: AuditContext): number {
   const deleted = user === undefined ? undefined : facts.userAt(user, time)?.ended?.time;
   return deleted !== undefined && deleted <= facts.end ? deleted : Infinity;
 }
 
 /** The times in which some HSM logged nothing while the others did. */
-export function* unseenTimes(context: AuditContext): Steps<readonly Stretch[]> {
-  const silences = context.facts.record.hsms.length < 2 ? [] : yield* context.shared(silencesOf);
+export function* findSilentHsmTimes(context: AuditContext): Steps<readonly TimeInterval[]> {
+  const silences =
+    context.facts.record.hsms.length < 2 ? [] : yield* context.shared(findHsmSilences);
   return silences.map(({ rows }) => ({ from: startOf(rows), to: endOf(rows) }));
 }
 
@@ -33,8 +34,8 @@ export function* unseenTimes(context: AuditContext): Steps<readonly Stretch[]> {
  */
 export function isExplained(
   activity: Activity,
-  { from, to }: Stretch,
-  unseen: readonly Stretch[],
+  { from, to }: TimeInterval,
+  unseen: readonly TimeInterval[],
   context: AuditContext,
 ): boolean {
   const { facts } = context;
@@ -43,12 +44,12 @@ export function isExplained(
     (most, gap) => Math.max(most, Math.min(to, gap.to) - Math.max(from, gap.from)),
     0,
   );
-  if (isMost(lost, to - from)) return true;
+  if (isMajority(lost, to - from)) return true;
   // A retired account is deleted some time after its last work, perhaps after one more login.
-  const deleted = deletionOf(activity, from, context);
+  const deleted = deletionTime(activity, from, context);
   if (deleted > from + day && deleted <= to + context.thresholds.occasionPause) return true;
-  if (verb === 'backup') return facts.membersAt(from + (to - from) / 2).length === 0;
-  const isOwn = (event: Place): boolean => {
+  if (verb === 'backup') return facts.hsmsAt(from + (to - from) / 2).length === 0;
+  const isOwn = (event: EventRef): boolean => {
     const time = facts.record.timeOf(event);
     if (time < from || time > to) return false;
     const { sender, user } = new ActionRow(facts, event, time);
@@ -62,8 +63,8 @@ export function isExplained(
   };
   // Those that began last are the likeliest successors.
   const successor = context
-    .alike(activity)
-    .findLast((one) => mayBeSame(one) && one.between(from, to) > 0);
+    .activitiesLike(activity)
+    .findLast((one) => mayBeSame(one) && one.countBetween(from, to) > 0);
   return successor !== undefined;
 }
 
@@ -73,25 +74,25 @@ export function isExplained(
  */
 export function isHandover(
   { subject }: Activity,
-  { from, to }: Stretch,
+  { from, to }: TimeInterval,
   context: AuditContext,
 ): boolean {
   const { occasionPause, alikeFactor } = context.thresholds;
   const span = Math.min(to - from, handover.span);
   const work = context
     .workOf(subject)
-    .filter((one) => one.between(from - span, from) >= handover.acts)
-    .filter((one) => one.between(from + occasionPause, to - occasionPause) === 0);
+    .filter((one) => one.countBetween(from - span, from) >= handover.acts)
+    .filter((one) => one.countBetween(from + occasionPause, to - occasionPause) === 0);
   const takesOver = (successor: ActivitySubject, old: Activity): boolean => {
     const taken = context.activitiesOf(successor).find(({ kind }) => kind === old.kind);
     // The two may overlap for a while.
-    if (taken?.between(from - span / 2, from - span / 4) !== 0) return false;
-    const before = old.between(from - span, from);
-    const after = taken.between(from, from + span);
-    const isPrompt = taken.between(from - span / 4, from + occasionPause) > 0;
+    if (taken?.countBetween(from - span / 2, from - span / 4) !== 0) return false;
+    const before = old.countBetween(from - span, from);
+    const after = taken.countBetween(from, from + span);
+    const isPrompt = taken.countBetween(from - span / 4, from + occasionPause) > 0;
     return isPrompt && alikeFactor * Math.min(before, after) >= Math.max(before, after);
   };
-  const others = span > day && work[0] ? context.alike(work[0]) : [];
+  const others = span > day && work[0] ? context.activitiesLike(work[0]) : [];
   return others.some((other) => work.every((one) => takesOver(other.subject, one)));
 }
 
@@ -101,7 +102,7 @@ export function isHandover(
  */
 export function mayBeHoliday(
   activity: Activity,
-  { from, to }: Stretch,
+  { from, to }: TimeInterval,
   context: AuditContext,
 ): boolean {
   const { thresholds } = context;
@@ -117,12 +118,12 @@ export function mayBeHoliday(
     excluded: [],
   };
   const usualIn = (start: number): number =>
-    usualWork(times, { from: start, to: start + reach }, comparison, thresholds)?.count ?? 0;
+    measureUsualWork(times, { from: start, to: start + reach }, comparison, thresholds)?.count ?? 0;
   const isAtPace = (start: number): boolean =>
-    factor * activity.between(start, start + reach) >= usualIn(start);
+    factor * activity.countBetween(start, start + reach) >= usualIn(start);
   const before = from + 1 - reach;
   const after = to;
-  if (to - from < reach || !rests(activity, context)) return false;
+  if (to - from < reach || !hasRestDay(activity, context)) return false;
   const isEdge = (inside: number, outside: number): boolean =>
     usualIn(inside) >= stopCount / 2 && isAtPace(outside);
   if (isEdge(from + 1, before) || isEdge(to - reach, after)) return false;
@@ -131,16 +132,17 @@ export function mayBeHoliday(
   const atWork = new Set<ActivitySubject>();
   for (const other of context.routines.filter((one) => one.subject !== activity.subject)) {
     const [usual = 0, now = 0, later = 0] = [-weeks, 0, weeks].map((shift) =>
-      other.between(from + shift, to + shift),
+      other.countBetween(from + shift, to + shift),
     );
     if (Math.max(usual, later) < least) continue;
     if (thresholds.alikeFactor * now < Math.max(usual, later)) away.add(other.subject);
     // A scheduled job may run on holidays too, so it proves nothing.
-    else if (rests(other, context) && overdueAfter(other, thresholds) === Infinity)
+    else if (hasRestDay(other, context) && findOverdueLimit(other, thresholds) === Infinity)
       atWork.add(other.subject);
   }
   return (
-    away.size >= atWork.size && (away.size > 0 || overdueAfter(activity, thresholds) === Infinity)
+    away.size >= atWork.size &&
+    (away.size > 0 || findOverdueLimit(activity, thresholds) === Infinity)
   );
 }
 
@@ -148,14 +150,18 @@ export function mayBeHoliday(
  * Whether a pause in a schedule's first week comes again a week later, as a weekend does.
  * @param slack how early or late a run may be, in µs
  */
-export function isFirstRest(activity: Activity, { from, to }: Stretch, slack: number): boolean {
+export function isFirstRest(
+  activity: Activity,
+  { from, to }: TimeInterval,
+  slack: number,
+): boolean {
   const isComparable =
     from - week < activity.first && to - from < week && to + week <= activity.last;
-  return isComparable && activity.between(from + week + slack, to + week - slack) === 0;
+  return isComparable && activity.countBetween(from + week + slack, to + week - slack) === 0;
 }
 
 /** Whether some day of the week usually has far less than the others. */
-function rests(activity: Activity, { thresholds }: AuditContext): boolean {
+function hasRestDay(activity: Activity, { thresholds }: AuditContext): boolean {
   const counts = Array.from({ length: 7 }, () => 0);
   for (const one of activity.perDay)
     counts[dayOf(one.day) % 7] = (counts[dayOf(one.day) % 7] ?? 0) + one.count;

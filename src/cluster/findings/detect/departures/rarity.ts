@@ -3,9 +3,9 @@ import type { Activity } from '../../activity/activity';
 import { formatActivity, formatSubject } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
 import { formatUsualRate } from '../../activity/rates';
-import { weightOf } from '../../activity/stakes';
+import { rankAct } from '../../activity/stakes';
 import { formatLength } from '../../phrases';
-import { daysOf } from '../../series';
+import { countDays } from '../../series';
 import type { Reasons } from '../finding';
 
 /** Says how rare some work of `count` acts is, and what its subject usually does. */
@@ -22,19 +22,19 @@ export function formatRarity(activity: Activity, count: number, context: AuditCo
   }
   if (activity.knownBy === 'connection')
     return l10n.t('The log does not show who this was, so it cannot tell whether this is routine.');
-  const days = daysOf(activity.times);
-  const did = `${formatSubject(activity)} ${formatActivity(activity, 'past')}`;
+  const days = countDays(activity.times);
+  const action = `${formatSubject(activity)} ${formatActivity(activity, 'past')}`;
   const rarity =
     count === activity.count
-      ? l10n.t('In {0} of log, this is the only time that {1}.', length, did)
+      ? l10n.t('In {0} of log, this is the only time that {1}.', length, action)
       : days === 1
-        ? l10n.t('In {0} of log, this is the only day on which {1}.', length, did)
-        : l10n.t('In {0} of log, {1} on only {2} days.', length, did, days);
+        ? l10n.t('In {0} of log, this is the only day on which {1}.', length, action)
+        : l10n.t('In {0} of log, {1} on only {2} days.', length, action, days);
   const own = context
     .activitiesOf(activity.subject)
     .filter((one) => one.subject !== undefined && one.object.endsWith('keys'))
-    .filter((one) => context.isRoutine(context.shownOf(one)))
-    .sort((one, other) => weightOf(one) - weightOf(other));
+    .filter((one) => context.isRoutine(context.withoutIncidentLogins(one)))
+    .sort((one, other) => rankAct(one) - rankAct(other));
   const usual = own.find(({ verb }) => verb === activity.verb) ?? own[0];
   if (usual === undefined || activity.object !== 'persistent keys') return rarity;
   return [

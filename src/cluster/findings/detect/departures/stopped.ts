@@ -1,39 +1,47 @@
 /** Finds a silence at a time at which other days always had work. */
 import * as l10n from '@vscode/l10n';
 import { atOnce } from '../../../../log/slices';
-import { copyDelay } from '../../../record/tables/copies';
+import { copyDelayUsecs } from '../../../record/tables/copies';
 import type { Activity } from '../../activity/activity';
-import { commandIn, doerOf, formatActivity } from '../../activity/activityWords';
+import { commandPhrase, nameDoer, formatActivity } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
 import { formatUsualRate } from '../../activity/rates';
 import { describeClause, type Wording } from '../../activity/wording';
 import { formatLength, joinNames, formatTimes, joinSentences } from '../../phrases';
-import { day, daysOf, distinct, eachInSteps, hour, longestPause, shortestSpan } from '../../series';
-import type { Detection, Detector, Search } from '../detector';
-import { absence } from '../events/missing';
-import { refusalSeries, type Refusal } from '../events/refusals';
+import {
+  day,
+  countDays,
+  distinct,
+  eachInSteps,
+  hour,
+  longestPause,
+  shortestSpan,
+} from '../../series';
+import type { Detection, Detector, DetectorRun } from '../detector';
+import { buildAbsenceRow } from '../events/missing';
+import { findRefusalSeries, type Refusal } from '../events/refusals';
 import { refusalGuidance } from '../events/refusalWords';
 import {
-  deletionOf,
+  deletionTime,
   isExplained,
   isFirstRest,
   isHandover,
   mayBeHoliday,
-  unseenTimes,
+  findSilentHsmTimes,
 } from './quietTimes';
-import { overdueAfter, usualWork, type Stretch, type UsualWork } from './usualWork';
+import { findOverdueLimit, measureUsualWork, type TimeInterval, type UsualWork } from './usualWork';
 
 /** Connections or work that end this close together stopped at the same time, in µs. */
-export const sameStop = 600e6;
+export const sameStopUsecs = 600e6;
 /** An absence is unusual from this length, and this many times the longest before. */
 const unusualAbsence = { length: hour, factor: 5 };
 /** This soon after an HSM has joined, a login may only replace a connection whose end was not logged. */
-const rejoinTime = hour;
+const rejoinUsecs = hour;
 /** Only this much of a silence is compared, since work repeats weekly. */
-const comparedLength = 7 * day;
+const comparedUsecs = 7 * day;
 
 /** A pause that may be a silence. */
-interface Pause extends Stretch {
+interface Pause extends TimeInterval {
   /** The index of the last act before it. */
   readonly index: number;
 }
@@ -41,7 +49,7 @@ interface Pause extends Stretch {
 /** Nothing is failing if another account does the work. */
 const handedOver = { lowered: ['handover'], isOngoing: false } as const;
 
-export const stopped: Detector = {
+export const stoppedWork: Detector = {
   rules: ['routine-stopped'],
   needs: ['whole log', 'separate HSMs', ({ pastDays }) => pastDays * day],
   isCircumstantial: true,
@@ -50,15 +58,15 @@ export const stopped: Detector = {
     for (const activity of context.activities) {
       // Key copies stop whenever key creation stops or only one HSM is left, so they are skipped.
       const isWork = activity.verb !== 'fail' && activity.verb !== 'copy';
-      if (isWork && daysOf(activity.times, pastDays) >= pastDays)
-        yield* silencesOf(activity, context);
-      if (activity.verb === 'login') yield* absencesOf(activity, context);
+      if (isWork && countDays(activity.times, pastDays) >= pastDays)
+        yield* findSilences(activity, context);
+      if (activity.verb === 'login') yield* findAbsences(activity, context);
     }
   },
 };
 
 /** The length of a pause, in µs. One that reaches the horizon has not ended, and is measured up to now. */
-function lengthOf({ from, to }: Stretch, { horizon, now }: AuditContext): number {
+function pauseLength({ from, to }: TimeInterval, { horizon, now }: AuditContext): number {
   return (to >= horizon ? Math.max(to, now) : to) - from;
 }
 
@@ -71,17 +79,17 @@ function describeSilence(
 ): Wording {
   const { from } = pause;
   const isOpen = pause.to >= context.horizon;
-  const length = formatLength(lengthOf(pause, context));
-  const what = formatActivity(activity, 'gerund', commandIn(activity));
+  const length = formatLength(pauseLength(pause, context));
+  const what = formatActivity(activity, 'gerund', commandPhrase(activity));
   const wording = describeClause(
-    doerOf(activity),
+    nameDoer(activity),
     isOpen ? l10n.t('has stopped {0}', what) : l10n.t('stopped {0} for {1}', what, length),
   );
   const when =
     due === from
       ? l10n.t('This was the last time before the pause')
       : l10n.t('It was due at about this time, {0} after the last', formatLength(due - from));
-  const refusals = refusalsIn(pause, context).filter(({ user }) => user === activity.user);
+  const refusals = findRefusals(pause, context).filter(({ user }) => user === activity.user);
   const refused = refusals.length;
   const sentence = joinSentences(
     wording.sentence,
@@ -89,33 +97,33 @@ function describeSilence(
     isOpen && l10n.t('The pause has lasted {0}.', length),
     refused > 0 && l10n.t('Its login was refused {0} in that time.', formatTimes(refused)),
   );
-  return { ...wording, sentence, guidance: guidanceOn(refusals, context) };
+  return { ...wording, sentence, guidance: adviseOnRefusals(refusals, context) };
 }
 
 function describeAbsence(logins: Activity, pause: Pause, context: AuditContext): Wording {
   const isOpen = pause.to >= context.horizon;
-  const length = formatLength(lengthOf(pause, context));
+  const length = formatLength(pauseLength(pause, context));
   const wording = describeClause(
-    doerOf(logins),
+    nameDoer(logins),
     isOpen
       ? l10n.t('has not been logged in for {0}', length)
       : l10n.t('was not logged in for {0}', length),
   );
   const sentence = l10n.t('{0}, after its last connection ended.', wording.headline);
   const isOfAll = areAllCutOff(pause, context);
-  const refusals = refusalsIn(pause, context).filter(
+  const refusals = findRefusals(pause, context).filter(
     (one) => one.user === logins.user || (isOfAll && one.value('role') === 'crypto user'),
   );
   if (!isOfAll || refusals.length > 0)
-    return { ...wording, sentence, guidance: guidanceOn(refusals, context) };
-  const did = isOpen
+    return { ...wording, sentence, guidance: adviseOnRefusals(refusals, context) };
+  const action = isOpen
     ? l10n.t('have lost their connections')
     : l10n.t('lost their connections for {0}', length);
   const advice = l10n.t(
     'Check CloudTrail for changes to the cluster’s security groups, network ACLs and routes at that time.',
   );
   return {
-    ...describeClause({ phrase: l10n.t('all clients') }, did),
+    ...describeClause({ phrase: l10n.t('all clients') }, action),
     sentence,
     isOfAll,
     guidance: { advice, isOutage: true },
@@ -123,28 +131,29 @@ function describeAbsence(logins: Activity, pause: Pause, context: AuditContext):
 }
 
 /** Whether several connections ended as a silence began, and no crypto user was logged in or at work during it. */
-function areAllCutOff({ from, to }: Stretch, { facts, history }: AuditContext): boolean {
+function areAllCutOff({ from, to }: TimeInterval, { facts, history }: AuditContext): boolean {
   const { logins } = facts.record;
   let ended = 0;
   for (let at = 0; at < logins.length; at++) {
     const { userType, known, until = Infinity } = logins.at(at);
-    if (userType !== 'CN_CRYPTO_USER' || known > to - sameStop) continue;
-    if (until > from + sameStop) return false;
-    if (until > from - sameStop) ended++;
+    if (userType !== 'CN_CRYPTO_USER' || known > to - sameStopUsecs) continue;
+    if (until > from + sameStopUsecs) return false;
+    if (until > from - sameStopUsecs) ended++;
   }
   const isAtWork = (activity: Activity): boolean =>
-    activity.object.endsWith('keys') && activity.between(from + sameStop, to - sameStop) > 0;
+    activity.object.endsWith('keys') &&
+    activity.countBetween(from + sameStopUsecs, to - sameStopUsecs) > 0;
   return ended > 1 && !history.activities.some(isAtWork);
 }
 
 /** The refusals during a silence. A slow job is refused too rarely for a finding of its own. */
-function refusalsIn({ from, to }: Stretch, context: AuditContext): readonly Refusal[] {
-  const series = [...atOnce(context.shared(refusalSeries)).values()].flat();
+function findRefusals({ from, to }: TimeInterval, context: AuditContext): readonly Refusal[] {
+  const series = [...atOnce(context.shared(findRefusalSeries)).values()].flat();
   return series.flatMap(({ rows }) => rows.filter(({ time }) => time > from && time <= to));
 }
 
 /** Advises on the refusals during a silence. They have reached an HSM, so the network is not at fault. */
-function guidanceOn(refusals: readonly Refusal[], { facts }: AuditContext) {
+function adviseOnRefusals(refusals: readonly Refusal[], { facts }: AuditContext) {
   if (refusals.length === 0) return undefined;
   const advice = l10n.t(
     'The logins of {0} reached the cluster and were refused. Check the client’s credentials and its log.',
@@ -153,7 +162,7 @@ function guidanceOn(refusals: readonly Refusal[], { facts }: AuditContext) {
   return { advice, ...refusalGuidance(refusals, facts), isOutage: true };
 }
 
-function silenceOf(
+function reportSilence(
   activity: Activity,
   pause: Pause,
   due: number,
@@ -166,13 +175,13 @@ function silenceOf(
   // The service backs up a cluster every day, whatever the team does.
   const limit = verb === 'backup' ? Infinity : due + thresholds.ongoingLimit;
   const last = isOpen ? Math.min(context.now, limit) : to;
-  const next = isOpen ? undefined : activity.places.at(activity.indexAt(to));
+  const next = isOpen ? undefined : activity.refs.at(activity.indexAt(to));
   const failure = context
     .activitiesOf(activity.subject)
-    .find((one) => one.verb === 'fail' && one.between(from, to) > 0);
-  const hsms = facts.membersAt(from).map(({ name }) => name);
-  const row = absence({ time: from, last, by: user ?? activity.rowAt(index).by, hsms }, [
-    activity.places.at(index),
+    .find((one) => one.verb === 'fail' && one.countBetween(from, to) > 0);
+  const hsms = facts.hsmsAt(from).map(({ name }) => name);
+  const row = buildAbsenceRow({ time: from, last, by: user ?? activity.rowAt(index).by, hsms }, [
+    activity.refs.at(index),
     next,
   ]);
   return {
@@ -189,19 +198,19 @@ function silenceOf(
     began: due,
     repeatKey: activity,
     size: to - from,
-    isOngoing: isOpen && horizon <= limit && deletionOf(activity, from, context) === Infinity,
+    isOngoing: isOpen && horizon <= limit && deletionTime(activity, from, context) === Infinity,
     describe: () => describeSilence(activity, pause, due, context),
   };
 }
 
-function* silencesOf(activity: Activity, context: AuditContext): Search<Detection> {
+function* findSilences(activity: Activity, context: AuditContext): DetectorRun<Detection> {
   const { thresholds, horizon } = context;
   const { stopLength, stopCount, overdueCount } = thresholds;
   const { times, verb } = activity;
-  const overdue = overdueAfter(activity, thresholds);
-  const reported: Stretch[] = [];
+  const overdue = findOverdueLimit(activity, thresholds);
+  const reported: TimeInterval[] = [];
   // Every HSM records a login, but any other command may be on an HSM whose log is silent.
-  const unseen = verb === 'login' ? [] : yield* context.shared(unseenTimes);
+  const unseen = verb === 'login' ? [] : yield* context.shared(findSilentHsmTimes);
   const dense = shortestSpan(times, stopCount);
   const least = Math.min(dense, overdue, verb === 'backup' ? day : Infinity);
   const shortest = Math.max(stopLength, least);
@@ -210,8 +219,8 @@ function* silencesOf(activity: Activity, context: AuditContext): Search<Detectio
     const pause = { from: times[next - 1] ?? 0, to: times[next] ?? horizon, index: next - 1 };
     if (pause.to - pause.from < shortest) continue;
     // The silence of a deleted account is reported only if it was active until its deletion.
-    const isDeleted = deletionOf(activity, pause.from, context) <= pause.to;
-    if (isDeleted && activity.between(pause.from - day, pause.from) < overdueCount) continue;
+    const isDeleted = deletionTime(activity, pause.from, context) <= pause.to;
+    if (isDeleted && activity.countBetween(pause.from - day, pause.from) < overdueCount) continue;
     const usual = measureMissedWork(activity, pause, { overdue, isDeleted, reported }, context);
     yield;
     const isSilence = usual !== undefined || areBackupsOverdue(activity, pause, context);
@@ -230,7 +239,11 @@ type MissedWork = UsualWork & { readonly length: number; readonly limit: number 
 function measureMissedWork(
   activity: Activity,
   pause: Pause,
-  { overdue, isDeleted, reported }: { overdue: number; isDeleted: boolean; reported: Stretch[] },
+  {
+    overdue,
+    isDeleted,
+    reported,
+  }: { overdue: number; isDeleted: boolean; reported: TimeInterval[] },
   context: AuditContext,
 ): MissedWork | undefined {
   const { stopLength, stopCount, stopMargin, stopRuns } = context.thresholds;
@@ -238,7 +251,7 @@ function measureMissedWork(
   const slack = overdue / (2 * stopRuns + 1);
   // Trim both ends of the pause, because runs may start a little early or late.
   const margin = Math.min(Math.min(length, day) / stopCount, slack);
-  const compared = Math.min(length, Math.max(comparedLength, overdue === Infinity ? 0 : overdue));
+  const compared = Math.min(length, Math.max(comparedUsecs, overdue === Infinity ? 0 : overdue));
   const isMissed = length >= overdue && !isFirstRest(activity, pause, slack);
   const limit = isMissed && !isDeleted ? stopRuns : stopCount;
   const comparison = {
@@ -252,7 +265,7 @@ function measureMissedWork(
   for (const part of distinct([compared, Math.min(compared, day)])) {
     const from = pause.from + margin;
     const to = Math.min(pause.to - margin, pause.from + part);
-    const usual = usualWork(activity.times, { from, to }, comparison, context.thresholds);
+    const usual = measureUsualWork(activity.times, { from, to }, comparison, context.thresholds);
     if (usual === undefined) continue;
     // Work that goes on all the time is not due at any one moment.
     const isSteady = overdue === Infinity && usual.due - pause.from < 2 * margin;
@@ -269,7 +282,7 @@ function reportMissedWork(
 ): Detection {
   const isHoliday = pause.to < context.horizon && mayBeHoliday(activity, pause, context);
   return {
-    ...silenceOf(activity, pause, due, context),
+    ...reportSilence(activity, pause, due, context),
     measure: { unit: 'commands', measured: 0, usual: count, limit, days },
     why: () =>
       l10n.t(
@@ -286,8 +299,8 @@ function reportMissedWork(
 function reportOverdueBackups(backups: Activity, pause: Pause, context: AuditContext): Detection {
   const usual = longestPause(backups.times);
   return {
-    ...silenceOf(backups, pause, pause.from, context),
-    measure: { unit: 'µs', measured: lengthOf(pause, context), usual },
+    ...reportSilence(backups, pause, pause.from, context),
+    measure: { unit: 'µs', measured: pauseLength(pause, context), usual },
     why: () =>
       l10n.t('Its rate until then was {0}.', formatUsualRate(backups, context, pause.from + 1)),
   };
@@ -307,12 +320,12 @@ function areBackupsOverdue(
     verb === 'backup' &&
     to >= horizon &&
     to - from > pauseFactor * Math.max(longestPause(times), day) &&
-    daysOf(times, rhythmDays) >= rhythmDays
+    countDays(times, rhythmDays) >= rhythmDays
   );
 }
 
 /** The times in which an account that is always logged in somewhere was not. */
-function* absencesOf(logins: Activity, context: AuditContext): Search<Detection> {
+function* findAbsences(logins: Activity, context: AuditContext): DetectorRun<Detection> {
   const { facts, thresholds, horizon } = context;
   const { times } = logins;
   const pauses: (Pause & { readonly longest: number })[] = [];
@@ -329,19 +342,21 @@ function* absencesOf(logins: Activity, context: AuditContext): Search<Detection>
     const isLong = to - until >= Math.max(unusualAbsence.length, unusualAbsence.factor * longest);
     if (isLong && left === until && left - logins.first >= thresholds.pastDays * day)
       pauses.push({ from: left, to, index, longest });
-    else if (!context.isSetUp(to))
-      longest = Math.max(longest, to - (facts.isJoinTime(to, rejoinTime) ? until : left));
+    else if (!context.isInSetUp(to))
+      longest = Math.max(longest, to - (facts.isJoinTime(to, rejoinUsecs) ? until : left));
   });
   for (const pause of pauses) {
     const { from, to } = pause;
-    if (context.workOf(logins.subject).some((one) => one.between(from + copyDelay, to) > 0))
+    if (
+      context.workOf(logins.subject).some((one) => one.countBetween(from + copyDelayUsecs, to) > 0)
+    )
       continue;
-    if (deletionOf(logins, from, context) <= to || isExplained(logins, pause, [], context))
+    if (deletionTime(logins, from, context) <= to || isExplained(logins, pause, [], context))
       continue;
     const days = Math.floor((from - logins.first) / day);
     yield {
-      ...silenceOf(logins, pause, from, context),
-      measure: { unit: 'µs', measured: lengthOf(pause, context), usual: pause.longest, days },
+      ...reportSilence(logins, pause, from, context),
+      measure: { unit: 'µs', measured: pauseLength(pause, context), usual: pause.longest, days },
       describe: () => describeAbsence(logins, pause, context),
       why: () =>
         pause.longest === 0

@@ -1,13 +1,13 @@
 import { inBatches } from '../../../../log/batches';
 import { firstAtLeast } from '../../../../log/ordering/binarySearch';
 import type { Steps } from '../../../../log/slices';
-import type { Range } from '../../activity/activity';
+import type { ActRange } from '../../activity/activity';
 import type { AuditContext } from '../../activity/auditContext';
-import { day, dayOf, daysOf, once } from '../../series';
+import { day, dayOf, countDays, once } from '../../series';
 import type { Measure } from '../finding';
 
 /** A range of acts with far more in one window of time than in any earlier window. */
-export interface Surge extends Range {
+export interface Surge extends ActRange {
   /** The largest count in one window: `size` during the surge, and `peak` before it. */
   readonly size: number;
   readonly peak: number;
@@ -34,13 +34,13 @@ export interface SurgeLimits {
  * @param times ascending
  * @param values items with equal values count once within a window, unless the value is negative
  */
-export function* surgesOf(
+export function* findSurges(
   times: Float64Array,
   values: Int32Array | undefined,
   { window, least, factor, pastFrom = -Infinity, setsPeak = false }: SurgeLimits,
   context: AuditContext,
 ): Steps<readonly Surge[]> {
-  const sizes = yield* windowSizes(times, values, window);
+  const sizes = yield* measureWindows(times, values, window);
   const timeAt = (index: number): number => times[index] ?? Infinity;
   /** The first item that is at least a window after another. */
   const after = (index: number): number => firstAtLeast(times, timeAt(index) + window);
@@ -64,8 +64,8 @@ export function* surgesOf(
       if ((sizes[next] ?? 0) >= limit) last = next;
     surgeEnd = last + 1;
     const size = largest(sizes.subarray(at, surgeEnd));
-    const range = trimmed(times, { from: start, to: surgeEnd }, size, usual, window, least);
-    const laterDays = laterDaysOf(times, sizes, range.from, after(last), size, context);
+    const range = trimSurge(times, { from: start, to: surgeEnd }, size, usual, window, least);
+    const laterDays = countLaterDays(times, sizes, range.from, after(last), size, context);
     if (laterDays === 0 && !setsPeak) past.fill(0, range.from, after(range.to - 1));
     // Acts that began less than a window earlier show no usual peak.
     const hasPast = usual > peak || timeAt(start) - timeAt(0) >= window;
@@ -82,7 +82,7 @@ export function* surgesOf(
   return surges;
 }
 
-export function measureOf({ size, peak, limit }: Surge, unit: Measure['unit']): Measure {
+export function surgeMeasure({ size, peak, limit }: Surge, unit: Measure['unit']): Measure {
   return { unit, measured: size, usual: peak, limit };
 }
 
@@ -93,7 +93,7 @@ function largest(sizes: Uint32Array): number {
 }
 
 /** The size of the window that ends at each item. */
-function* windowSizes(
+function* measureWindows(
   times: Float64Array,
   values: Int32Array | undefined,
   window: number,
@@ -120,7 +120,7 @@ function* windowSizes(
   return sizes;
 }
 
-function laterDaysOf(
+function countLaterDays(
   times: Float64Array,
   sizes: Uint32Array,
   first: number,
@@ -136,21 +136,21 @@ function laterDaysOf(
     alike.push(time);
     next = (dayOf(time) + 1) * day;
   }
-  return context.isRegular(alike) ? Math.max(1, daysOf(alike) - 1) : 0;
+  return context.isRegular(alike) ? Math.max(1, countDays(alike) - 1) : 0;
 }
 
 /**
  * Trims ordinary work from both ends of a surge, by keeping the part in which acts are closer together
  * than usual.
  */
-function trimmed(
+function trimSurge(
   times: Float64Array,
-  whole: Range,
+  whole: ActRange,
   size: number,
   peak: number,
   window: number,
   least: number,
-): Range {
+): ActRange {
   const usual = Math.min(Math.max(peak, 1), size / 2);
   /** Shorter pauses suggest the rate of the surge, and longer ones the usual rate. */
   const even = (window * Math.log(size / usual)) / (size - usual);

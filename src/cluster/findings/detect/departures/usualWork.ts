@@ -8,7 +8,7 @@ import { day } from '../../series';
 const minWeeks = 3;
 
 /** A stretch of time, in Unix µs. */
-export interface Stretch {
+export interface TimeInterval {
   readonly from: number;
   readonly to: number;
 }
@@ -22,7 +22,7 @@ export interface UsualWork {
   readonly days: number;
 }
 
-export interface Comparison {
+export interface DayComparison {
   /** Acts that are closer together than this, in µs, count as one moment. */
   readonly grain: number;
   /** How many moments make a stretch busy. */
@@ -32,7 +32,7 @@ export interface Comparison {
   /** Whether later days count too, because there are few earlier ones. */
   readonly isEarly: boolean;
   /** Earlier silences, which say nothing about what is usual. */
-  readonly excluded: readonly Stretch[];
+  readonly excluded: readonly TimeInterval[];
 }
 
 /**
@@ -41,10 +41,10 @@ export interface Comparison {
  * @param times ascending
  * @returns undefined unless the stretch is nearly always busy
  */
-export function usualWork(
+export function measureUsualWork(
   times: Float64Array,
-  { from, to }: Stretch,
-  { grain, least, needed, isEarly, excluded }: Comparison,
+  { from, to }: TimeInterval,
+  { grain, least, needed, isEarly, excluded }: DayComparison,
   { comparedDays, pastDays, restDays, usualPercent }: Thresholds,
 ): UsualWork | undefined {
   const first = times[0] ?? 0;
@@ -58,7 +58,7 @@ export function usualWork(
     const count = firstAtLeast(times, end) - index;
     // An empty stretch before the first act may only mean that the log had not begun.
     if (start < first && count === 0) return [];
-    const moments = momentsOf(times.subarray(index, index + count), grain, needed);
+    const moments = countMoments(times.subarray(index, index + count), grain, needed);
     return { count, moments, wait: (times[index] ?? 0) - start };
   };
   /** Samples one weekday in each compared week. 0 is the weekday of the stretch itself. */
@@ -96,7 +96,7 @@ interface Sample {
 }
 
 /** Counts acts that are at least `grain` apart, so that a batch is not taken for steady work. */
-function momentsOf(times: Float64Array, grain: number, most: number): number {
+function countMoments(times: Float64Array, grain: number, most: number): number {
   let moments = 0;
   for (let at = 0; at < times.length && moments < most; moments++)
     at = Math.max(at + 1, firstAtLeast(times, (times[at] ?? 0) + grain));
@@ -107,24 +107,28 @@ function momentsOf(times: Float64Array, grain: number, most: number): number {
  * The shortest pause that means that a scheduled job has missed runs, in µs. Infinity if the work has no
  * steady schedule.
  */
-export function overdueAfter(activity: Activity, thresholds: Thresholds): number {
+export function findOverdueLimit(activity: Activity, thresholds: Thresholds): number {
   const { stopLength, stopRuns, schedulePercent, scheduleRuns, usualPercent } = thresholds;
   const { times } = activity;
   const starts = Array.from(activity.runs(stopLength), ({ from }) => times[from] ?? 0);
   const pauses = starts.slice(1).map((time, at) => time - (starts[at] ?? 0));
-  const beat = median(pauses);
-  const overdue = (stopRuns + 0.5) * beat;
-  const others = pauses.filter((pause) => 100 * Math.abs(pause - beat) > schedulePercent * beat);
+  const interval = median(pauses);
+  const overdue = (stopRuns + 0.5) * interval;
+  const others = pauses.filter(
+    (pause) => 100 * Math.abs(pause - interval) > schedulePercent * interval,
+  );
   const steady = pauses.length - others.length;
   // Nights and weekends interrupt a schedule, always for about as long.
   const rest = median(others.filter((pause) => pause > overdue));
-  const slips = others.filter((pause) => !(pause > overdue && Math.abs(pause - rest) <= beat / 2));
+  const slips = others.filter(
+    (pause) => !(pause > overdue && Math.abs(pause - rest) <= interval / 2),
+  );
   const isSchedule =
     steady >= Math.max(scheduleRuns, pauses.length / 2) &&
     100 * (pauses.length - slips.length + 1) >= usualPercent * pauses.length;
   if (!isSchedule) return Infinity;
   // A job that now and then misses a run must miss twice as many.
-  return slips.filter((pause) => pause > beat && pause <= overdue).length > 1
+  return slips.filter((pause) => pause > interval && pause <= overdue).length > 1
     ? 2 * overdue
     : overdue;
 }

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { describeActions } from '../../activity/actionWords';
 import type { Activity } from '../../activity/activity';
 import type { AuditContext } from '../../activity/auditContext';
-import { ruleOf } from '../../activity/stakes';
+import { ruleForAct } from '../../activity/stakes';
 import type { ActionRow } from '../../activity/tables/actionTable';
 import { formatRarity } from '../departures/rarity';
 import type { Detector } from '../detector';
@@ -13,7 +13,7 @@ export const changesOfControl: Detector<ActionRow> = {
   needs: [],
   *find(context) {
     for (const activity of context.activities) {
-      const rule = ruleOf(activity);
+      const rule = ruleForAct(activity);
       if (rule === undefined || !isAlwaysReported(activity, context)) continue;
       for (const range of activity.runs(context.thresholds.occasionPause))
         yield {
@@ -45,7 +45,7 @@ const activationGuidance = () => ({
  * file sets their level.
  */
 export function isAlwaysReported(activity: Activity, context: AuditContext): boolean {
-  const rule = ruleOf(activity);
+  const rule = ruleForAct(activity);
   if (rule === 'user-changed') return context.rule(rule)?.isLevelSet === true;
   return rule === 'admin-changed' || rule === 'quorum-changed';
 }

@@ -1,7 +1,7 @@
 /** Finds what happens to the HSMs themselves. */
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../../log/text/quantities';
-import type { Hsm, Turn } from '../../../record/tables/hsms';
+import type { Hsm, HsmTransition } from '../../../record/tables/hsms';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { FactRow } from '../../activity/tables/factRow';
 import { describeClause, type Wording } from '../../activity/wording';
@@ -9,32 +9,36 @@ import { formatLength, formatName, formatTimes, joinSentences } from '../../phra
 import { byTime, day, endOf, hour, lengthOf, week } from '../../series';
 import { formatCaller } from '../calls/callWords';
 import type { Detector } from '../detector';
-import { absence } from './missing';
+import { buildAbsenceRow } from './missing';
 
 /** How long it takes to replace an HSM. The new one may restart in that time. */
-const replacementTime = hour;
+const replacementUsecs = hour;
 /** Removing an HSM that was in the cluster for less than this is not a shortage. */
-const temporaryLife = week;
+const temporaryHsmUsecs = week;
 
-export type TurnRow = FactRow & { readonly turn: Turn };
+export type TransitionRow = FactRow & { readonly turn: HsmTransition };
 
-function turnRow(turn: Turn, { name: hsm }: Hsm, last = turn.time): TurnRow {
-  const { time, place, before } = turn;
+function toTransitionRow(turn: HsmTransition, { name: hsm }: Hsm, last = turn.time): TransitionRow {
+  const { time, ref, before } = turn;
   return {
-    ...absence({ time, last, hsm }, [before?.place, place]),
-    event: place,
+    ...buildAbsenceRow({ time, last, hsm }, [before?.ref, ref]),
+    event: ref,
     sure: 'recorded',
     turn,
   };
 }
 
 /** An HSM's restarts, restores or clock setbacks up to the end of the period, in time order. */
-export function turnsOf(hsm: Hsm, what: Turn['what'], { to }: RecordFacts): TurnRow[] {
-  const turns = hsm.turns.filter((turn) => turn.what === what && turn.time < to);
-  return turns.sort(byTime).map((turn) => turnRow(turn, hsm));
+export function listTransitions(
+  hsm: Hsm,
+  what: HsmTransition['what'],
+  { to }: RecordFacts,
+): TransitionRow[] {
+  const turns = hsm.transitions.filter((turn) => turn.what === what && turn.time < to);
+  return turns.sort(byTime).map((turn) => toTransitionRow(turn, hsm));
 }
 
-export const hsmTurns: Detector<TurnRow> = {
+export const hsmTransitions: Detector<TransitionRow> = {
   rules: ['hsm-restarted', 'hsm-restored'],
   needs: ['separate HSMs'],
   isCircumstantial: true,
@@ -42,11 +46,11 @@ export const hsmTurns: Detector<TurnRow> = {
     const { facts, thresholds } = context;
     for (const hsm of facts.record.hsms) {
       const isCut = !facts.isPart && facts.lacksBeginning(hsm);
-      const isJoining = ({ time }: Pick<Turn, 'time'>): boolean =>
-        time - hsm.first < replacementTime;
+      const isJoining = ({ time }: Pick<HsmTransition, 'time'>): boolean =>
+        time - hsm.first < replacementUsecs;
       const name = formatName(hsm.name);
       const about = { joins: 'hsm', repeatKey: hsm.name } as const;
-      for (const rows of context.occasionsOf(turnsOf(hsm, 'restart', facts)))
+      for (const rows of context.splitOccasions(listTransitions(hsm, 'restart', facts)))
         yield {
           ...about,
           rule: 'hsm-restarted',
@@ -54,16 +58,18 @@ export const hsmTurns: Detector<TurnRow> = {
           cause: { key: 'restart', until: endOf(rows) + thresholds.startPeriod },
           mergeKey: `restarts ${hsm.name}`,
           lowered: [!isCut && rows.every(isJoining) && 'new-hsm'],
-          describe: (own) => describeTurns(name, l10n.t('restarted'), own),
+          describe: (own) => describeTransitions(name, l10n.t('restarted'), own),
         };
-      const restores = turnsOf(hsm, 'restore', facts).filter(({ time }) => !context.isSetUp(time));
-      for (const rows of context.occasionsOf(restores)) {
+      const restores = listTransitions(hsm, 'restore', facts).filter(
+        ({ time }) => !context.isInSetUp(time),
+      );
+      for (const rows of context.splitOccasions(restores)) {
         if (!rows.every(isJoining))
           yield {
             ...about,
             rule: 'hsm-restored',
             rows,
-            describe: (own) => describeTurns(name, l10n.t('was restored from a backup'), own),
+            describe: (own) => describeTransitions(name, l10n.t('was restored from a backup'), own),
           };
         // All new HSMs share one `repeatKey`, so that regular replacements are folded together.
         else
@@ -81,23 +87,23 @@ export const hsmTurns: Detector<TurnRow> = {
   },
 };
 
-function describeTurns(hsm: string, did: string, rows: readonly TurnRow[]): Wording {
+function describeTransitions(hsm: string, action: string, rows: readonly TransitionRow[]): Wording {
   const count = formatTimes(rows.length);
   const length = formatLength(lengthOf(rows));
   return describeClause(
     hsm,
-    rows.length === 1 ? did : l10n.t('{0} {1} in {2}', did, count, length),
+    rows.length === 1 ? action : l10n.t('{0} {1} in {2}', action, count, length),
   );
 }
 
 /** The times with no HSM, with one for longer than a replacement takes, or with fewer than usual for a day. */
-export const fewHsms: Detector<TurnRow> = {
+export const fewHsms: Detector<TransitionRow> = {
   rules: ['few-hsms'],
   needs: ['whole log', 'named HSMs', 'two HSMs', 'all HSMs'],
   isCircumstantial: true,
   *find(context) {
     const { facts, horizon } = context;
-    const changes = changesOf(facts);
+    const changes = listMembershipChanges(facts);
     let left = 0;
     let most = 0;
     let longest = 0;
@@ -108,15 +114,15 @@ export const fewHsms: Detector<TurnRow> = {
       const next = changes[at + 1];
       const until = next?.time ?? horizon;
       const size = until - turn.time;
-      if (left === 1 && size < replacementTime) continue;
-      const earlier = Math.max(facts.first + day, turn.time - temporaryLife);
-      if (left > 1 && (size < day || facts.membersAt(earlier).length <= left)) continue;
-      const members = facts.membersAt(turn.time - replacementTime);
+      if (left === 1 && size < replacementUsecs) continue;
+      const earlier = Math.max(facts.first + day, turn.time - temporaryHsmUsecs);
+      if (left > 1 && (size < day || facts.hsmsAt(earlier).length <= left)) continue;
+      const members = facts.hsmsAt(turn.time - replacementUsecs);
       const involved = { hsms: [...members, hsm].map(({ name }) => name) };
       const measure = { unit: 'HSMs', measured: left, usual: most } as const;
       yield {
         rule: 'few-hsms',
-        rows: [{ ...turnRow(turn, hsm, until), involved, sure: 'inferred' }],
+        rows: [{ ...toTransitionRow(turn, hsm, until), involved, sure: 'inferred' }],
         joins: 'hsm',
         repeatKey: '',
         size,
@@ -150,12 +156,12 @@ function describeShortage(
       : l10n.t('had {0} for {1}', amount, formatLength(length)),
   );
   const name = formatName(hsm.name);
-  const deletion = facts.record.names.calls?.on(hsm, 'DeleteHsm');
+  const deletion = facts.record.names.calls?.findCall(hsm, 'DeleteHsm');
   const sentence =
     deletion === undefined
       ? l10n.t('{0}, after {1} ended.', wording.headline, name)
       : l10n.t('{0}, after {1} deleted {2}.', wording.headline, formatCaller(deletion), name);
-  const now = facts.membersAt(facts.end).length;
+  const now = facts.hsmsAt(facts.end).length;
   if (now < 2) return { ...wording, sentence };
   const advice = l10n.t(
     'Check CloudTrail for who called DeleteHsm. The cluster now has {0} HSMs.',
@@ -173,12 +179,14 @@ function formatRisk(left: number, most: number): string {
 }
 
 /** When each HSM joined, and when it ended. One whose first events have expired was always there. */
-function changesOf(facts: RecordFacts): readonly { hsm: Hsm; time: number; turn?: Turn }[] {
+function listMembershipChanges(
+  facts: RecordFacts,
+): readonly { hsm: Hsm; time: number; turn?: HsmTransition }[] {
   return facts.record.hsms
     .flatMap((hsm) => {
       const turn =
-        hsm.turns.findLast(({ what, time }) => what === 'end' && time === hsm.ended) ??
-        unmarkedEnd(facts, hsm);
+        hsm.transitions.findLast(({ what, time }) => what === 'end' && time === hsm.ended) ??
+        findUnmarkedEnd(facts, hsm);
       const joined = { hsm, time: facts.lacksBeginning(hsm) ? -1 : hsm.first };
       return turn === undefined ? [joined] : [joined, { hsm, time: turn.time, turn }];
     })
@@ -187,7 +195,7 @@ function changesOf(facts: RecordFacts): readonly { hsm: Hsm; time: number; turn?
 }
 
 /** Builds the end of an HSM whose deletion is only in CloudTrail. It cites the HSM's last event. */
-function unmarkedEnd(facts: RecordFacts, hsm: Hsm): Turn | undefined {
+function findUnmarkedEnd(facts: RecordFacts, hsm: Hsm): HsmTransition | undefined {
   const time = facts.endOf(hsm);
-  return time > facts.end ? undefined : { what: 'end', time, place: hsm.lastEvent };
+  return time > facts.end ? undefined : { what: 'end', time, ref: hsm.lastEvent };
 }

@@ -8,18 +8,21 @@ import { describeClause, type Wording } from '../../activity/wording';
 import { formatLength, formatName, formatTimes } from '../../phrases';
 import { lengthOf } from '../../series';
 import type { Detector } from '../detector';
-import { turnsOf, type TurnRow } from './hsmChanges';
+import { listTransitions, type TransitionRow } from './hsmChanges';
 
-export const jumpingClocks: Detector<TurnRow> = {
+export const jumpingClocks: Detector<TransitionRow> = {
   rules: ['clock-jumped'],
   needs: ['separate HSMs'],
   isCircumstantial: true,
   *find(context) {
     const { facts, thresholds } = context;
     for (const hsm of facts.record.hsms) {
-      const isLarge = (row: TurnRow): boolean => largest([row]) >= thresholds.clockJump;
-      for (const rows of context.occasionsOf(turnsOf(hsm, 'setback', facts).filter(isLarge))) {
-        const size = largest(rows);
+      const isLarge = (row: TransitionRow): boolean =>
+        largestSetback([row]) >= thresholds.clockJump;
+      for (const rows of context.splitOccasions(
+        listTransitions(hsm, 'setback', facts).filter(isLarge),
+      )) {
+        const size = largestSetback(rows);
         yield {
           rule: 'clock-jumped',
           rows,
@@ -34,10 +37,10 @@ export const jumpingClocks: Detector<TurnRow> = {
   },
 };
 
-function describeSetbacks(hsm: string, rows: readonly TurnRow[]): Wording {
+function describeSetbacks(hsm: string, rows: readonly TransitionRow[]): Wording {
   const clock = { phrase: l10n.t('the clock of {0}', formatName(hsm)) };
-  const size = formatLength(largest(rows));
-  if (rows.every(({ turn }) => turn.place === turn.before?.place)) {
+  const size = formatLength(largestSetback(rows));
+  if (rows.every(({ turn }) => turn.ref === turn.before?.ref)) {
     const wording = describeClause(clock, l10n.t('was {0} ahead', size));
     const handling = l10n.t(
       'Events with such a date are audited at the time of the event before them.',
@@ -50,6 +53,6 @@ function describeSetbacks(hsm: string, rows: readonly TurnRow[]): Wording {
 }
 
 /** How far the time went back at most, in µs. */
-function largest(rows: readonly TurnRow[]): number {
+function largestSetback(rows: readonly TransitionRow[]): number {
   return rows.reduce((most, { turn }) => Math.max(most, (turn.before?.time ?? 0) - turn.time), 0);
 }

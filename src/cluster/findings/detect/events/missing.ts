@@ -1,12 +1,12 @@
 import * as l10n from '@vscode/l10n';
-import { groupedBy } from '../../../../log/maps';
+import { groupBy } from '../../../../log/maps';
 import { formatInteger } from '../../../../log/text/quantities';
-import type { Place } from '../../../record/recordLog';
-import { missingEvents, type Gap } from '../../../record/tables/hsms';
+import type { EventRef } from '../../../record/recordLog';
+import { countMissingEvents, type HsmGap } from '../../../record/tables/hsms';
 import type { FactRow } from '../../activity/tables/factRow';
 import type { Wording } from '../../activity/wording';
 import { formatHexRange, formatLength, formatNames } from '../../phrases';
-import { timeOfId, type Review } from '../../rules/rule';
+import { incidentIdTime, type Review } from '../../rules/rule';
 import { byTime, distinct, endOf, lengthOf, type Timed } from '../../series';
 import type { Detector } from '../detector';
 
@@ -17,9 +17,9 @@ interface Absence extends Required<Timed> {
 }
 
 /** Builds the row for a time in which something is missing. It cites the events on either side. */
-export function absence(
+export function buildAbsenceRow(
   { time, last, hsm, hsms = distinct([hsm]), by }: Absence,
-  around: readonly (Place | undefined)[],
+  around: readonly (EventRef | undefined)[],
 ): FactRow {
   const events = distinct(around);
   const value = (column: string): string | undefined =>
@@ -28,9 +28,9 @@ export function absence(
   return { time, last, event: events[0], events, involved, value, sure: 'inferred' };
 }
 
-type GapRow = FactRow & { readonly gap: Gap };
+type GapRow = FactRow & { readonly gap: HsmGap };
 
-export const filterReadings =
+export const filterExplanation =
   'This many gaps are typical of a filter or a query. Only an unfiltered export can show whether events were removed.';
 
 const lookFiltered = (rows: readonly GapRow[]) => rows.every(({ gap }) => gap.looksFiltered);
@@ -41,18 +41,18 @@ export const gapsInLogs: Detector<GapRow> = {
   *find(context) {
     const { record, to: end } = context.facts;
     const expired = record.logs.flatMap((log) => log.expired ?? []);
-    const hasExpired = (gap: Gap): boolean =>
+    const hasExpired = (gap: HsmGap): boolean =>
       gap.isBeginning ||
       expired.some(({ hsm, time }) => hsm === gap.hsm && gap.from <= time && time <= gap.to);
     const gaps = record.gaps.filter((gap) => !hasExpired(gap) && Math.min(gap.from, gap.to) < end);
-    const isOfExcerpt = (gap: Gap): boolean =>
+    const isOfExcerpt = (gap: HsmGap): boolean =>
       gap.isGuessed === true && !context.reviews.some((review) => mayCover(review, gap));
-    const skipped = rowsOf(gaps.filter(isOfExcerpt));
+    const skipped = toGapRows(gaps.filter(isOfExcerpt));
     if (skipped.length > 0) {
       yield {
         rule: 'events-missing',
         rows: skipped,
-        measure: { unit: 'commands', measured: countOf(skipped) },
+        measure: { unit: 'commands', measured: countMissing(skipped) },
         lowered: ['excerpt'],
         joins: 'none',
         describe: describeSkipped,
@@ -60,9 +60,9 @@ export const gapsInLogs: Detector<GapRow> = {
       };
     }
     const others = gaps.filter((gap) => !isOfExcerpt(gap));
-    for (const [hsm, own] of groupedBy(others, (gap) => gap.hsm)) {
-      for (const rows of context.occasionsOf(rowsOf(own))) {
-        const size = countOf(rows);
+    for (const [hsm, own] of groupBy(others, (gap) => gap.hsm)) {
+      for (const rows of context.splitOccasions(toGapRows(own))) {
+        const size = countMissing(rows);
         const measure = { unit: 'commands', measured: size } as const;
         yield {
           rule: 'events-missing',
@@ -74,39 +74,39 @@ export const gapsInLogs: Detector<GapRow> = {
           cause: { key: 'gap', until: endOf(rows) },
           mergeKey: 'gaps',
           describe: describeGaps,
-          why: (some) => (lookFiltered(some) ? l10n.t(filterReadings) : undefined),
+          why: (some) => (lookFiltered(some) ? l10n.t(filterExplanation) : undefined),
         };
       }
     }
   },
 };
 
-function rowsOf(gaps: readonly Gap[]): readonly GapRow[] {
+function toGapRows(gaps: readonly HsmGap[]): readonly GapRow[] {
   const rows = gaps.map((gap): GapRow => {
     const time = Math.min(gap.from, gap.to);
     return {
-      ...absence({ time, last: gap.to, hsm: gap.hsm }, [gap.after, gap.before]),
+      ...buildAbsenceRow({ time, last: gap.to, hsm: gap.hsm }, [gap.after, gap.before]),
       sure: 'recorded',
-      amounts: { missing: Number(missingEvents([gap])) },
+      amounts: { missing: Number(countMissingEvents([gap])) },
       gap,
     };
   });
   return rows.sort(byTime);
 }
 
-function countOf(rows: readonly GapRow[]): number {
-  return Number(missingEvents(rows.map(({ gap }) => gap)));
+function countMissing(rows: readonly GapRow[]): number {
+  return Number(countMissingEvents(rows.map(({ gap }) => gap)));
 }
 
 /** Whether a review may cover a guessed HSM's gap. Up to version 0.3.0 that was an incident, and so it stays one. */
-function mayCover({ incident, through = Infinity, covers }: Review, { from, to }: Gap): boolean {
-  const [began, time] = [timeOfId(incident), Math.min(from, to)];
+function mayCover({ incident, through = Infinity, covers }: Review, { from, to }: HsmGap): boolean {
+  const [began, time] = [incidentIdTime(incident), Math.min(from, to)];
   const isNamedAfterGap = began <= time && time < began + 1e6;
   return isNamedAfterGap || (covers?.missing !== undefined && began <= time && time < through);
 }
 
 function describeSkipped(rows: readonly GapRow[]): Wording {
-  const count = countOf(rows);
+  const count = countMissing(rows);
   const headline =
     count === 1
       ? l10n.t('The log skips 1 sequence number, and may be an excerpt')
@@ -123,7 +123,7 @@ function describeSkipped(rows: readonly GapRow[]): Wording {
 
 function describeGaps(rows: readonly GapRow[]): Wording {
   const gaps = rows.map(({ gap }) => gap);
-  const count = missingEvents(gaps);
+  const count = countMissingEvents(gaps);
   const hsms = distinct(gaps.map(({ hsm }) => hsm));
   const logs =
     hsms.length === 1

@@ -4,12 +4,12 @@ import type { Change } from '../../../record/tables/presence';
 import type { AuditContext } from '../../activity/auditContext';
 import type { RuleId } from '../../rules/rule';
 import { day, endOf, startOf, week } from '../../series';
-import type { Alias, Finding } from '../finding';
-import type { Refusal, Series } from './refusals';
+import type { FindingAlias, Finding } from '../finding';
+import type { Refusal, RefusalSeries } from './refusals';
 
 /** The last change of a user's password before a series, unless its responses show another cause. */
-export function changeBefore(
-  { user, time, rows }: Series,
+export function findPasswordChange(
+  { user, time, rows }: RefusalSeries,
   { facts }: AuditContext,
 ): Change | undefined {
   if (!rows.some((one) => one.mayBeGuess)) return undefined;
@@ -20,9 +20,14 @@ export function changeBefore(
 }
 
 /** Lists aliases for old reviews: up to version 0.3.0, a finding began with the first failed login of any cause. */
-export function formerStarts(own: Alias, { user, time }: Series, context: AuditContext): Alias[] {
+export function listFormerAliases(
+  own: FindingAlias,
+  { user, time }: RefusalSeries,
+  context: AuditContext,
+): FindingAlias[] {
   const all = context.facts.refusedLogins.secondLogins.get(user) ?? [];
-  const run = context.occasionsOf([...all.filter((one) => one.time < time), { time }]).at(-1) ?? [];
+  const run =
+    context.splitOccasions([...all.filter((one) => one.time < time), { time }]).at(-1) ?? [];
   return [startOf(run), time].flatMap((at) => (at < own.time ? { ...own, time: at } : []));
 }
 
@@ -30,7 +35,7 @@ export function formerStarts(own: Alias, { user, time }: Series, context: AuditC
  * Ties refusals to the deletion or the new password that explains them. Admins who are refused one
  * after another have one cause too.
  */
-export function linksOf(
+export function linkRefusals(
   rule: RuleId,
   refusals: readonly Refusal[],
   { facts }: AuditContext,
@@ -54,13 +59,16 @@ export function linksOf(
  * Whether refusals kept an account from its work, so that the next login is a repair and no lucky guess.
  * Either the user had been deleted, or an application did nothing for a long time in which it usually works.
  */
-export function isOutage({ user, time, last, rows }: Series, context: AuditContext): boolean {
+export function isOutage(
+  { user, time, last, rows }: RefusalSeries,
+  context: AuditContext,
+): boolean {
   const { stopLength, refusalsWithoutLogin: least } = context.thresholds;
   if (context.facts.deletionOf(user, time) !== undefined) return true;
   if (last - time < stopLength || rows.length < least || isOfAdmin(rows)) return false;
   const work = context.workOf(context.subjectOf(user));
   const countAt = (from: number, back: number): number =>
-    work.reduce((sum, one) => sum + one.between(from - back, last - back), 0);
+    work.reduce((sum, one) => sum + one.countBetween(from - back, last - back), 0);
   const logins = context.history.logins.get(user);
   const isLoggedIn = (at: number): boolean =>
     logins !== undefined &&

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { groupedBy } from '../../../../log/maps';
+import { groupBy } from '../../../../log/maps';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { Change } from '../../../record/tables/presence';
 import { formatUsers } from '../../activity/actionWords';
@@ -19,15 +19,15 @@ const maxEvents = 20;
 /** `on hsm-a`, `on all 3 HSMs`; undefined where the cluster has one HSM. */
 export function formatRefusers(rows: readonly FactRow[], facts: RecordFacts): string | undefined {
   const hsms = distinct(
-    rows.flatMap(({ event }) => (event === undefined ? [] : facts.refusersOf(event))),
+    rows.flatMap(({ event }) => (event === undefined ? [] : facts.refusingHsms(event))),
   );
-  const all = distinct([...facts.membersAt(endOf(rows)).map(({ name }) => name), ...hsms]);
+  const all = distinct([...facts.hsmsAt(endOf(rows)).map(({ name }) => name), ...hsms]);
   if (all.length < 2) return undefined;
   if (hsms.length < all.length) return l10n.t('on {0}', formatNames(hsms.sort()));
   return all.length === 2 ? l10n.t('on both HSMs') : l10n.t('on all {0} HSMs', all.length);
 }
 
-const causeWords: Record<RefusalCause, string> = {
+const causePhrases: Record<RefusalCause, string> = {
   'wrong password': '{0} for a wrong password',
   'wrong role': '{0} for a wrong role',
   'no such user': '{0} as an unknown user',
@@ -35,11 +35,11 @@ const causeWords: Record<RefusalCause, string> = {
 };
 
 /** Ends a clause with the cause of its refusals, or with the number for each cause. */
-function withCauses(clause: string, rows: readonly Refusal[]): string {
-  const causes = [...groupedBy(rows, ({ cause }) => cause)];
+function appendCauses(clause: string, rows: readonly Refusal[]): string {
+  const causes = [...groupBy(rows, ({ cause }) => cause)];
   const [only = 'other'] = causes[0] ?? [];
-  if (causes.length === 1) return only === 'other' ? clause : l10n.t(causeWords[only], clause);
-  const counts = causes.map(([cause, own]) => l10n.t(causeWords[cause], formatTimes(own.length)));
+  if (causes.length === 1) return only === 'other' ? clause : l10n.t(causePhrases[only], clause);
+  const counts = causes.map(([cause, own]) => l10n.t(causePhrases[cause], formatTimes(own.length)));
   return `${clause} (${counts.join(', ')})`;
 }
 
@@ -52,11 +52,11 @@ export function describeRefusals(rows: readonly Refusal[], facts: RecordFacts): 
     formatUsers(users, false),
     users.length === 1 ? l10n.t('was refused {0}', amount) : l10n.t('were refused {0}', amount),
   );
-  const clause = withCauses(wording.headline, rows);
+  const clause = appendCauses(wording.headline, rows);
   return { ...wording, sentence: `${distinct([clause, formatRefusers(rows, facts)]).join(', ')}.` };
 }
 
-export function describeLogin(
+export function describeGuessedLogin(
   login: LoginRow,
   refusals: readonly Refusal[],
   hasLoginsBetween: boolean,
@@ -111,22 +111,22 @@ export function describeSpray(rows: readonly Refusal[], facts: RecordFacts): Wor
 }
 
 /** Returns a sentence if all refusals are of one account that had been deleted or never existed. */
-export function formatAbsence(rows: readonly Refusal[], facts: RecordFacts): string | undefined {
+export function formatAbsentUser(rows: readonly Refusal[], facts: RecordFacts): string | undefined {
   const [{ user, time } = { user: '', time: 0 }] = rows;
   if (rows.some((row) => row.user !== user)) return undefined;
   const ended = facts.deletionOf(user, time);
   if (ended !== undefined)
     return l10n.t(
       '{0} had deleted this user {1} earlier.',
-      formatSender(facts.record.actor(ended.event).name),
+      formatSender(facts.record.senderOf(ended.event).name),
       formatLength(time - ended.time),
     );
-  const isUnknown = facts.isWhole && facts.usersNamed(user).length === 0;
+  const isUnknown = facts.showsAllUsers && facts.usersNamed(user).length === 0;
   return isUnknown ? l10n.t('The cluster has never had a user of this name.') : undefined;
 }
 
 /** Who changed the password before some refusals, and when. */
-export function formatChange(
+export function formatPasswordChange(
   change: Change | undefined,
   refusals: readonly Refusal[],
   { record }: RecordFacts,
@@ -135,14 +135,14 @@ export function formatChange(
     change &&
     l10n.t(
       '{0} changed the password {1} before the first refusal.',
-      formatSender(record.actor(change.event).name),
+      formatSender(record.senderOf(change.event).name),
       formatLength(startOf(refusals) - change.time),
     )
   );
 }
 
 /** @param login the first after the refusals */
-export function formatOutcome(
+export function formatNextLogin(
   refusals: readonly Refusal[],
   login: LoginRow | undefined,
   facts: RecordFacts,
@@ -158,11 +158,14 @@ export function formatOutcome(
 }
 
 /** Counts the refusals that a finding leaves out. */
-export function formatOthers(rows: readonly Refusal[], all: readonly Refusal[]): string | false {
+export function formatOtherRefusals(
+  rows: readonly Refusal[],
+  all: readonly Refusal[],
+): string | false {
   const own = new Set(rows);
   const others = all.filter((one) => !own.has(one));
   const clause = l10n.t('It was also refused {0}', formatTimes(others.length));
-  return others.length > 0 && `${withCauses(clause, others)}.`;
+  return others.length > 0 && `${appendCauses(clause, others)}.`;
 }
 
 /** @param isOver whether the refusals were an outage that has ended */
@@ -181,8 +184,10 @@ export function refusalGuidance(
     };
   const isOneUser = rows.every((row) => row.user === user);
   if (isOneUser && facts.isLost(user)) return lossGuidance();
-  const isAbsent = formatAbsence(rows, facts) !== undefined;
-  const isCreated = facts.usersNamed(user).some(({ made }) => (made?.time ?? 0) > endOf(rows));
+  const isAbsent = formatAbsentUser(rows, facts) !== undefined;
+  const isCreated = facts
+    .usersNamed(user)
+    .some(({ created }) => (created?.time ?? 0) > endOf(rows));
   if (isAbsent ? isCreated : isOver) {
     const repair = isAbsent
       ? l10n.t('{0} has since been created. Check that it has its keys.', formatName(user))

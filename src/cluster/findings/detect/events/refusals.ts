@@ -1,23 +1,23 @@
 import { knownResponse } from '../../../../log/search/shapeWords';
 import type { Steps } from '../../../../log/slices';
-import { roleOf } from '../../../record/clusterState';
-import { wrongPassword } from '../../../record/lockouts';
-import { rowOf, type Place } from '../../../record/recordLog';
-import { copyDelay } from '../../../record/tables/copies';
+import { roleOfUserType } from '../../../record/clusterState';
+import { wrongPasswordCode } from '../../../record/lockouts';
+import { rowOf, type EventRef } from '../../../record/recordLog';
+import { copyDelayUsecs } from '../../../record/tables/copies';
 import type { AuditContext } from '../../activity/auditContext';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { FactRow, Involved } from '../../activity/tables/factRow';
 import type { LoginRow } from '../../activity/tables/loginTable';
-import type { Value } from '../../rules/values';
+import type { FactValue } from '../../rules/values';
 import {
   day,
   endOf,
   flatMapInSteps,
   lengthOf,
   longestPause,
-  runsOf,
+  splitRuns,
   startOf,
-  timesOf,
+  itemTimes,
   type Timed,
 } from '../../series';
 
@@ -30,18 +30,18 @@ export class Refusal implements FactRow {
 
   constructor(
     private readonly facts: RecordFacts,
-    readonly event: Place,
+    readonly event: EventRef,
     readonly time: number,
     readonly user: string,
   ) {}
 
   get cause(): RefusalCause {
     const response = this.facts.record.tableOf(this.event).facts(rowOf(this.event));
-    if (response?.responseCode === wrongPassword) return 'wrong password';
+    if (response?.responseCode === wrongPasswordCode) return 'wrong password';
     if (response === undefined || knownResponse(response)?.login !== 'no such user') return 'other';
     // An HSM gives one response for an unknown name and for a known name under another role.
-    const roles = this.facts.usersAt(this.user, this.time).map(({ type }) => roleOf(type));
-    const claimed = roleOf(response.userType);
+    const roles = this.facts.usersAt(this.user, this.time).map(({ type }) => roleOfUserType(type));
+    const claimed = roleOfUserType(response.userType);
     const isOther = (role: string | null): boolean => role !== null && role !== claimed;
     return claimed !== null && roles.length > 0 && roles.every(isOther)
       ? 'wrong role'
@@ -58,7 +58,7 @@ export class Refusal implements FactRow {
     return { refusals: 1 };
   }
 
-  get events(): readonly Place[] {
+  get events(): readonly EventRef[] {
     return [this.event];
   }
 
@@ -66,17 +66,17 @@ export class Refusal implements FactRow {
     return { users: [this.user], hsms: [this.facts.hsmOf(this.event)] };
   }
 
-  value(column: string): Value {
+  value(column: string): FactValue {
     const { facts, event } = this;
     if (column === 'user') return this.user;
     if (column === 'hsm') return facts.hsmOf(event);
     if (column !== 'role') return undefined;
-    return roleOf(facts.record.tableOf(event).userType(rowOf(event))) ?? undefined;
+    return roleOfUserType(facts.record.tableOf(event).userType(rowOf(event))) ?? undefined;
   }
 }
 
 /** One user's refusals without a long pause. A successful login does not end a series. */
-export interface Series {
+export interface RefusalSeries {
   readonly user: string;
   readonly rows: readonly Refusal[];
   /** The times of the first and last refusal, Unix µs. */
@@ -89,27 +89,27 @@ export interface Series {
 }
 
 /** All series of refused logins, by user and in time order. */
-export function* refusalSeries(
+export function* findRefusalSeries(
   context: AuditContext,
-): Steps<ReadonlyMap<string, readonly Series[]>> {
+): Steps<ReadonlyMap<string, readonly RefusalSeries[]>> {
   const { facts } = context;
   const { logins } = context.history;
-  const all = new Map<string, readonly Series[]>();
+  const all = new Map<string, readonly RefusalSeries[]>();
   for (const [user, own] of facts.refusedLogins.byUser) {
-    const refusals = yield* flatMapInSteps(own, ({ place, time }) => {
-      const refusal = new Refusal(facts, place, time, user);
+    const refusals = yield* flatMapInSteps(own, ({ ref, time }) => {
+      const refusal = new Refusal(facts, ref, time, user);
       // An HSM that lacks a user refuses a login that the others accept.
-      const next = logins.get(user)?.loginAfter(time - copyDelay)?.time ?? Infinity;
-      return next >= time + copyDelay || refusal.cause !== 'no such user' ? [refusal] : [];
+      const next = logins.get(user)?.loginAfter(time - copyDelayUsecs)?.time ?? Infinity;
+      return next >= time + copyDelayUsecs || refusal.cause !== 'no such user' ? [refusal] : [];
     });
-    const resting = restingSince(refusals, logins.get(user)?.last, context);
-    const seriesOf = (rows: readonly Refusal[]): Series => {
+    const resting = findRestStart(refusals, logins.get(user)?.last, context);
+    const seriesOf = (rows: readonly Refusal[]): RefusalSeries => {
       const nextLogin = logins.get(user)?.loginAfter(endOf(rows));
       const isOngoing =
         endOf(rows) === resting || isStillGoing(rows, nextLogin !== undefined, context);
       return { user, rows, time: startOf(rows), last: endOf(rows), nextLogin, isOngoing };
     };
-    all.set(user, context.occasionsOf(refusals).map(seriesOf));
+    all.set(user, context.splitOccasions(refusals).map(seriesOf));
   }
   return all;
 }
@@ -118,16 +118,18 @@ export function* refusalSeries(
  * A client that is refused day after day may rest overnight. If one may be resting at the end of the period,
  * returns the end of its last series that is long enough for a finding. Times are Unix µs.
  */
-function restingSince(
+function findRestStart(
   refusals: readonly Refusal[],
   lastLogin: number | undefined,
   context: AuditContext,
 ): number | undefined {
   const { refusalsWithoutLogin, habitOccasions } = context.thresholds;
   const unresolved = refusals.filter(({ time }) => time > (lastLogin ?? -Infinity));
-  const recent = runsOf(unresolved, day).at(-1) ?? [];
-  const series = context.occasionsOf(recent).filter(({ length }) => length >= refusalsWithoutLogin);
-  const isResting = context.horizon - endOf(recent) <= longestPause(timesOf(recent));
+  const recent = splitRuns(unresolved, day).at(-1) ?? [];
+  const series = context
+    .splitOccasions(recent)
+    .filter(({ length }) => length >= refusalsWithoutLogin);
+  const isResting = context.horizon - endOf(recent) <= longestPause(itemTimes(recent));
   return isResting && series.length > habitOccasions ? endOf(series.flat()) : undefined;
 }
 

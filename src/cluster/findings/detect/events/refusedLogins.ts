@@ -1,6 +1,6 @@
 /** Finds guessed, outdated and sprayed passwords. */
 import * as l10n from '@vscode/l10n';
-import { groupedBy } from '../../../../log/maps';
+import { groupBy } from '../../../../log/maps';
 import type { Steps } from '../../../../log/slices';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { Change } from '../../../record/tables/presence';
@@ -9,25 +9,25 @@ import type { LoginRow } from '../../activity/tables/loginTable';
 import { describeClause } from '../../activity/wording';
 import { formatLength, formatName, formatTimes, joinSentences } from '../../phrases';
 import type { RuleId } from '../../rules/rule';
-import { byTime, endOf, hour, lengthOf, runsOf, startOf } from '../../series';
+import { byTime, endOf, hour, lengthOf, splitRuns, startOf } from '../../series';
 import type { Detection, Detector } from '../detector';
-import { changeBefore, formerStarts, isOutage, linksOf } from './refusalCauses';
+import { findPasswordChange, listFormerAliases, isOutage, linkRefusals } from './refusalCauses';
 import {
-  describeLogin,
+  describeGuessedLogin,
   describeRefusals,
   describeSpray,
-  formatAbsence,
-  formatChange,
-  formatOthers,
-  formatOutcome,
+  formatAbsentUser,
+  formatPasswordChange,
+  formatOtherRefusals,
+  formatNextLogin,
   refusalGuidance,
 } from './refusalWords';
-import { refusalSeries, type Refusal, type Series } from './refusals';
+import { findRefusalSeries, type Refusal, type RefusalSeries } from './refusals';
 
 /** An application that is refused for longer than this has lost work. */
-const longOutage = hour;
+const longOutageUsecs = hour;
 /** Only the refusals within this time of the start of a series can link it to a spray. */
-const sprayReach = hour;
+const sprayReachUsecs = hour;
 
 type Refusals = Detection<Refusal | LoginRow>;
 
@@ -35,21 +35,21 @@ type Refusals = Detection<Refusal | LoginRow>;
 interface Causes {
   readonly found: readonly Refusals[];
   /** By user, the series that are too short to be a finding by themselves. */
-  readonly unreported: readonly (readonly Series[])[];
+  readonly unreported: readonly (readonly RefusalSeries[])[];
 }
 
-export function* causesOf(context: AuditContext): Steps<Causes> {
-  const all = [...(yield* context.shared(refusalSeries)).values()];
-  const reported = new Set<Series>();
+export function* classifyRefusals(context: AuditContext): Steps<Causes> {
+  const all = [...(yield* context.shared(findRefusalSeries)).values()];
+  const reported = new Set<RefusalSeries>();
   const found: Refusals[] = [];
   for (const own of all) {
-    for (const one of oldPasswords(own, reported, context)) found.push(one);
+    for (const one of findOldPasswords(own, reported, context)) found.push(one);
     yield;
   }
   const fresh = all.map((own) => own.filter((one) => !reported.has(one)));
-  for (const one of sprays(fresh.flat(), reported, context)) found.push(one);
+  for (const one of findSprays(fresh.flat(), reported, context)) found.push(one);
   for (const own of fresh) {
-    for (const series of own) found.push(...guesses(series, reported, context));
+    for (const series of own) found.push(...findGuesses(series, reported, context));
     yield;
   }
   return { found, unreported: fresh.map((own) => own.filter((one) => !reported.has(one))) };
@@ -59,17 +59,20 @@ export const refusedLogins: Detector<Refusal | LoginRow> = {
   rules: ['old-password', 'password-spray', 'login-after-failures', 'refused-logins'],
   needs: [],
   *find(context) {
-    yield* (yield* context.shared(causesOf)).found;
+    yield* (yield* context.shared(classifyRefusals)).found;
   },
 };
 
-export function claim(series: readonly Series[], reported: Set<Series>): readonly Refusal[] {
+export function claimRefusals(
+  series: readonly RefusalSeries[],
+  reported: Set<RefusalSeries>,
+): readonly Refusal[] {
   for (const one of series) reported.add(one);
   return series.flatMap(({ rows }) => rows).sort(byTime);
 }
 
 /** @param change the change of the password that may explain the refusals */
-function failingOf(
+function reportRefusals(
   rule: RuleId,
   refusals: readonly Refusal[],
   limit: number,
@@ -78,7 +81,7 @@ function failingOf(
 ): Omit<Detection<Refusal>, 'describe'> {
   const size = refusals.length;
   return {
-    ...linksOf(rule, refusals, context, change),
+    ...linkRefusals(rule, refusals, context, change),
     rule,
     rows: refusals,
     size,
@@ -86,8 +89,8 @@ function failingOf(
     measure: { unit: 'logins', measured: size, limit },
     why: () =>
       joinSentences(
-        formatAbsence(refusals, context.facts),
-        formatChange(change, refusals, context.facts),
+        formatAbsentUser(refusals, context.facts),
+        formatPasswordChange(change, refusals, context.facts),
         formatShare(refusals, context),
       ),
   };
@@ -102,19 +105,19 @@ function formatShare({ length: count }: readonly Refusal[], context: AuditContex
     : l10n.t('These are {0} of the {1} refused logins in {2}.', own, formatInteger(total), length);
 }
 
-function oldPasswords(
-  all: readonly Series[],
-  reported: Set<Series>,
+function findOldPasswords(
+  all: readonly RefusalSeries[],
+  reported: Set<RefusalSeries>,
   context: AuditContext,
 ): readonly Detection<Refusal>[] {
   const { facts } = context;
   const { oldPasswordWindow, refusalsBeforeLogin, refusalsWithoutLogin, manyFailures } =
     context.thresholds;
-  const outages: { readonly change: Change; readonly series: Series[] }[] = [];
+  const outages: { readonly change: Change; readonly series: RefusalSeries[] }[] = [];
   for (const [at, one] of all.entries()) {
     const outage = outages.at(-1);
     const before = all[at - 1];
-    const change = changeBefore(one, context);
+    const change = findPasswordChange(one, context);
     // A job that runs every few hours is still down if it has not logged in since.
     const goesOn =
       outage?.series.at(-1) === before && (before?.nextLogin?.time ?? Infinity) > one.time;
@@ -123,18 +126,21 @@ function oldPasswords(
       outages.push({ change, series: [one] });
   }
   return outages.flatMap(({ change, series }): Detection<Refusal> | [] => {
-    const rows = claim(series, reported);
+    const rows = claimRefusals(series, reported);
     const last = series.at(-1);
     if (last === undefined || rows.length < refusalsBeforeLogin) return [];
     const { isOngoing, nextLogin: login, user } = last;
     // An application that has given up is still down.
     const isLockedOut = login === undefined && rows.length >= refusalsWithoutLogin;
     // If only some clients still have the old password, the others log in between the refusals.
-    const isDown = (context.history.logins.get(user)?.between(startOf(rows), last.last) ?? 0) === 0;
+    const isDown =
+      (context.history.logins.get(user)?.countBetween(startOf(rows), last.last) ?? 0) === 0;
     const isLoss =
-      isLockedOut || rows.length >= manyFailures * (isDown ? 1 : 2) || lengthOf(rows) > longOutage;
+      isLockedOut ||
+      rows.length >= manyFailures * (isDown ? 1 : 2) ||
+      lengthOf(rows) > longOutageUsecs;
     return {
-      ...failingOf('old-password', rows, refusalsBeforeLogin, context, change),
+      ...reportRefusals('old-password', rows, refusalsBeforeLogin, context, change),
       isOngoing,
       repeatKey: user,
       alsoExcusedBy: 'login-after-failures',
@@ -144,17 +150,17 @@ function oldPasswords(
           formatName(user),
           l10n.t('was refused {0} after a password change', formatTimes(own.length)),
         ),
-        didAfterChange: l10n.t('was refused {0}', formatTimes(own.length)),
-        sentence: `${describeRefusals(own, facts).sentence} ${formatOutcome(rows, login, facts)}`,
+        actionAfterChange: l10n.t('was refused {0}', formatTimes(own.length)),
+        sentence: `${describeRefusals(own, facts).sentence} ${formatNextLogin(rows, login, facts)}`,
         guidance: refusalGuidance(rows, facts, login !== undefined && !isOngoing),
       }),
     };
   });
 }
 
-function sprays(
-  all: readonly Series[],
-  reported: Set<Series>,
+function findSprays(
+  all: readonly RefusalSeries[],
+  reported: Set<RefusalSeries>,
   context: AuditContext,
 ): readonly Detection<Refusal>[] {
   const { sprayNames, sprayPause } = context.thresholds;
@@ -165,16 +171,16 @@ function sprays(
     .map((one) => ({
       one,
       time: one.time,
-      last: runsOf(one.rows, sprayPause, sprayReach)[0]?.at(-1)?.time,
+      last: splitRuns(one.rows, sprayPause, sprayReachUsecs)[0]?.at(-1)?.time,
     }))
     .sort(byTime);
-  return runsOf(spans, sprayPause).flatMap((run): Detection<Refusal> | [] => {
+  return splitRuns(spans, sprayPause).flatMap((run): Detection<Refusal> | [] => {
     const series = run.map(({ one }) => one);
     const measured = new Set(series.map(({ user }) => user)).size;
     if (measured < sprayNames) return [];
-    const rows = claim(series, reported);
+    const rows = claimRefusals(series, reported);
     return {
-      ...failingOf('password-spray', rows, sprayNames, context),
+      ...reportRefusals('password-spray', rows, sprayNames, context),
       repeatKey: '',
       isOngoing: series.some((one) => one.isOngoing),
       measure: { unit: 'users', measured, limit: sprayNames },
@@ -186,14 +192,17 @@ function sprays(
   });
 }
 
-export function endsInLogin({ nextLogin, last }: Series, { thresholds }: AuditContext): boolean {
+export function endsInLogin(
+  { nextLogin, last }: RefusalSeries,
+  { thresholds }: AuditContext,
+): boolean {
   return (nextLogin?.time ?? Infinity) - last <= thresholds.occasionPause;
 }
 
 /** Reports a series as a login after guesses, as refused logins, or as both. */
-function guesses(
-  series: Series,
-  reported: Set<Series>,
+function findGuesses(
+  series: RefusalSeries,
+  reported: Set<RefusalSeries>,
   context: AuditContext,
 ): readonly Refusals[] {
   const { refusalsBeforeLogin: least, refusalsWithoutLogin } = context.thresholds;
@@ -212,7 +221,7 @@ function guesses(
     ...reportRefusedSeries(series, isDown, context),
     aliases: [
       ...(success && !isGuess ? [{ rule: 'login-after-failures', time: success.login.time }] : []),
-      ...formerStarts({ rule: 'refused-logins', time }, series, context),
+      ...listFormerAliases({ rule: 'refused-logins', time }, series, context),
     ],
     isOngoing: isOngoing && !isOther,
     lowered: [isFew && 'few'],
@@ -220,12 +229,12 @@ function guesses(
   return found;
 }
 
-function classifySeries(series: Series, context: AuditContext) {
+function classifySeries(series: RefusalSeries, context: AuditContext) {
   const { refusalsBeforeLogin: least, refusalsWithoutLogin } = context.thresholds;
   const { rows } = series;
   const isDown = isOutage(series, context) && context.rule('refused-logins') !== undefined;
   const isResolved = endsInLogin(series, context) && !isDown;
-  const success = loginAfter(series, context);
+  const success = findSuccess(series, context);
   const guessCount = success?.refusals.length ?? 0;
   const isLong = rows.length >= refusalsWithoutLogin;
   // Few of the refusals were guesses: the others had another cause, or were for an earlier account.
@@ -237,27 +246,31 @@ function classifySeries(series: Series, context: AuditContext) {
 }
 
 /** Finds the last password change before a series, unless the user has logged in between the two. */
-function findUnusedChange(series: Series, context: AuditContext): Change | undefined {
-  const change = changeBefore(series, context);
+function findUnusedChange(series: RefusalSeries, context: AuditContext): Change | undefined {
+  const change = findPasswordChange(series, context);
   const login = change && context.history.logins.get(series.user)?.loginAfter(change.time);
   return (login?.time ?? Infinity) > series.time ? change : undefined;
 }
 
-function reportGuessedLogin(series: Series, success: Success, context: AuditContext): Refusals {
+function reportGuessedLogin(
+  series: RefusalSeries,
+  success: Success,
+  context: AuditContext,
+): Refusals {
   const { facts, history, thresholds } = context;
   const { user, time } = series;
   const { login, refusals, among } = success;
   const least = thresholds.refusalsBeforeLogin;
   const change = findUnusedChange(series, context);
-  const between = history.logins.get(user)?.between(startOf(refusals), endOf(refusals)) ?? 0;
+  const between = history.logins.get(user)?.countBetween(startOf(refusals), endOf(refusals)) ?? 0;
   const wasReset =
-    (changeBefore({ ...series, time: login.time }, context)?.time ?? -Infinity) > time;
+    (findPasswordChange({ ...series, time: login.time }, context)?.time ?? -Infinity) > time;
   return {
-    ...failingOf('login-after-failures', refusals, least, context, change),
+    ...reportRefusals('login-after-failures', refusals, least, context, change),
     rows: [login],
     evidence: refusals,
     began: startOf(refusals),
-    aliases: formerStarts(
+    aliases: listFormerAliases(
       { rule: 'login-after-failures', time: startOf(refusals) },
       series,
       context,
@@ -265,26 +278,30 @@ function reportGuessedLogin(series: Series, success: Success, context: AuditCont
     repeatKey: user,
     // People mistype, so each further refusal raises the level.
     lowered: [refusals.length === least && 'few', refusals.length === least + 1 && 'several'],
-    describe: () => describeLogin(login, refusals, between > 0, facts),
+    describe: () => describeGuessedLogin(login, refusals, between > 0, facts),
     why: () =>
       joinSentences(
-        formatAbsence(refusals, facts),
+        formatAbsentUser(refusals, facts),
         formatShare(refusals, context),
-        formatOthers(refusals, among),
+        formatOtherRefusals(refusals, among),
         between > 0 && l10n.t('It also logged in {0} between them.', formatTimes(between)),
-        formatChange(change, refusals, facts),
+        formatPasswordChange(change, refusals, facts),
         wasReset && l10n.t('The password was changed before that login.'),
       ),
   };
 }
 
-function reportRefusedSeries(series: Series, isDown: boolean, context: AuditContext): Refusals {
+function reportRefusedSeries(
+  series: RefusalSeries,
+  isDown: boolean,
+  context: AuditContext,
+): Refusals {
   const { facts, thresholds } = context;
   const { rows, user, isOngoing } = series;
   const change = findUnusedChange(series, context);
   const isBack = endsInLogin(series, context);
   return {
-    ...failingOf('refused-logins', rows, thresholds.refusalsWithoutLogin, context, change),
+    ...reportRefusals('refused-logins', rows, thresholds.refusalsWithoutLogin, context, change),
     repeatKey: user,
     alsoExcusedBy: 'login-after-failures',
     describe(own: readonly Refusal[]) {
@@ -293,7 +310,7 @@ function reportRefusedSeries(series: Series, isDown: boolean, context: AuditCont
         ...wording,
         sentence: joinSentences(
           wording.sentence,
-          isBack && formatOutcome(rows, series.nextLogin, facts),
+          isBack && formatNextLogin(rows, series.nextLogin, facts),
         ),
         guidance: refusalGuidance(rows, facts, isBack && isDown && !isOngoing),
       };
@@ -311,13 +328,13 @@ interface Success {
 }
 
 /** Finds the login that ends a series, or else the one within it that follows the most guesses in a row. */
-function loginAfter(series: Series, context: AuditContext): Success | undefined {
+function findSuccess(series: RefusalSeries, context: AuditContext): Success | undefined {
   const { rows, nextLogin, user } = series;
   const logins = context.history.logins.get(user);
   const isBack = endsInLogin(series, context);
   const runs = isBack
     ? [rows]
-    : groupedBy(rows, ({ time }) => logins?.loginAfter(time)?.time).values();
+    : groupBy(rows, ({ time }) => logins?.loginAfter(time)?.time).values();
   const all = [...runs].flatMap((among) => {
     const login = logins?.loginAfter(endOf(among));
     if (login === undefined || (!isBack && login.time === nextLogin?.time)) return [];

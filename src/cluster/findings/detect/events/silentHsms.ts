@@ -3,16 +3,16 @@ import { firstAtLeast } from '../../../../log/ordering/binarySearch';
 import type { Steps } from '../../../../log/slices';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { TimedEvent } from '../../../record/recordLog';
-import { copyDelay } from '../../../record/tables/copies';
+import { copyDelayUsecs } from '../../../record/tables/copies';
 import type { Hsm } from '../../../record/tables/hsms';
 import type { AuditContext } from '../../activity/auditContext';
 import type { FactRow } from '../../activity/tables/factRow';
 import type { Wording } from '../../activity/wording';
 import { formatLength, formatName } from '../../phrases';
-import { byTime, day, isMost, lengthOf, startOf, visitInSteps } from '../../series';
+import { byTime, day, isMajority, lengthOf, startOf, visitInSteps } from '../../series';
 import type { Detection, Detector } from '../detector';
-import { turnsOf, type TurnRow } from './hsmChanges';
-import { absence } from './missing';
+import { listTransitions, type TransitionRow } from './hsmChanges';
+import { buildAbsenceRow } from './missing';
 
 type SilenceRow = FactRow & { readonly logins: number; readonly isOpen: boolean };
 
@@ -50,7 +50,7 @@ export const silentHsms: Detector<SilenceRow> = {
   rules: ['hsm-silent'],
   needs: ['named HSMs', 'two HSMs'],
   *find(context) {
-    for (const one of yield* context.shared(silencesOf)) if (!one.isOpen) yield one;
+    for (const one of yield* context.shared(findHsmSilences)) if (!one.isOpen) yield one;
   },
 };
 
@@ -59,11 +59,11 @@ export const stillSilentHsms: Detector<SilenceRow> = {
   rules: ['hsm-silent'],
   needs: ['named HSMs', 'two HSMs', 'whole log'],
   *find(context) {
-    for (const one of yield* context.shared(silencesOf)) if (one.isOpen) yield one;
+    for (const one of yield* context.shared(findHsmSilences)) if (one.isOpen) yield one;
   },
 };
 
-export function* silencesOf(context: AuditContext): Steps<readonly Silence[]> {
+export function* findHsmSilences(context: AuditContext): Steps<readonly Silence[]> {
   const { facts, thresholds } = context;
   const { loginTimes } = context.history;
   const { record, end, isPart } = facts;
@@ -74,9 +74,9 @@ export function* silencesOf(context: AuditContext): Steps<readonly Silence[]> {
     const test = (before: TimedEvent, after: TimedEvent | undefined): void => {
       const time = before.time;
       const last = after?.time ?? end;
-      const from = firstAtLeast(loginTimes, time + copyDelay);
+      const from = firstAtLeast(loginTimes, time + copyDelayUsecs);
       const to =
-        after === undefined ? loginTimes.length : firstAtLeast(loginTimes, last - copyDelay);
+        after === undefined ? loginTimes.length : firstAtLeast(loginTimes, last - copyDelayUsecs);
       if (to - from < thresholds.silenceLogins) return;
       // Running clients log in to an HSM that has just joined, and to no other.
       const missed = loginTimes.subarray(from, to).filter((login) => !facts.isJoinTime(login));
@@ -86,20 +86,21 @@ export function* silencesOf(context: AuditContext): Steps<readonly Silence[]> {
       // Only unbroken sequence numbers prove that nothing was left unloaded.
       if (isPart && (after === undefined || restarts.some((at) => at > time && at <= last))) return;
       rows.push({
-        ...absence({ time, last, hsm }, [before.place, after?.place]),
+        ...buildAbsenceRow({ time, last, hsm }, [before.ref, after?.ref]),
         logins: to - from,
         isOpen: after === undefined,
       });
     };
-    const setbacks = turnsOf(member, 'setback', facts);
-    let latest =
-      member.last < facts.to ? { place: member.lastEvent, time: member.last } : undefined;
+    const setbacks = listTransitions(member, 'setback', facts);
+    let latest = member.last < facts.to ? { ref: member.lastEvent, time: member.last } : undefined;
     yield* visitInSteps(pauses, ({ before, after }) => {
       // If the clock went back by most of a pause within a day, it may only have jumped ahead.
-      const isUndone = ({ turn: { time, before: { time: from } = after } }: TurnRow): boolean =>
+      const isUndone = ({
+        turn: { time, before: { time: from } = after },
+      }: TransitionRow): boolean =>
         from >= after.time &&
         from < after.time + day &&
-        isMost(from - time, after.time - before.time);
+        isMajority(from - time, after.time - before.time);
       if (before.time >= facts.to || setbacks.some(isUndone)) return;
       if (after.time < facts.to) test(before, after);
       else latest = before;
@@ -109,7 +110,7 @@ export function* silencesOf(context: AuditContext): Steps<readonly Silence[]> {
     // It was deleted without an end marker, so the silence lasts only until the call of DeleteHsm.
     else if (latest !== undefined && ended === undefined && !isPart)
       test(latest, { ...latest, time: Math.min(gone, end) });
-    for (const own of context.occasionsOf(rows.sort(byTime))) {
+    for (const own of context.splitOccasions(rows.sort(byTime))) {
       const measured = own.reduce((sum, row) => sum + row.logins, 0);
       const { isOpen = false, time = 0 } = own.at(-1) ?? {};
       const successor = record.hsms.find(

@@ -3,13 +3,13 @@ import type { Steps } from '../../../../log/slices';
 import type { AuditContext } from '../../activity/auditContext';
 import type { RecordFacts } from '../../activity/recordFacts';
 import { formatLength, formatTimes, joinSentences } from '../../phrases';
-import { byTime, endOf, startOf, timesOf, type Timed } from '../../series';
-import { measureOf, surgesOf, type Surge } from '../departures/surges';
+import { byTime, endOf, startOf, itemTimes, type Timed } from '../../series';
+import { surgeMeasure, findSurges, type Surge } from '../departures/surges';
 import type { Detection, Detector } from '../detector';
-import { linksOf } from './refusalCauses';
-import { describeSpray, formatAbsence, refusalGuidance } from './refusalWords';
-import { isStillGoing, type Refusal, type Series } from './refusals';
-import { causesOf, claim, endsInLogin } from './refusedLogins';
+import { linkRefusals } from './refusalCauses';
+import { describeSpray, formatAbsentUser, refusalGuidance } from './refusalWords';
+import { isStillGoing, type Refusal, type RefusalSeries } from './refusals';
+import { classifyRefusals, claimRefusals, endsInLogin } from './refusedLogins';
 
 /** Finds a few guesses every few hours, at one name or at many, which stay below the threshold for one series. */
 export const slowRefusals: Detector<Refusal> = {
@@ -17,8 +17,8 @@ export const slowRefusals: Detector<Refusal> = {
   needs: ['whole log'],
   *find(context) {
     const { sprayNames, spreeOccasions } = context.thresholds;
-    const { unreported } = yield* context.shared(causesOf);
-    const reported = new Set<Series>();
+    const { unreported } = yield* context.shared(classifyRefusals);
+    const reported = new Set<RefusalSeries>();
     if (context.rule('password-spray') !== undefined) {
       const failed = unreported
         .flat()
@@ -26,20 +26,20 @@ export const slowRefusals: Detector<Refusal> = {
         .sort(byTime);
       const numbers = new Map(unreported.map(([first], at) => [first?.user, at]));
       const users = Int32Array.from(failed, ({ user }) => numbers.get(user) ?? -1);
-      for (const surge of yield* slowSurges(failed, users, sprayNames, context)) {
-        const rows = claim(failed.slice(surge.from, surge.to), reported);
-        yield { ...slowOf('password-spray', rows, surge, context), lowered: ['several'] };
+      for (const surge of yield* findSlowSurges(failed, users, sprayNames, context)) {
+        const rows = claimRefusals(failed.slice(surge.from, surge.to), reported);
+        yield { ...reportSlowSurge('password-spray', rows, surge, context), lowered: ['several'] };
       }
     }
     for (const own of unreported) {
       const all = own.flatMap((one) => (reported.has(one) ? [] : one.rows));
       const logins = context.history.logins.get(own[0]?.user ?? '');
-      for (const surge of yield* slowSurges(all, undefined, spreeOccasions, context)) {
+      for (const surge of yield* findSlowSurges(all, undefined, spreeOccasions, context)) {
         const rows = all.slice(surge.from, surge.to);
         const hasSucceeded = logins?.loginAfter(startOf(rows)) !== undefined;
         yield {
-          ...slowOf('refused-logins', rows, surge, context),
-          ...linksOf('refused-logins', rows, context),
+          ...reportSlowSurge('refused-logins', rows, surge, context),
+          ...linkRefusals('refused-logins', rows, context),
           // Slow refusals are too spread out to share a cause with those of another admin.
           cause: undefined,
           isOngoing: !hasSucceeded && isStillGoing(rows, false, context),
@@ -50,7 +50,7 @@ export const slowRefusals: Detector<Refusal> = {
   },
 };
 
-function slowOf(
+function reportSlowSurge(
   rule: 'password-spray' | 'refused-logins',
   rows: readonly Refusal[],
   surge: Surge,
@@ -66,11 +66,11 @@ function slowOf(
     rule,
     question: 'more',
     rows,
-    measure: measureOf(surge, unit),
+    measure: surgeMeasure(surge, unit),
     describe: (own) => ({ ...describeSpray(own, facts), guidance: refusalGuidance(rows, facts) }),
     why: (own) =>
       joinSentences(
-        formatAbsence(own, facts),
+        formatAbsentUser(own, facts),
         amount,
         usual,
         rule === 'refused-logins' && formatOthers(rows, facts),
@@ -86,14 +86,14 @@ function formatOthers(rows: readonly Refusal[], { refusedLogins }: RecordFacts):
 }
 
 /** Ignores surges that began early in the log and then became routine. */
-function* slowSurges(
+function* findSlowSurges(
   items: readonly Timed[],
   values: Int32Array | undefined,
   least: number,
   context: AuditContext,
 ): Steps<readonly Surge[]> {
   const { spreeWindow: window, spreeFactor: factor } = context.thresholds;
-  const times = Float64Array.from(timesOf(items));
-  const all = yield* surgesOf(times, values, { window, least, factor }, context);
+  const times = Float64Array.from(itemTimes(items));
+  const all = yield* findSurges(times, values, { window, least, factor }, context);
   return all.filter(({ laterDays, from }) => laterDays === 0 || !context.isEarly(times[from] ?? 0));
 }

@@ -2,9 +2,9 @@
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../../log/slices';
 import { commandOf } from '../../../record/commands';
-import { copyDelay } from '../../../record/tables/copies';
+import { copyDelayUsecs } from '../../../record/tables/copies';
 import type { Hsm } from '../../../record/tables/hsms';
-import { sendersOf } from '../../activity/actionWords';
+import { nameSenders } from '../../activity/actionWords';
 import type { Activity } from '../../activity/activity';
 import { describeActs } from '../../activity/activityWords';
 import type { AuditContext } from '../../activity/auditContext';
@@ -12,14 +12,14 @@ import { formatKeys } from '../../activity/keyWords';
 import type { ActionRow } from '../../activity/tables/actionTable';
 import { describeClause, type Wording } from '../../activity/wording';
 import type { RuleId } from '../../rules/rule';
-import { day, daysOf, hour, once, week } from '../../series';
-import { extractionTimes, isNear } from '../assumptions/measures';
+import { day, countDays, hour, once, week } from '../../series';
+import { readExtractionTimes, isNear } from '../assumptions/measures';
 import type { Detection, Detector } from '../detector';
 
 /** A key that is inserted this soon after its handle was deleted may be the same key. */
-const repairWindow = week;
+const repairWindowUsecs = week;
 /** An HSM that has been quiet for less than this may merely have had nothing to log. */
-const idleTime = hour;
+const idleUsecs = hour;
 
 /** Whether one of the detectors in this file covers an activity. */
 export function isStrange({ verb, detail, isOfUnknownCommand }: Activity): boolean {
@@ -31,7 +31,7 @@ function isInsertion(opcode: string | undefined): boolean {
 }
 
 /** Reports each occasion of an activity, or only the first if it is routine. */
-function* occasionsOf(
+function* reportOccasions(
   rule: RuleId,
   activity: Activity,
   context: AuditContext,
@@ -71,7 +71,7 @@ export const unknownCommands: Detector<ActionRow> = {
   needs: [],
   *find(context) {
     for (const activity of context.activities)
-      if (activity.isOfUnknownCommand) yield* occasionsOf('unknown-command', activity, context);
+      if (activity.isOfUnknownCommand) yield* reportOccasions('unknown-command', activity, context);
   },
 };
 
@@ -83,17 +83,17 @@ export const insertedKeys: Detector<ActionRow> = {
     const { facts } = context;
     const unseen = context.history.unseenCopies;
     // Copies on several days suggest an HSM whose log is absent. On a single day, they may be an attack.
-    const explained = new Set(daysOf(unseen, 2) > 1 ? unseen : []);
-    for (const activity of yield* context.shared(unexplainedInsertions)) {
-      const foreign = activity.filtered((at) => areOthersHeard(activity.rowAt(at), context));
-      for (const found of occasionsOf('key-inserted', foreign, context)) {
+    const explained = new Set(countDays(unseen, 2) > 1 ? unseen : []);
+    for (const activity of yield* context.shared(findForeignInsertions)) {
+      const foreign = activity.filter((at) => areOtherLogsCurrent(activity.rowAt(at), context));
+      for (const found of reportOccasions('key-inserted', foreign, context)) {
         const { rows, lowered = [] } = found;
         const isCopy = rows.every(({ time }) => explained.has(time));
         // Handles are reused, so a key that another user inserts may be a different key.
         const isRepair = rows.every(
           ({ keyDeletion, time, by }) =>
             keyDeletion !== undefined &&
-            time - facts.record.timeOf(keyDeletion) < repairWindow &&
+            time - facts.record.timeOf(keyDeletion) < repairWindowUsecs &&
             (by === undefined || by === facts.senders.of(keyDeletion)),
         );
         const causedBy = isRepair ? rows[0]?.keyDeletion : undefined;
@@ -107,9 +107,9 @@ export const insertedKeys: Detector<ActionRow> = {
     }
   },
   *undecided(context) {
-    const open = (yield* context.shared(unexplainedInsertions))
+    const open = (yield* context.shared(findForeignInsertions))
       .flatMap((activity) => activity.rows())
-      .filter((row) => context.facts.isInTime(row.time) && !areOthersHeard(row, context));
+      .filter((row) => context.facts.isInPeriod(row.time) && !areOtherLogsCurrent(row, context));
     if (open.length === 0) return undefined;
     return l10n.t(
       'It cannot be decided for {0}, because the log of another HSM may lack events from that time.',
@@ -119,30 +119,35 @@ export const insertedKeys: Detector<ActionRow> = {
 };
 
 /** The insertions that neither an HSM's copy nor a gap in the logs explains. */
-function* unexplainedInsertions(context: AuditContext): Steps<readonly Activity[]> {
-  const extractions = yield* context.shared(extractionTimes);
+function* findForeignInsertions(context: AuditContext): Steps<readonly Activity[]> {
+  const extractions = yield* context.shared(readExtractionTimes);
   const isUnexplained = ({ time, key, hsm: own }: ActionRow): boolean => {
     // An HSM's first copy of a key that another HSM created is not from outside, whatever the clocks say.
-    const received = key?.made && key.marks.find(({ hsm }) => hsm.name === own)?.time;
+    const received = key?.created && key.marks.find(({ hsm }) => hsm.name === own)?.time;
     const isKnown =
-      key === undefined ? isNear(extractions, time) : time - (received ?? -Infinity) < copyDelay;
-    return !isKnown && context.facts.gapsBetween(time - copyDelay, time).length === 0;
+      key === undefined
+        ? isNear(extractions, time)
+        : time - (received ?? -Infinity) < copyDelayUsecs;
+    return !isKnown && context.facts.gapsBetween(time - copyDelayUsecs, time).length === 0;
   };
   return context.activities
     .filter(({ detail }) => isInsertion(detail))
-    .map((activity) => activity.filtered((at) => isUnexplained(activity.rowAt(at))));
+    .map((activity) => activity.filter((at) => isUnexplained(activity.rowAt(at))));
 }
 
 /**
  * Whether the other HSMs have logged since a command, or have merely had nothing to log. If one has long been
  * quiet, or lacks a later login, its log may end early.
  */
-function areOthersHeard({ time, hsm: own }: ActionRow, { facts, history }: AuditContext): boolean {
+function areOtherLogsCurrent(
+  { time, hsm: own }: ActionRow,
+  { facts, history }: AuditContext,
+): boolean {
   const lastLogin = history.loginTimes.at(-1) ?? -Infinity;
   const isIdle = ({ last }: Hsm): boolean =>
-    facts.end - last < idleTime && lastLogin <= last + copyDelay;
+    facts.end - last < idleUsecs && lastLogin <= last + copyDelayUsecs;
   return facts
-    .membersAt(time)
+    .hsmsAt(time)
     .every((hsm) => hsm.name === own || facts.wroteAfter(hsm, time) || isIdle(hsm));
 }
 
@@ -150,7 +155,7 @@ function describeInsertions(rows: readonly ActionRow[], isRepair: boolean): Word
   const keys = rows.flatMap(({ labelledKeys }) => labelledKeys);
   const wording = (isShort: boolean): Wording =>
     describeClause(
-      sendersOf(rows),
+      nameSenders(rows),
       isRepair
         ? l10n.t('inserted {0} again, from outside these HSMs', formatKeys(keys, isShort))
         : l10n.t('inserted {0} from outside these HSMs', formatKeys(keys, isShort)),

@@ -3,7 +3,7 @@ import type { ListedKey } from '../../../../log/listings/listing';
 import type { KeyList } from '../../../names/comparedListings';
 import type { ClusterRecord } from '../../../record/clusterRecord';
 import { rowOf } from '../../../record/recordLog';
-import type { KeyLife } from '../../../record/tables/keys';
+import type { KeyEntry } from '../../../record/tables/keys';
 
 type KeyClass = 'public' | 'private' | 'secret';
 
@@ -11,20 +11,20 @@ type KeyClass = 'public' | 'private' | 'secret';
 export function mayBeFiltered(
   record: ClusterRecord,
   list: KeyList,
-  missing: readonly KeyLife[],
-  lifeOf: (key: ListedKey) => KeyLife | undefined,
+  missing: readonly KeyEntry[],
+  entryOf: (key: ListedKey) => KeyEntry | undefined,
 ): boolean {
   const keys = [...list.keys.values()];
   const labels = new Set(keys.map(({ facts }) => facts.label));
   if (keys.length > 1 && labels.size === 1 && !labels.has(undefined)) return true;
-  const classes = new Set(keys.map((key) => listedClass(key) ?? loggedClass(record, lifeOf(key))));
-  if (classes.size === 1 && missing.some((life) => !classes.has(loggedClass(record, life))))
+  const classes = new Set(keys.map((key) => listedClass(key) ?? loggedClass(record, entryOf(key))));
+  if (classes.size === 1 && missing.some((entry) => !classes.has(loggedClass(record, entry))))
     return true;
   // The log does not tell an EC pair from an RSA pair, but both keys of a pair have one type.
   const types = new Set(keys.map(({ facts }) => facts.type?.split(/[- ]/)[0]));
   if (types.size > 1 || classes.has('secret') || classes.has(undefined)) return false;
-  const pairs = new Set(keys.map((key) => lifeOf(key)?.made?.event));
-  return missing.some(({ made }) => made === undefined || !pairs.has(made.event));
+  const pairs = new Set(keys.map((key) => entryOf(key)?.created?.event));
+  return missing.some(({ created }) => created === undefined || !pairs.has(created.event));
 }
 
 function listedClass({ facts: { isPublic, type } }: ListedKey): KeyClass | undefined {
@@ -33,9 +33,9 @@ function listedClass({ facts: { isPublic, type } }: ListedKey): KeyClass | undef
 }
 
 /** Only the event that generated a key shows its class. */
-function loggedClass(record: ClusterRecord, life: KeyLife | undefined): KeyClass | undefined {
-  if (life?.made === undefined || life.origin !== 'generated') return undefined;
-  const [table, row] = [record.tableOf(life.made.event), rowOf(life.made.event)];
+function loggedClass(record: ClusterRecord, entry: KeyEntry | undefined): KeyClass | undefined {
+  if (entry?.created === undefined || entry.origin !== 'generated') return undefined;
+  const [table, row] = [record.tableOf(entry.created.event), rowOf(entry.created.event)];
   if (table.opcode(row)?.includes('_PAIR') !== true) return 'secret';
-  return table.exactHandle(row, 'publicKey') === life.handle ? 'public' : 'private';
+  return table.exactHandle(row, 'publicKey') === entry.handle ? 'public' : 'private';
 }

@@ -9,17 +9,17 @@ import type { ComparedListing, KeyList } from '../../../names/comparedListings';
 import {
   compareKey,
   creatorOf,
-  endsEarly,
+  endsBeforeListing,
   firstSeen,
   type ComparedKey,
 } from '../../../names/listedLives';
-import { commandOf, opcodesWith } from '../../../record/commands';
+import { commandOf, opcodesWithVerbs } from '../../../record/commands';
 import { rowOf } from '../../../record/recordLog';
-import type { KeyLife } from '../../../record/tables/keys';
-import { initialisation } from '../../activity/auditContext';
+import type { KeyEntry } from '../../../record/tables/keys';
+import { findInitialisation } from '../../activity/auditContext';
 import type { RecordFacts } from '../../activity/recordFacts';
 import { day, dayOf, once } from '../../series';
-import { firstDayReason, lackOf, oneHsmReason } from '../needs';
+import { firstDayReason, explainLack, oneHsmReason } from '../needs';
 import { mayBeFiltered } from './filteredLists';
 
 /** A cluster is busy if keys were created on this many of the log's last seven days. */
@@ -27,50 +27,58 @@ const busyDays = 4;
 
 const noOwnersList =
   'Some current keys are not listed. It needs the complete, unfiltered list of their owner.';
-const filtered =
+const filteredList =
   'Some current keys are not listed, but the listed keys have one class, type or label, as after --filter. It needs an unfiltered list.';
 
-export interface Difference {
+export interface KeyDifference {
   readonly handle: ExactNumber;
-  readonly life: KeyLife | undefined;
+  readonly entry: KeyEntry | undefined;
   readonly listing: ComparedListing;
   /** What is likely to explain it, if anything is. */
   readonly doubt: string | undefined;
 }
 
 /** A difference, or why the listing or one of its keys could not be compared. */
-export type Compared = Difference | string;
+export type KeyComparison = KeyDifference | string;
 
 /** The listed keys that the log never created. */
-export function notLogged(facts: RecordFacts, listing: ComparedListing): readonly Compared[] {
+export function findUnloggedKeys(
+  facts: RecordFacts,
+  listing: ComparedListing,
+): readonly KeyComparison[] {
   const { record } = facts;
-  const isWhole = record.isFromStart && initialisation(facts) > -Infinity;
+  const isWhole = record.isFromStart && findInitialisation(facts) > -Infinity;
   const reason = isWhole
-    ? (blindSpot(facts, -Infinity, listing) ?? earlyEnd(facts, listing))
+    ? (explainBlindSpot(facts, -Infinity, listing) ?? explainEarlyEnd(facts, listing))
     : firstDayReason();
   if (reason !== undefined) return [reason];
   // A handle that the log gives out later may mean that the listing is newer than its date.
-  const isUncreated = ({ life, to }: ComparedKey): boolean =>
-    life === undefined ? to === Infinity : life.made === undefined && !wasCopiedIn(facts, life);
-  const doubt = laterWork(facts, listing);
-  return persistent(listing)
+  const isUncreated = ({ entry, to }: ComparedKey): boolean =>
+    entry === undefined
+      ? to === Infinity
+      : entry.created === undefined && !wasCopiedIn(facts, entry);
+  const doubt = explainBusyCluster(facts, listing);
+  return persistentKeys(listing)
     .filter(isUncreated)
-    .map(({ handle, life }) => ({ handle, life, listing, doubt }));
+    .map(({ handle, entry }) => ({ handle, entry, listing, doubt }));
 }
 
 /** The listed keys that the log had deleted. */
-export function undeleted(facts: RecordFacts, listing: ComparedListing): readonly Compared[] {
+export function findUndeletedKeys(
+  facts: RecordFacts,
+  listing: ComparedListing,
+): readonly KeyComparison[] {
   if (listing.time.source === 'assumed')
     return [
       l10n.t('It needs the time of the list. Put its date in the file name, or set its time.'),
     ];
-  const doubt = endsEarly(facts.record, listing.time)
+  const doubt = endsBeforeListing(facts.record, listing.time)
     ? l10n.t('The log ends before the list, and a new key may have been given the handle since.')
-    : laterWork(facts, listing);
-  return persistent(listing).flatMap(({ handle, life, inLog }) => {
-    if (inLog !== 'deleted' || life?.ended === undefined || life.kind === 'session') return [];
+    : explainBusyCluster(facts, listing);
+  return persistentKeys(listing).flatMap(({ handle, entry, inLog }) => {
+    if (inLog !== 'deleted' || entry?.ended === undefined || entry.kind === 'session') return [];
     // A new key may have been given the handle.
-    return blindSpot(facts, life.ended.time, listing) ?? { handle, life, listing, doubt };
+    return explainBlindSpot(facts, entry.ended.time, listing) ?? { handle, entry, listing, doubt };
   });
 }
 
@@ -78,50 +86,57 @@ export function undeleted(facts: RecordFacts, listing: ComparedListing): readonl
  * The keys that exist according to the log, but are not in their owner's list.
  * @param all the listings that may have those keys instead
  */
-export function gone(
+export function findVanishedKeys(
   facts: RecordFacts,
   listing: ComparedListing,
   all: readonly ComparedListing[],
-): readonly Compared[] {
+): readonly KeyComparison[] {
   const { record } = facts;
   const { from, at } = listing.time;
   const later = all.filter(({ time }) => time.at >= from).flatMap(({ lists }) => lists);
   const whole = all
     .filter(({ time }) => time.at === at)
     .flatMap(({ lists }) => lists.filter(({ isWhole }) => isWhole));
-  const tooEarly = earlyEnd(facts, listing);
+  const tooEarly = explainEarlyEnd(facts, listing);
   const reasons = new Set<string>();
-  const missing = new Map<KeyList, KeyLife[]>();
-  const usedLater = once(() => keysUsedAfter(at, facts));
-  for (const life of listing.unlisted) {
-    const { handle, marks, ended } = life;
+  const missing = new Map<KeyList, KeyEntry[]>();
+  const usedLater = once(() => findKeysUsedLater(at, facts));
+  for (const entry of listing.unlisted) {
+    const { handle, marks, ended } = entry;
     const seen = marks.at(-1)?.time ?? -Infinity;
     // It may be newer than the listing, or it was still there afterwards.
-    if (ended !== undefined || (life.made?.time ?? -Infinity) >= from || seen > at) continue;
-    const kind = record.names.kindOf(life);
+    if (ended !== undefined || (entry.created?.time ?? -Infinity) >= from || seen > at) continue;
+    const kind = record.names.kindOf(entry);
     if (kind === 'session' || later.some(({ keys }) => keys.has(handle))) continue;
     if (usedLater().has(handle)) continue;
-    const owner = creatorOf(record, life) ?? record.names.keyOf(life)?.owner;
+    const owner = creatorOf(record, entry) ?? record.names.keyOf(entry)?.owner;
     const list = whole.find(({ owners }) => owners.some((name) => isSameUser(name, owner)));
     const reason =
-      kind === undefined ? unknownKindReason() : (tooEarly ?? blindSpot(facts, seen, listing));
+      kind === undefined
+        ? unknownKindReason()
+        : (tooEarly ?? explainBlindSpot(facts, seen, listing));
     if (list === undefined) reasons.add(l10n.t(noOwnersList));
     else if (reason !== undefined) reasons.add(reason);
-    else addTo(missing, list, life);
+    else addTo(missing, list, entry);
   }
-  const differences = [...missing].flatMap(([list, lives]): readonly Compared[] => {
-    const lifeOf = (key: ListedKey) => compareKey(record, key, listing.time).life;
-    if (mayBeFiltered(record, list, lives, lifeOf)) return [l10n.t(filtered)];
+  const differences = [...missing].flatMap(([list, entries]): readonly KeyComparison[] => {
+    const entryOf = (key: ListedKey) => compareKey(record, key, listing.time).entry;
+    if (mayBeFiltered(record, list, entries, entryOf)) return [l10n.t(filteredList)];
     const { size } = list.keys;
-    const doubtOn = doubtOnMissing(facts, listing, size === 1 || lives.length > size);
-    return lives.map((life) => ({ handle: life.handle, life, listing, doubt: doubtOn(life) }));
+    const doubtOn = explainMissingKey(facts, listing, size === 1 || entries.length > size);
+    return entries.map((entry) => ({
+      handle: entry.handle,
+      entry,
+      listing,
+      doubt: doubtOn(entry),
+    }));
   });
   return [...reasons, ...differences];
 }
 
 /** Finds the keys that were exported, shared or changed after a list was saved, and so still existed. */
-function keysUsedAfter(time: number, facts: RecordFacts): ReadonlySet<ExactNumber> {
-  const uses = opcodesWith(['export', 'share', 'modify']).flatMap((opcode) =>
+function findKeysUsedLater(time: number, facts: RecordFacts): ReadonlySet<ExactNumber> {
+  const uses = opcodesWithVerbs(['export', 'share', 'modify']).flatMap((opcode) =>
     Array.from(facts.events.withCopies(opcode)).filter(
       (event) => facts.record.timeOf(event) > time,
     ),
@@ -130,19 +145,19 @@ function keysUsedAfter(time: number, facts: RecordFacts): ReadonlySet<ExactNumbe
 }
 
 /** The keys on which the HSMs disagree, unless a later list or a deletion has settled that. */
-export function inconsistent(
+export function findInconsistentKeys(
   listing: ComparedListing,
   all: readonly ComparedListing[],
-): readonly Compared[] {
+): readonly KeyComparison[] {
   const later = all.filter(({ time }) => time.at > listing.time.at).flatMap(({ lists }) => lists);
-  return persistent(listing).flatMap(({ handle, life, facts }) => {
+  return persistentKeys(listing).flatMap(({ handle, entry, facts }) => {
     if (facts.inconsistent === undefined) return l10n.t('It needs a list made with --verbose.');
     const isSettled =
-      (life?.ended?.time ?? -Infinity) > listing.time.from ||
+      (entry?.ended?.time ?? -Infinity) > listing.time.from ||
       later.some(({ keys }) => keys.get(handle)?.facts.inconsistent !== undefined);
     return isSettled || facts.inconsistent.length === 0
       ? []
-      : { handle, life, listing, doubt: undefined };
+      : { handle, entry, listing, doubt: undefined };
   });
 }
 
@@ -151,20 +166,20 @@ function unknownKindReason(): string {
   return l10n.t('Some keys of unknown kind are not listed. They may have been session keys.');
 }
 
-function doubtOnMissing(
+function explainMissingKey(
   facts: RecordFacts,
   listing: ComparedListing,
   areFewListed: boolean,
-): (life: KeyLife) => string | undefined {
+): (entry: KeyEntry) => string | undefined {
   const newest = listing.keys.reduce(
-    (most, { life }) => Math.max(most, life ? firstSeen(life) : most),
+    (most, { entry }) => Math.max(most, entry ? firstSeen(entry) : most),
     -Infinity,
   );
   const doubt = areFewListed
     ? l10n.t('The list has so few of the keys that it may have been made with --filter.')
-    : laterWork(facts, listing);
-  return (life) =>
-    listing.time.source === 'assumed' && firstSeen(life) > newest
+    : explainBusyCluster(facts, listing);
+  return (entry) =>
+    listing.time.source === 'assumed' && firstSeen(entry) > newest
       ? l10n.t(
           'The list has no date, and may be older than the key. Put its date in the file name, or set its time.',
         )
@@ -175,13 +190,17 @@ function doubtOnMissing(
  * If persistent keys are created on most days, some may have been created or deleted between the end of
  * the log and the list.
  */
-function laterWork({ record }: RecordFacts, { time }: ComparedListing): string | undefined {
+function explainBusyCluster(
+  { record }: RecordFacts,
+  { time }: ComparedListing,
+): string | undefined {
   if (time.source !== 'assumed' && record.last >= time.at) return undefined;
   const days = new Set<number>();
   for (let at = record.keys.length - 1; at >= 0 && days.size < busyDays; at--) {
-    const life = record.keys.at(at);
-    if (firstSeen(life) < record.last - 7 * day) break;
-    if (life.made !== undefined && life.kind !== 'session') days.add(dayOf(life.made.time));
+    const entry = record.keys.at(at);
+    if (firstSeen(entry) < record.last - 7 * day) break;
+    if (entry.created !== undefined && entry.kind !== 'session')
+      days.add(dayOf(entry.created.time));
   }
   return days.size < busyDays
     ? undefined
@@ -190,23 +209,23 @@ function laterWork({ record }: RecordFacts, { time }: ComparedListing): string |
       );
 }
 
-function persistent({ keys }: ComparedListing): readonly ComparedKey[] {
+function persistentKeys({ keys }: ComparedListing): readonly ComparedKey[] {
   return keys.filter(({ source, facts }) => source === 'list' && facts.isToken !== false);
 }
 
 /** Whether the log shows a key being inserted, as from a cloned cluster. */
-function wasCopiedIn({ record }: RecordFacts, { appeared }: KeyLife): boolean {
+function wasCopiedIn({ record }: RecordFacts, { appeared }: KeyEntry): boolean {
   const opcode = appeared && record.tableOf(appeared.event).opcode(rowOf(appeared.event));
   return commandOf({ opcode }) === 'insert-key';
 }
 
 /** Why an event between a time and the listing may be missing from the logs. */
-function blindSpot(
+function explainBlindSpot(
   facts: RecordFacts,
   from: number,
   { time }: ComparedListing,
 ): string | undefined {
-  const lack = lackOf(facts, 'whole log', 'separate HSMs');
+  const lack = explainLack(facts, 'whole log', 'separate HSMs');
   if (lack !== undefined) return lack;
   if (facts.lacksOtherHsms(time.at)) return oneHsmReason();
   return facts.gapsBetween(from, time.at).length > 0
@@ -214,8 +233,11 @@ function blindSpot(
     : undefined;
 }
 
-export function earlyEnd({ record }: RecordFacts, { time }: ComparedListing): string | undefined {
-  if (!endsEarly(record, time)) return undefined;
+export function explainEarlyEnd(
+  { record }: RecordFacts,
+  { time }: ComparedListing,
+): string | undefined {
+  if (!endsBeforeListing(record, time)) return undefined;
   return l10n.t(
     'It needs the log up to the list of {0}, and the log ends on {1}.',
     formatUtcDay(time.at),

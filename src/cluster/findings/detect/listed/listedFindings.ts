@@ -3,18 +3,18 @@
  * the verdict.
  */
 import type { RecordFacts } from '../../activity/recordFacts';
-import { observedCalls } from '../calls/callFindings';
-import type { Observed } from '../observations';
-import { observedKeys } from './listedKeys';
-import { observedUsers } from './listedUsers';
-import { observedKeyStore } from './orphanedMaterial';
+import { observeCalls } from '../calls/callFindings';
+import type { SourceCheck } from '../observations';
+import { observeKeys } from './listedKeys';
+import { observeUsers } from './listedUsers';
+import { observeKeyStore } from './orphanedMaterial';
 
-export function observedInListings(facts: RecordFacts): readonly Observed[] {
+export function observeListings(facts: RecordFacts): readonly SourceCheck[] {
   const { listings, keyStore } = facts.record.names;
   const printed = listings.filter((one) => one !== keyStore?.listing);
   return [
-    ...(printed.length === 0 ? [] : [observedKeys(facts, printed), observedUsers(facts, printed)]),
-    ...observedCalls(facts),
-    ...(keyStore === undefined ? [] : [observedKeyStore(facts, keyStore)]),
+    ...(printed.length === 0 ? [] : [observeKeys(facts, printed), observeUsers(facts, printed)]),
+    ...observeCalls(facts),
+    ...(keyStore === undefined ? [] : [observeKeyStore(facts, keyStore)]),
   ];
 }

@@ -1,30 +1,30 @@
 import * as l10n from '@vscode/l10n';
-import { groupedBy } from '../../../../log/maps';
+import { groupBy } from '../../../../log/maps';
 import type { ComparedListing } from '../../../names/comparedListings';
 import { formatKeys, type MentionedKey } from '../../activity/keyWords';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { Wording } from '../../activity/wording';
 import { formatNames } from '../../phrases';
 import { distinct } from '../../series';
-import type { Member, ObservationGroup, Observed } from '../observations';
+import type { ObservedItem, ObservationGroup, SourceCheck } from '../observations';
 import {
-  gone,
-  inconsistent,
-  notLogged,
-  undeleted,
-  type Compared,
-  type Difference,
+  findVanishedKeys,
+  findInconsistentKeys,
+  findUnloggedKeys,
+  findUndeletedKeys,
+  type KeyComparison,
+  type KeyDifference,
 } from './keyComparison';
-import { cutReasons, describeListed, unmatchedReason } from './listingWords';
+import { explainCutLists, describeListed, unmatchedReason } from './listingWords';
 
 const rules = ['key-not-logged', 'deleted-key-listed', 'key-gone', 'key-inconsistent'];
 
-interface KeyMember extends Member, Difference {
+interface KeyMember extends ObservedItem, KeyDifference {
   readonly named: MentionedKey;
 }
 
 /** One finding for each way in which the lists of keys differ from the log. What is in doubt is low. */
-export function observedKeys(facts: RecordFacts, listings: readonly ComparedListing[]): Observed {
+export function observeKeys(facts: RecordFacts, listings: readonly ComparedListing[]): SourceCheck {
   const given = listings.filter(({ lists }) => lists.length > 0);
   const usable = given
     .filter(({ isApplied }) => isApplied)
@@ -32,19 +32,21 @@ export function observedKeys(facts: RecordFacts, listings: readonly ComparedList
   const unusable = [
     ...(given.length === 0 ? [l10n.t('It needs the output of “key list”.')] : []),
     ...(given.length > usable.length ? [unmatchedReason()] : []),
-    ...cutReasons(listings.filter(({ lists, users }) => lists.length > 0 || users.length === 0)),
+    ...explainCutLists(
+      listings.filter(({ lists, users }) => lists.length > 0 || users.length === 0),
+    ),
   ];
   const notTested: { rule: string; reason: string }[] = [];
   const compare = (
     rule: string,
-    find: (listing: ComparedListing) => readonly Compared[],
+    find: (listing: ComparedListing) => readonly KeyComparison[],
     clause: (keys: string, members: readonly KeyMember[]) => string,
   ): readonly ObservationGroup<KeyMember>[] => {
     const all = usable.flatMap(find);
     const reasons = distinct([...unusable, ...all.filter((one) => typeof one === 'string')]);
     notTested.push({ rule, reason: reasons.slice(0, 3).join(' ') });
     const differences = all.filter((one) => typeof one !== 'string');
-    const byDoubt = groupedBy(membersOf(facts, differences), ({ doubt }) => doubt);
+    const byDoubt = groupBy(toMembers(facts, differences), ({ doubt }) => doubt);
     const describe = (members: readonly KeyMember[]): Wording => {
       const keys = members.map(({ named }) => named);
       return describeListed((isShort) => clause(formatKeys(keys, isShort), members), members);
@@ -57,22 +59,22 @@ export function observedKeys(facts: RecordFacts, listings: readonly ComparedList
   const groups = [
     ...compare(
       'key-not-logged',
-      (listing) => notLogged(facts, listing),
+      (listing) => findUnloggedKeys(facts, listing),
       (keys) => l10n.t('The cluster has {0}, which the log never created', keys),
     ),
     ...compare(
       'deleted-key-listed',
-      (listing) => undeleted(facts, listing),
+      (listing) => findUndeletedKeys(facts, listing),
       (keys) => l10n.t('The cluster still has {0}, which the log deleted', keys),
     ),
     ...compare(
       'key-gone',
-      (listing) => gone(facts, listing, usable),
+      (listing) => findVanishedKeys(facts, listing, usable),
       (keys) => l10n.t('The cluster lacks {0}, which the log never deleted', keys),
     ),
     ...compare(
       'key-inconsistent',
-      (listing) => inconsistent(listing, usable),
+      (listing) => findInconsistentKeys(listing, usable),
       (keys, members) =>
         l10n.t('The HSMs disagree about {0} ({1})', keys, formatAttributes(members)),
     ),
@@ -81,15 +83,18 @@ export function observedKeys(facts: RecordFacts, listings: readonly ComparedList
 }
 
 /** One difference for each handle: the first certain one, or else the first. */
-function membersOf(facts: RecordFacts, differences: readonly Difference[]): readonly KeyMember[] {
+function toMembers(
+  facts: RecordFacts,
+  differences: readonly KeyDifference[],
+): readonly KeyMember[] {
   const members = new Map<string, KeyMember>();
-  for (const { handle, life, listing, doubt } of differences) {
-    const named = facts.labelled(handle, listing.time.at);
-    const { event } = life?.ended ?? life?.made ?? life?.appeared ?? {};
+  for (const { handle, entry, listing, doubt } of differences) {
+    const named = facts.mentionKey(handle, listing.time.at);
+    const { event } = entry?.ended ?? entry?.created ?? entry?.appeared ?? {};
     const [key, events] = [named.handle, event === undefined ? [] : [event]];
     const known = members.get(key);
     if (known === undefined || (known.doubt !== undefined && doubt === undefined))
-      members.set(key, { handle, life, listing, doubt, named, subject: key, key, events });
+      members.set(key, { handle, entry, listing, doubt, named, subject: key, key, events });
   }
   return [...members.values()];
 }

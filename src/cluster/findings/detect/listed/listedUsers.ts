@@ -7,22 +7,25 @@ import type { RecordFacts } from '../../activity/recordFacts';
 import { formatNames } from '../../phrases';
 import { isSerious } from '../../rules/rule';
 import { distinct, endOf } from '../../series';
-import { involvedIn, timeOf, type Finding } from '../finding';
-import { lackOf } from '../needs';
-import type { Member, ObservationGroup, Observed } from '../observations';
-import { earlyEnd } from './keyComparison';
-import { cutReasons, describeListed, unmatchedReason } from './listingWords';
+import { listInvolved, findingTime, type Finding } from '../finding';
+import { explainLack } from '../needs';
+import type { ObservedItem, ObservationGroup, SourceCheck } from '../observations';
+import { explainEarlyEnd } from './keyComparison';
+import { explainCutLists, describeListed, unmatchedReason } from './listingWords';
 
 const rules = ['admin-without-mfa', 'user-locked', 'user-inconsistent', 'user-not-logged'];
 const refusalRules = new Set(['old-password', 'refused-logins', 'password-spray']);
 
-interface UserMember extends Member, ListedUser {
+interface UserMember extends ObservedItem, ListedUser {
   readonly listing: ComparedListing;
   readonly user: string;
 }
 
 /** What the newest list of users shows. */
-export function observedUsers(facts: RecordFacts, listings: readonly ComparedListing[]): Observed {
+export function observeUsers(
+  facts: RecordFacts,
+  listings: readonly ComparedListing[],
+): SourceCheck {
   const given = listings.filter(({ users }) => users.length > 0);
   const usable = given.filter(({ keys, isApplied }) => isApplied || keys.length === 0);
   if (usable.length === 0) {
@@ -35,8 +38,8 @@ export function observedUsers(facts: RecordFacts, listings: readonly ComparedLis
         : l10n.t('It needs the output of “user list”.');
     return { rules, notTested: rules.map((rule) => ({ rule, reason })) };
   }
-  const users = newestUsers(facts, usable);
-  const comparable = usable.filter((listing) => blindSpot(facts, listing) === undefined);
+  const users = listNewestUsers(facts, usable);
+  const comparable = usable.filter((listing) => explainBlindSpot(facts, listing) === undefined);
   const groups = (found: readonly Finding[]): readonly ObservationGroup<UserMember>[] => [
     {
       rule: 'admin-without-mfa',
@@ -48,7 +51,7 @@ export function observedUsers(facts: RecordFacts, listings: readonly ComparedLis
           : l10n.t('{0} are admins without MFA', who),
       ),
     },
-    ...locks(facts, users, found),
+    ...findLockedUsers(facts, users, found),
     {
       rule: 'user-inconsistent',
       members: users.filter(({ inconsistent }) => inconsistent.length > 0),
@@ -58,28 +61,31 @@ export function observedUsers(facts: RecordFacts, listings: readonly ComparedLis
         return l10n.t('The HSMs disagree about {0} ({1})', who, what);
       }),
     },
-    ...notLogged(facts, comparable),
+    ...findUnloggedUsers(facts, comparable),
   ];
   // A cut-off list of keys does not matter here. Only a cut-off list of users may hide a user.
-  const cut = cutReasons(
+  const cut = explainCutLists(
     listings.flatMap((one) =>
       one.users.length > 0 || one.lists.length === 0 ? { ...one, lists: [] } : [],
     ),
   );
   const notTested = rules.map((rule) => {
-    const blind = rule === 'user-not-logged' ? usable.map((one) => blindSpot(facts, one)) : [];
+    const blind =
+      rule === 'user-not-logged' ? usable.map((one) => explainBlindSpot(facts, one)) : [];
     return { rule, reason: distinct([...cut, ...blind]).join(' ') };
   });
   return { rules, groups, notTested };
 }
 
 /** Why the creation of a listed user may be missing from the log; undefined if it must be there. */
-function blindSpot(facts: RecordFacts, listing: ComparedListing): string | undefined {
-  return lackOf(facts, 'whole log', 'separate HSMs', 'first day') ?? earlyEnd(facts, listing);
+function explainBlindSpot(facts: RecordFacts, listing: ComparedListing): string | undefined {
+  return (
+    explainLack(facts, 'whole log', 'separate HSMs', 'first day') ?? explainEarlyEnd(facts, listing)
+  );
 }
 
 /** The listed users whom the log never created, and those whom it had deleted. */
-function notLogged(
+function findUnloggedUsers(
   facts: RecordFacts,
   listings: readonly ComparedListing[],
 ): readonly ObservationGroup<UserMember>[] {
@@ -88,10 +94,10 @@ function notLogged(
     // AWS's own user comes with the HSM.
     for (const listed of listing.users.filter(({ name }) => userKey(name) !== 'app_user')) {
       const [subject, user] = [userKey(listed.name), facts.record.userName(listed.name)];
-      const lives = facts.usersNamed(user).filter(({ made }) => made !== undefined);
-      const { ended } = lives.at(-1) ?? {};
+      const entries = facts.usersNamed(user).filter(({ created }) => created !== undefined);
+      const { ended } = entries.at(-1) ?? {};
       const member = { ...listed, listing, subject, user, events: ended ? [ended.event] : [] };
-      if (lives.length === 0) uncreated.set(subject, member);
+      if (entries.length === 0) uncreated.set(subject, member);
       else if (
         listing.time.source !== 'assumed' &&
         ended !== undefined &&
@@ -113,7 +119,7 @@ function notLogged(
 }
 
 /** A locked user is only a low finding if an incident already reports the refused logins that led to it. */
-function locks(
+function findLockedUsers(
   facts: RecordFacts,
   users: readonly UserMember[],
   found: readonly Finding[],
@@ -126,7 +132,11 @@ function locks(
         exception === undefined &&
         endOf(rows) >= facts.from,
     )
-    .map((one) => ({ users: involvedIn(one).users, time: timeOf(one), last: endOf(one.rows) }));
+    .map((one) => ({
+      users: listInvolved(one).users,
+      time: findingTime(one),
+      last: endOf(one.rows),
+    }));
   const isExplained = ({ user, listing }: UserMember): boolean => {
     const login = lastLogin(facts, user);
     return refusals.some(
@@ -166,7 +176,7 @@ function describer(clause: (who: string, members: readonly UserMember[]) => stri
 }
 
 /** The users of the newest list, without those who were deleted after it was saved. */
-function newestUsers(
+function listNewestUsers(
   facts: RecordFacts,
   listings: readonly ComparedListing[],
 ): readonly UserMember[] {
@@ -175,10 +185,10 @@ function newestUsers(
   for (const listing of listings.filter(({ time }) => time.at === newest)) {
     for (const listed of listing.users) {
       const [subject, user] = [userKey(listed.name), facts.record.userName(listed.name)];
-      const { made, ended } = facts.userAt(user, newest) ?? {};
+      const { created, ended } = facts.userAt(user, newest) ?? {};
       if (ended !== undefined && ended.time > listing.time.from) continue;
       // Cite the last login, because any lockout came after it.
-      const event = facts.lastLoginOf(user)?.event ?? made?.event;
+      const event = facts.lastLoginOf(user)?.event ?? created?.event;
       const events = event === undefined ? [] : [event];
       members.set(subject, { ...listed, listing, subject, user, events });
     }

@@ -31,7 +31,7 @@ export function unmatchedReason(): string {
 }
 
 /** Says if a list is incomplete. The part that was read is still compared. */
-export function cutReasons(listings: readonly ComparedListing[]): readonly string[] {
+export function explainCutLists(listings: readonly ComparedListing[]): readonly string[] {
   const isCut = listings.some(
     ({ isCut, lists }) => isCut === true || lists.some(({ keys, total = 0 }) => keys.size < total),
   );

@@ -1,18 +1,18 @@
 import * as l10n from '@vscode/l10n';
-import { shownLabel } from '../../../../log/listings/keyLabel';
-import { groupedBy } from '../../../../log/maps';
+import { formatKeyLabel } from '../../../../log/listings/keyLabel';
+import { groupBy } from '../../../../log/maps';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { KeyStore } from '../../../names/keyStore';
 import type { RecordFacts } from '../../activity/recordFacts';
 import type { Wording } from '../../activity/wording';
 import { formatSome, joinSentences } from '../../phrases';
 import { dayOf } from '../../series';
-import type { Member, ObservationGroup, Observed } from '../observations';
+import type { ObservedItem, ObservationGroup, SourceCheck } from '../observations';
 
 const rule = 'kms-material-left';
 
 /** The KMS keys that were deleted without their material: one finding for each day. */
-export function observedKeyStore({ record, from }: RecordFacts, keyStore: KeyStore): Observed {
+export function observeKeyStore({ record, from }: RecordFacts, keyStore: KeyStore): SourceCheck {
   const { calls, keys, isAmbiguous, listing } = keyStore;
   const failures = calls.filter(({ isMaterialLeft }) => isMaterialLeft);
   const listed = new Map(
@@ -23,12 +23,12 @@ export function observedKeyStore({ record, from }: RecordFacts, keyStore: KeySto
     ),
   );
   const members = failures.map(({ arn, time, handle }) => {
-    const { made, handle: paired } = keys.get(arn) ?? {};
+    const { created, handle: paired } = keys.get(arn) ?? {};
     const key = (listed.get(arn)?.handle ?? paired ?? handle)?.toString();
-    return { subject: arn, time, key, events: made && [made.event] };
+    return { subject: arn, time, key, events: created && [created.event] };
   });
   const groups = Array.from(
-    groupedBy(members, ({ time }) => dayOf(time)).values(),
+    groupBy(members, ({ time }) => dayOf(time)).values(),
     (own): ObservationGroup => ({ rule, members: own, sure: 'recorded', describe }),
   );
   const reason = joinSentences(
@@ -49,11 +49,11 @@ export function observedKeyStore({ record, from }: RecordFacts, keyStore: KeySto
   return { rules: [rule], groups: () => groups, notTested, notes };
 }
 
-function describe(members: readonly Member[]): Wording {
+function describe(members: readonly ObservedItem[]): Wording {
   const keys = formatSome(members, ({ subject, key }) =>
     key === undefined
-      ? shownLabel(subject)
-      : l10n.t('{0} (inferred to be key {1})', shownLabel(subject), key),
+      ? formatKeyLabel(subject)
+      : l10n.t('{0} (inferred to be key {1})', formatKeyLabel(subject), key),
   );
   const count = l10n.t('{0} KMS keys', formatInteger(members.length));
   const clause = (what: string): string =>

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import { findingsBadge } from '../../../../../src/answers/explorerModel/findings/findingsModel';
+import { buildFindingsBadge } from '../../../../../src/answers/explorerModel/findings/findingsModel';
 import { shownFindings } from '../../../../fixtures/shownFindings';
 import { atOnce } from '../../../../../src/log/slices';
-import { clientLogOf } from '../../../../../src/log/client/indexing/clientIndex';
+import { indexClientLog } from '../../../../../src/log/client/indexing/clientIndex';
 import type { ExplorerModel } from '../../../../../src/answers/explorerModel/explorerModel';
 import { seededRandom } from '../../../../fixtures/sample/random';
 import { connected, connecting, clientRecord } from '../../../../fixtures/clientLines';
@@ -27,11 +27,11 @@ function explored(
 ): ExplorerModel {
   const model = emptyExplorer(cluster);
   const clients = logs.map((lines) => ({
-    log: atOnce(clientLogOf(lines.join('\n'))),
+    log: atOnce(indexClientLog(lines.join('\n'))),
     name: 'app.log',
   }));
   atOnce(model.setLogs(recordLogs(cluster.events), false, { clients, hsms }));
-  atOnce(model.explain());
+  atOnce(model.replay());
   return model;
 }
 
@@ -192,7 +192,7 @@ describe('client lines in the explorer', () => {
       assert.equal(events?.label, 'Show 12 entries');
       assert.equal(atOnce(model.search(events.search)).coverage.shown, 12);
       assert.deepEqual(shownFindings(model).failures.items, items);
-      assert.equal(findingsBadge(model.facts, model.selection)?.count, String(length + 3));
+      assert.equal(buildFindingsBadge(model.facts, model.selection)?.count, String(length + 3));
     }
   });
 
@@ -204,7 +204,7 @@ describe('client lines in the explorer', () => {
       failures.items.map(({ headline, explanations }) => [headline, explanations[0]?.label]),
       [[refusal, 'What to do']],
     );
-    assert.equal(findingsBadge(model.facts, model.selection)?.label, '1 client failure');
+    assert.equal(buildFindingsBadge(model.facts, model.selection)?.label, '1 client failure');
   });
 
   it('rank a cause above the code that it makes calls return', () => {
@@ -339,7 +339,9 @@ describe('client lines in the explorer', () => {
   });
 
   it('are read once for a word, whatever filters are added', () => {
-    const log = atOnce(clientLogOf([clientRecord(), connecting('10.0.1.10'), 'done'].join('\n')));
+    const log = atOnce(
+      indexClientLog([clientRecord(), connecting('10.0.1.10'), 'done'].join('\n')),
+    );
     const model = emptyExplorer(new SimulatedCluster(1));
     let isGone = false;
     const guarded = { ...log, text: (row: number) => (isGone ? assert.fail() : log.text(row)) };

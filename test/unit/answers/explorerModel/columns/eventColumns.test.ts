@@ -29,6 +29,6 @@ describe('the columns of a log without times', () => {
     const log = AuditLog.of(auditLogText(20, 3).replace(/^Time:.*\n/gm, ''));
     const events = new EventColumns();
     atOnce(events.read([{ log, table: log.table, name: 'hsm' }]));
-    assert.deepEqual([events.placeAt(-Infinity), events.placeAt(Infinity)], [0, 20]);
+    assert.deepEqual([events.positionAt(-Infinity), events.positionAt(Infinity)], [0, 20]);
   });
 });

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { matchingRows } from '../../../../../src/log/search/matchingRows';
+import { findMatchingRows } from '../../../../../src/log/search/matchingRows';
 import { parseSearch } from '../../../../../src/log/search/parseSearch';
 import { clockOfNow } from '../../../../../src/log/search/searchTimes';
 import { atOnce } from '../../../../../src/log/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { EventColumns } from '../../../../../src/answers/explorerModel/columns/eventColumns';
-import { foundEvents } from '../../../../../src/answers/explorerModel/columns/foundEvents';
+import { findMatchingEvents } from '../../../../../src/answers/explorerModel/columns/foundEvents';
 import { auditLogs } from '../../../../fixtures/auditLogs';
 import { clusterStory, recordLogs } from '../../../../fixtures/cluster/clusterStory';
 import { slowlyFinds } from '../../../../fixtures/slowSearch';
@@ -19,7 +19,7 @@ function explored(log: AuditLog, name = 'hsm') {
   atOnce(events.read(logs));
   const rows = [...events.columns.rows.subarray(0, events.length)];
   const find = (text: string): readonly number[] => {
-    const found = atOnce(foundEvents(parseSearch(text, clock), logs, events));
+    const found = atOnce(findMatchingEvents(parseSearch(text, clock), logs, events));
     return rows.filter((_row, place) => found.has(place));
   };
   return { rows, find };
@@ -71,13 +71,13 @@ describe("a search in the explorer's columns", () => {
     const log = AuditLog.of(`${story.eventText(0)}\nUser id : 48879`);
     for (const text of ['48879', '0xbeef']) {
       assert.deepEqual(explored(log).find(text), [0]);
-      assert.deepEqual([...matchingRows(parseSearch(text, clock), { table: log.table })], [0]);
+      assert.deepEqual([...findMatchingRows(parseSearch(text, clock), { table: log.table })], [0]);
     }
   });
 
   it("finds digits of an HSM's name, as the text and the command line do", () => {
     const name = 'hsm-a765432b';
-    const expected = matchingRows(parseSearch('765432', clock), { table: story.table, name });
+    const expected = findMatchingRows(parseSearch('765432', clock), { table: story.table, name });
     assert.equal(expected.length, story.length);
     assert.deepEqual(explored(story, name).find('765432'), [...expected]);
   });

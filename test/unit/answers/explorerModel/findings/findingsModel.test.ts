@@ -1,22 +1,22 @@
 import assert from 'node:assert/strict';
 import { groupOfOne } from '../../../../../src/cluster/findings/detect/observations';
-import { exploredLog } from '../../../../../src/answers/explorerModel/exploredLog';
+import { toExploredLog } from '../../../../../src/answers/explorerModel/exploredLog';
 import { ExplorerModel } from '../../../../../src/answers/explorerModel/explorerModel';
 import {
-  findingsBadge,
+  buildFindingsBadge,
   FindingsModel,
 } from '../../../../../src/answers/explorerModel/findings/findingsModel';
-import type { ShownFindings } from '../../../../../src/answers/explorerModel/findings/shownFindings';
-import { textOf } from '../../../../../src/answers/explorerModel/shown';
+import type { FindingsViewModel } from '../../../../../src/answers/explorerModel/findings/shownFindings';
+import { toPlainText } from '../../../../../src/answers/explorerModel/shown';
 import { LogSet } from '../../../../../src/answers/logSet';
 import type { NamedLog } from '../../../../../src/answers/namedLog';
-import { verdictOf, type AuditOptions } from '../../../../../src/answers/questions/audit';
+import { auditLogs, type AuditOptions } from '../../../../../src/answers/questions/audit';
 import { ReadAction } from '../../../../../src/answers/reading/readableLogs';
-import { verdictInSteps } from '../../../../../src/cluster/findings/findings';
+import { buildVerdict } from '../../../../../src/cluster/findings/findings';
 import { withReview } from '../../../../../src/cluster/findings/incidents/reviews';
 import { withException } from '../../../../../src/cluster/findings/rules/editRules';
 import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
-import { frameOf } from '../../../../../src/cluster/findings/words/incidentFrame';
+import { buildIncidentFooter } from '../../../../../src/cluster/findings/words/incidentFrame';
 import { locateIncidents } from '../../../../../src/answers/explorerModel/overview/openIncidents';
 import { atOnce } from '../../../../../src/log/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
@@ -27,19 +27,19 @@ import { tellStory } from '../../../../fixtures/sample/story';
 import { shownFindings } from '../../../../fixtures/shownFindings';
 
 const lengths = { incidents: 1000, changes: 1000, excepted: 1000 };
-const notesOf = ({ notes }: ShownFindings) =>
-  notes.map(({ words, action }) => `${textOf(words)} [${action?.label ?? ''}]`).join('\n');
-const badgeOf = (model: ExplorerModel) => findingsBadge(model.facts, model.selection);
+const notesOf = ({ notes }: FindingsViewModel) =>
+  notes.map(({ words, action }) => `${toPlainText(words)} [${action?.label ?? ''}]`).join('\n');
+const badgeOf = (model: ExplorerModel) => buildFindingsBadge(model.facts, model.selection);
 
 describe('the Findings view', () => {
   let logs: readonly NamedLog[];
   const audit = (options?: AuditOptions) =>
-    atOnce(verdictOf(new LogSet(logs), readRules('{}'), options));
+    atOnce(auditLogs(new LogSet(logs), readRules('{}'), options));
 
   function explore(rules = '{}', now = Date.UTC(2026, 3, 18), own = logs): ExplorerModel {
     const model = new ExplorerModel({ now: () => now, locale: 'en-GB' });
-    atOnce(model.setLogs(own.map(exploredLog)));
-    atOnce(model.explain());
+    atOnce(model.setLogs(own.map(toExploredLog)));
+    atOnce(model.replay());
     atOnce(model.checkRules(readRules(rules)));
     return model;
   }
@@ -58,22 +58,22 @@ describe('the Findings view', () => {
     assert.deepEqual(
       shown.incidents.items.map(({ id, level, headline, steps, explanations }) => [
         [id, level, headline],
-        steps.map(({ words, why }) => [textOf(words), textOf(why)]),
-        explanations.map(({ label, words }) => ({ label, text: textOf(words) })),
+        steps.map(({ words, why }) => [toPlainText(words), toPlainText(why)]),
+        explanations.map(({ label, words }) => ({ label, text: toPlainText(words) })),
       ]),
       incidents.map((one) => [
         [one.id, one.level, one.headline],
         one.steps.map(({ sentence, why = '' }) => [sentence, why]),
-        frameOf(one).explanations,
+        buildIncidentFooter(one).explanations,
       ]),
     );
     assert.deepEqual(
-      shown.changes.items.map(({ words }) => textOf(words)),
+      shown.changes.items.map(({ words }) => toPlainText(words)),
       changes.map(({ sentence }) => sentence),
     );
     assert.deepEqual(
       shown.routine.items.map(({ who, what, howOften, perDay }) => [
-        `${textOf(who)} ${what} ${howOften}`.toLowerCase(),
+        `${toPlainText(who)} ${what} ${howOften}`.toLowerCase(),
         perDay.reduce((sum, count) => sum + count),
         perDay.length,
       ]),
@@ -98,7 +98,7 @@ describe('the Findings view', () => {
       const { coverage, findings } = atOnce(model.search(events!.search));
       assert.match(events!.label, new RegExp(`^Show ${coverage.shown} events?$`), headline);
       assert.deepEqual(
-        findings.map(({ words }) => textOf(words)),
+        findings.map(({ words }) => toPlainText(words)),
         [headline],
       );
       const { verdict, chosen, notes } = shownFindings(model);
@@ -112,7 +112,9 @@ describe('the Findings view', () => {
       explore('{}', Date.UTC(2026, 3, 16, 23, 59)),
     ).verdict!;
     assert.ok(incidents.items.some(({ when }) => when === 'Today 23:41 – 23:44'));
-    const more = changes.items.map(({ words }) => /\((\d+) more like it\)$/.exec(textOf(words)));
+    const more = changes.items.map(({ words }) =>
+      /\((\d+) more like it\)$/.exec(toPlainText(words)),
+    );
     assert.equal(
       more.reduce((sum, found) => sum + 1 + Number(found?.[1] ?? 0), 0),
       audit().changes.length,
@@ -133,7 +135,7 @@ describe('the Findings view', () => {
       );
       assert.equal(badgeOf(model)?.count, String(kept.length));
       assert.deepEqual(
-        shown.changes.items.map(({ words }) => textOf(words)).sort(),
+        shown.changes.items.map(({ words }) => toPlainText(words)).sort(),
         findings
           .flatMap(({ incident, sentence }) =>
             kept.some(({ id }) => id === incident) ? [] : sentence,
@@ -179,7 +181,7 @@ describe('the Findings view', () => {
       reviewed.items.map(({ id, reason }) => [id, reason]),
       [[first?.id, 'Ticket 4711']],
     );
-    assert.match(textOf(excepted.items[0]!.words), /imported .* Reason: A migration$/);
+    assert.match(toPlainText(excepted.items[0]!.words), /imported .* Reason: A migration$/);
     assert.equal(incidents.items.length, rest.length - 2);
     assert.equal(badgeOf(model)?.label, `${rest.length - 2} incidents to review`);
   });
@@ -271,9 +273,11 @@ describe('the Findings view', () => {
   it('says that certificate events alone were not tested', () => {
     const model = emptyExplorer(smallCluster());
     atOnce(
-      model.setLogs([{ name: 'a', log: AuditLog.of(auditLog(certificateText)) }].map(exploredLog)),
+      model.setLogs(
+        [{ name: 'a', log: AuditLog.of(auditLog(certificateText)) }].map(toExploredLog),
+      ),
     );
-    atOnce(model.explain());
+    atOnce(model.replay());
     atOnce(model.checkRules());
     assert.match(
       notesOf(shownFindings(model)),
@@ -288,7 +292,7 @@ describe('the Findings view', () => {
     const cluster = smallCluster();
     const model = emptyExplorer(cluster);
     assert.match(notesOf(shownFindings(model)), /^Nothing was tested/);
-    atOnce(model.setLogs(logs.map(exploredLog)));
+    atOnce(model.setLogs(logs.map(toExploredLog)));
     assert.equal(shownFindings(model).verdict, undefined);
     assert.match(notesOf(shownFindings(model)), /^Checking the rules/);
     assert.equal(badgeOf(model), undefined);
@@ -347,7 +351,7 @@ describe('the Findings view', () => {
       },
     ];
     const rules = { ...defaults, rules: [rule] };
-    const verdict = atOnce(verdictInSteps(model.facts.record!, rules, { observed }));
+    const verdict = atOnce(buildVerdict(model.facts.record!, rules, { observed }));
     const facts = {
       ...model.facts,
       verdict,
@@ -355,7 +359,7 @@ describe('the Findings view', () => {
     };
     const found = (search: string) => {
       atOnce(model.search(search));
-      return atOnce(new FindingsModel().show(facts, model.selection)).verdict!.incidents.items;
+      return atOnce(new FindingsModel().buildView(facts, model.selection)).verdict!.incidents.items;
     };
     const [shown] = found('key:9999');
     assert.deepEqual([shown?.headline, shown?.events], ['Seen', undefined]);

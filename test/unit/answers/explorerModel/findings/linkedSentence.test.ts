@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import { linker } from '../../../../../src/answers/explorerModel/findings/linkedSentence';
-import { textOf } from '../../../../../src/answers/explorerModel/shown';
+import { createLinker } from '../../../../../src/answers/explorerModel/findings/linkedSentence';
+import { toPlainText } from '../../../../../src/answers/explorerModel/shown';
 
 describe('the links in the sentence of a finding', () => {
-  const linked = linker({
+  const linked = createLinker({
     users: ['admin', 'app', 'a "b"'],
     keys: ['7', '8', '262152'],
     hsms: ['hsm-a4tzqk7wnme'],
@@ -18,7 +18,7 @@ describe('the links in the sentence of a finding', () => {
   for (const [sentence, terms] of Object.entries(cases)) {
     it(`are only its users, keys and HSMs: ${sentence}`, () => {
       const words = linked(sentence);
-      assert.equal(textOf(words), sentence);
+      assert.equal(toPlainText(words), sentence);
       assert.equal(words.flatMap(({ term }) => term ?? []).join(' '), terms);
     });
   }

@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import type { ExplorerModel } from '../../../../../src/answers/explorerModel/explorerModel';
 import { InventoryModel } from '../../../../../src/answers/explorerModel/inventory/inventoryModel';
-import { textOf } from '../../../../../src/answers/explorerModel/shown';
+import { toPlainText } from '../../../../../src/answers/explorerModel/shown';
 import { readLogs } from '../../../../../src/answers/reading/fileReading';
 import { ReadAction } from '../../../../../src/answers/reading/readableLogs';
 import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
@@ -35,7 +35,7 @@ describe('the Users and Keys views of the sample @slow', () => {
       const state = JSON.parse((await runOnDisk(words)).output) as Record<string, Row[]>;
       const search = at === undefined ? '' : `until:${at}`;
       const date = (time: unknown): string =>
-        model.facts.clock.shortDate(Date.parse(time as string) * 1000);
+        model.facts.format.shortDate(Date.parse(time as string) * 1000);
       const on = (row: Row): string => `${(row.on as string[]).length} of 2 HSMs`;
       const yes = (value: unknown): string => (value === null ? 'Unknown' : value ? 'Yes' : 'No');
       const sorted = (rows: readonly unknown[][]) => rows.map((row) => row.join('|')).sort();
@@ -103,15 +103,18 @@ describe('the Users and Keys views of the sample @slow', () => {
     assert.deepEqual(terms.slice(0, 3), ['key:262155', 'key:262153', 'key:262162']);
     const [first] = shownInventory(model, 'users').cells;
     assert.match(
-      textOf(first!.usual!.below!),
+      toPlainText(first!.usual!.below!),
       /^17 Apr: logged in for the first time in at least 46 days$/,
     );
   });
 
   it('say what a user usually does, and when a key was last exported', () => {
     const [payments] = shownInventory(model, 'users', 'user:pay*').cells;
-    assert.equal(textOf(payments!.usual!.words), 'Exports session keys, about 2 each working day');
-    assert.equal(textOf(payments!.lastLogin!.below!), '68 refused since');
+    assert.equal(
+      toPlainText(payments!.usual!.words),
+      'Exports session keys, about 2 each working day',
+    );
+    assert.equal(toPlainText(payments!.lastLogin!.below!), '68 refused since');
     const exported = shownInventory(model, 'keys', 'release').rows.map((row) => row.exported);
     assert.deepEqual(exported, ['16 Apr 23:44', 'Never']);
   });
@@ -138,7 +141,7 @@ describe('the Users and Keys views of the sample @slow', () => {
     assert.ok(titles('users').includes('1 deleted user'));
     assert.ok(!titles('users', 'until:2026-03-20').includes('1 deleted user'));
     const [deleted] = shownInventory(model, 'keys', 'key:262152').shown.groups;
-    assert.match(textOf(deleted!.items[0]!), /262152 Deleted on 10 April by payments_app\.$/);
+    assert.match(toPlainText(deleted!.items[0]!), /262152 Deleted on 10 April by payments_app\.$/);
   });
 });
 
@@ -179,7 +182,7 @@ describe('the Users and Keys views', () => {
     const model = listedExplorer(logs, { 'keys.json': keys, 'users.json': users });
     const [old] = shownInventory(model, 'keys', 'old-*').cells;
     assert.deepEqual(old!.key!.words[0], { text: 'old-root', look: 'inferred' });
-    assert.equal(textOf(old!.on!.words), 'All HSMs');
+    assert.equal(toPlainText(old!.on!.words), 'All HSMs');
     assert.deepEqual(shownInventory(model, 'keys', 'tls').cells[0]!.key!.words[0], {
       text: 'tls-root',
     });
@@ -214,9 +217,9 @@ describe('the Users and Keys views', () => {
     );
     const view = new InventoryModel('keys', listedExplorer(logs, files));
     atOnce(view.build(namedListings(files)));
-    const notes = view.show(undefined).listings.slice(0, 2);
+    const notes = view.buildView(undefined).listings.slice(0, 2);
     assert.deepEqual(
-      notes.map(({ words }) => [textOf(words), words[1]?.action]),
+      notes.map(({ words }) => [toPlainText(words), words[1]?.action]),
       [
         ['Calls of AWS KMS from CreateKey.json.', 'listing /lists/CreateKey.json'],
         ['Calls of AWS KMS from DeleteKey.json.', 'listing /lists/DeleteKey.json'],
@@ -241,9 +244,12 @@ describe('the Users and Keys views', () => {
       column: 'on',
       isDown: false,
     }).cells;
-    assert.deepEqual([textOf(first!.on!.words), first!.on!.tone], ['1 of 2 HSMs', 'warning']);
+    assert.deepEqual([toPlainText(first!.on!.words), first!.on!.tone], ['1 of 2 HSMs', 'warning']);
     assert.equal(first!.on!.title, 'The log does not show it on hsm-bbbbbbbbbbb.');
-    assert.deepEqual([textOf(second!.on!.words), second!.on!.tone], ['2 of 2 HSMs', undefined]);
+    assert.deepEqual(
+      [toPlainText(second!.on!.words), second!.on!.tone],
+      ['2 of 2 HSMs', undefined],
+    );
   });
 
   it('do not warn of a key whose copy may have come just after the other HSM’s log ends', () => {
@@ -255,7 +261,7 @@ describe('the Users and Keys views', () => {
       '60.1 b 2.1 LOGIN ann',
     );
     const [key] = shownInventory(listedExplorer(logs), 'keys', '').cells;
-    assert.deepEqual([textOf(key!.on!.words), key!.on!.tone], ['At least 1', undefined]);
+    assert.deepEqual([toPlainText(key!.on!.words), key!.on!.tone], ['At least 1', undefined]);
   });
 
   it('show a lockout that only the wrong passwords suggest', () => {
@@ -288,21 +294,21 @@ describe('the Users and Keys views', () => {
   it('name a user who is gone without a deletion', () => {
     const model = listedExplorer(scriptedLogs('0 a 1.1 LOGIN bob', '60 a 2.1 LOGIN bob !206'));
     const { shown } = shownInventory(model, 'users');
-    assert.match(textOf(shown.notes[0]!.words), /^No HSM has bob any more/);
+    assert.match(toPlainText(shown.notes[0]!.words), /^No HSM has bob any more/);
   });
 
   it('offer to read the rest of a partly loaded cluster, and do not claim “Never”', () => {
     const model = listedExplorer(logs);
     model.setState({ ...model.facts.state, canFetch: true, unread: [{ from: 0, to: 1 }] });
     const { shown, rows } = shownInventory(model, 'keys');
-    assert.match(textOf(shown.notes[0]!.words), /^Only part of the log is loaded/);
+    assert.match(toPlainText(shown.notes[0]!.words), /^Only part of the log is loaded/);
     assert.equal(shown.notes[0]!.action!.id, ReadAction.rest);
     assert.equal(rows[0]!.exported, 'Not in log');
   });
 
   it('say why they are empty', () => {
     const why = (model: ExplorerModel, search = ''): string =>
-      textOf(shownInventory(model, 'users', search).shown.empty!.words);
+      toPlainText(shownInventory(model, 'users', search).shown.empty!.words);
     assert.match(why(listedExplorer([])), /^There are no audit events/);
     assert.match(why(listedExplorer(logs), 'until:2020-01-01'), /no user at this time/);
     const several = logs.map((log, at) => ({ ...log, cluster: `cluster-${at}` }));

@@ -9,7 +9,7 @@ const script = [onEach('ab', 100), '150 a 0.0 -', onEach('ab', 200), onEach('ab'
 function explored(isGuessed: boolean): ExplorerModel {
   const model = new ExplorerModel({ now: () => 0, locale: 'en-GB' });
   atOnce(model.setLogs(logsOf(script, { isGuessed })));
-  atOnce(model.explain());
+  atOnce(model.replay());
   atOnce(model.checkRules());
   return model;
 }

@@ -1,24 +1,24 @@
 import assert from 'node:assert/strict';
-import { exploredLog } from '../../../../../src/answers/explorerModel/exploredLog';
+import { toExploredLog } from '../../../../../src/answers/explorerModel/exploredLog';
 import { ExplorerModel } from '../../../../../src/answers/explorerModel/explorerModel';
 import type { Overview } from '../../../../../src/answers/explorerModel/shown';
 import { LogSet } from '../../../../../src/answers/logSet';
 import type { NamedLog } from '../../../../../src/answers/namedLog';
-import { verdictOf } from '../../../../../src/answers/questions/audit';
+import { auditLogs } from '../../../../../src/answers/questions/audit';
 import { withReview } from '../../../../../src/cluster/findings/incidents/reviews';
 import { withException } from '../../../../../src/cluster/findings/rules/editRules';
 import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
 import { logOf, rowOf } from '../../../../../src/cluster/record/recordLog';
 import { atOnce } from '../../../../../src/log/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
-import { idOfRow } from '../../../../../src/answers/explorerModel/columns/eventIds';
+import { eventIdOfRow } from '../../../../../src/answers/explorerModel/columns/eventIds';
 import { eventLinesOf, textOf } from '../../../../fixtures/exploredCluster';
 import { tellStory } from '../../../../fixtures/sample/story';
 
 function explore(logs: readonly NamedLog[], rules = '{}'): ExplorerModel {
   const model = new ExplorerModel({ now: () => Date.UTC(2026, 3, 18), locale: 'en-GB' });
-  atOnce(model.setLogs(logs.map(exploredLog)));
-  atOnce(model.explain());
+  atOnce(model.setLogs(logs.map(toExploredLog)));
+  atOnce(model.replay());
   atOnce(model.checkRules(readRules(rules)));
   return model;
 }
@@ -37,7 +37,7 @@ const notesOf = ({ coverage }: Overview) =>
 
 describe('the incidents in the explorer', () => {
   let logs: readonly NamedLog[];
-  const audited = () => atOnce(verdictOf(new LogSet(logs), readRules('{}'))).incidents;
+  const audited = () => atOnce(auditLogs(new LogSet(logs), readRules('{}'))).incidents;
 
   before(() => {
     logs = tellStory(1).map(({ name, events }) => ({
@@ -61,7 +61,7 @@ describe('the incidents in the explorer', () => {
       assert.ok(overview.coverage.shown < 100, headline);
       assert.notEqual(bannerOf(overview), '', headline);
       for (const { event, sentence } of steps) {
-        const id = idOfRow(logs[logOf(event!)]!.log.table, rowOf(event!));
+        const id = eventIdOfRow(logs[logOf(event!)]!.log.table, rowOf(event!));
         const [line] = model.lines(model.lineOf(id) ?? -1, 1);
         assert.ok(line?.kind === 'event' && line.incident !== undefined, sentence);
         assert.match(line.label, /, part of an incident$/);

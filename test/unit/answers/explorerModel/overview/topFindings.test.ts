@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { searchOfAction } from '../../../../../src/answers/explorerModel/overview/emptyState';
-import { nextGap, showGap } from '../../../../../src/answers/explorerModel/missingEvents';
-import { whatHappened } from '../../../../../src/answers/explorerModel/table/sentences';
+import { parseSearchAction } from '../../../../../src/answers/explorerModel/overview/emptyState';
+import { nextGap, showGapAction } from '../../../../../src/answers/explorerModel/missingEvents';
+import { describeKind } from '../../../../../src/answers/explorerModel/table/sentences';
 import { certificateOperations } from '../../../../../src/log/reference/certificateEvents';
 import { opcodes } from '../../../../../src/log/reference/opcodes';
 import { atOnce } from '../../../../../src/log/slices';
@@ -85,7 +85,7 @@ describe('what matters in the explorer', () => {
     const lost = [events.at(-3), events[20]];
     const model = exploredCluster(cluster, (event) => !lost.includes(event));
     const [, note] = model.overview.coverage.notes;
-    assert.deepEqual(note?.words, [{ text: '2 missing', action: showGap }]);
+    assert.deepEqual(note?.words, [{ text: '2 missing', action: showGapAction }]);
     let selected: string | undefined;
     for (const sequence of [...lost, lost[0]].map((event) => event!.sequence)) {
       const gap = nextGap(model.facts.missing, model.parse('nobody'), selected)!;
@@ -221,12 +221,12 @@ describe('what matters in the explorer', () => {
   it('suggests a correction if nothing matches', () => {
     const { empty } = atOnce(exploredCluster(clusterStory()).search('paymets_app'));
     assert.equal(textOf(empty?.words), 'No event contains paymets_app. Did you mean payments_app?');
-    assert.equal(searchOfAction(empty?.actions[0]?.id ?? ''), 'user:payments_app');
+    assert.equal(parseSearchAction(empty?.actions[0]?.id ?? ''), 'user:payments_app');
   });
 
   it('offers a colon for an equals sign', () => {
     const { empty } = atOnce(exploredCluster(clusterStory()).search('opcode=login is=ok'));
-    assert.equal(searchOfAction(empty?.actions[0]?.id ?? ''), 'opcode:login is:ok');
+    assert.equal(parseSearchAction(empty?.actions[0]?.id ?? ''), 'opcode:login is:ok');
   });
 
   it('says when the log ends if the searched range is later', () => {
@@ -238,7 +238,7 @@ describe('what matters in the explorer', () => {
     const model = exploredCluster(clusterStory());
     const { empty } = atOnce(model.search('is:failed since:2026-03-02T08:29:50Z'));
     assert.equal(textOf(empty?.words), 'No event matches in this time range.');
-    assert.equal(searchOfAction(empty?.actions[0]?.id ?? ''), 'is:failed');
+    assert.equal(parseSearchAction(empty?.actions[0]?.id ?? ''), 'is:failed');
   });
 });
 
@@ -253,7 +253,7 @@ describe('the sentence of an event', () => {
         for (const ended of [1, 2]) {
           const facts = { isCertificate, opcode: name, ended, has: 0, bare: 0 };
           const text = textOf(
-            whatHappened(
+            describeKind(
               {
                 sourceName: '',
                 facts,
@@ -264,7 +264,7 @@ describe('the sentence of an event', () => {
                 who: undefined,
                 isInferred: false,
                 isTimed: true,
-                alike: 0,
+                foldClass: 0,
               },
               keys.map((key) => ({ text: String(key) })),
             ),

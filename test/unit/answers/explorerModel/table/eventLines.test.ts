@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { exploredLog } from '../../../../../src/answers/explorerModel/exploredLog';
+import { toExploredLog } from '../../../../../src/answers/explorerModel/exploredLog';
 import { ExplorerModel } from '../../../../../src/answers/explorerModel/explorerModel';
 import { atOnce } from '../../../../../src/log/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
@@ -18,8 +18,8 @@ function loginsAt(all: readonly (readonly [name: string, second: number])[]): Ex
     return `${name.endsWith('?') ? text.replace(/^Time.*\n/, '') : text}\n\n`;
   });
   const model = new ExplorerModel({ now: () => 0, locale: 'en-GB' });
-  atOnce(model.setLogs([exploredLog({ name: 'hsm-a', log: AuditLog.of(texts.join('')) }, 0)]));
-  atOnce(model.explain());
+  atOnce(model.setLogs([toExploredLog({ name: 'hsm-a', log: AuditLog.of(texts.join('')) }, 0)]));
+  atOnce(model.replay());
   return model;
 }
 

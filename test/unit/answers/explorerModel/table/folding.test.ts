@@ -3,9 +3,9 @@ import { ClusterRecord } from '../../../../../src/cluster/record/clusterRecord';
 import { atOnce } from '../../../../../src/log/slices';
 import { EventActions } from '../../../../../src/answers/explorerModel/columns/eventActions';
 import { EventColumns } from '../../../../../src/answers/explorerModel/columns/eventColumns';
-import { EventMarks } from '../../../../../src/answers/explorerModel/columns/eventMarks';
-import { Folding } from '../../../../../src/answers/explorerModel/table/folding';
-import { shownEvents } from '../../../../../src/answers/explorerModel/table/eventFolds';
+import { EventSet } from '../../../../../src/answers/explorerModel/columns/eventMarks';
+import { FoldBuilder } from '../../../../../src/answers/explorerModel/table/folding';
+import { orderByAction } from '../../../../../src/answers/explorerModel/table/eventFolds';
 import { recordLogs, smallCluster, work } from '../../../../fixtures/cluster/clusterStory';
 
 describe('folding', () => {
@@ -21,13 +21,13 @@ describe('folding', () => {
     for (const logs of [all, all.slice(0, 1)]) {
       const events = new EventColumns();
       atOnce(events.read(logs));
-      atOnce(new EventActions(events).explain(atOnce(ClusterRecord.inSteps(logs))));
+      atOnce(new EventActions(events).annotate(atOnce(ClusterRecord.buildInSteps(logs))));
       for (const leftOut of [2, 3, 7, Infinity]) {
-        const found = new EventMarks(0, events.length);
+        const found = new EventSet(0, events.length);
         for (let place = 0; place < events.length; place += leftOut) found.delete(place);
-        const shown = atOnce(shownEvents(events, found));
+        const shown = atOnce(orderByAction(events, found));
         const folded = (step: number) => {
-          const folding = new Folding(events, shown, (time) => time + 300e6, new Set());
+          const folding = new FoldBuilder(events, shown, (time) => time + 300e6, new Set());
           while (folding.next(step));
           return { firsts: [...folding.firsts.subarray(0, folding.length)], moved: folding.moved };
         };

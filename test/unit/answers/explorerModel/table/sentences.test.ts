@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { ExplorerModel } from '../../../../../src/answers/explorerModel/explorerModel';
-import { wrappingKeyOf } from '../../../../../src/cluster/record/wrappingKeys';
+import { findWrappingKey } from '../../../../../src/cluster/record/wrappingKeys';
 import { atOnce } from '../../../../../src/log/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { scriptedLogs, scriptedTexts, scriptStart } from '../../../../fixtures/cluster/scriptedLog';
@@ -10,7 +10,7 @@ import { eventLinesOf, textOf } from '../../../../fixtures/exploredCluster';
 function rows(...lines: readonly string[]): readonly string[] {
   const model = new ExplorerModel({ now: () => scriptStart / 1000, locale: 'en-GB' });
   atOnce(model.setLogs(scriptedLogs(...lines)));
-  atOnce(model.explain());
+  atOnce(model.replay());
   model.sort('oldest');
   return eventLinesOf(model).map(({ what }) => textOf(what));
 }
@@ -55,7 +55,7 @@ describe("the explorer's rows", () => {
         .reverse()
         .join(''),
     );
-    assert.equal(wrappingKeyOf(table, 1), 6);
+    assert.equal(findWrappingKey(table, 1), 6);
   });
 
   it('show one disconnection that three HSMs record, apart from that of another login', () => {
@@ -66,7 +66,7 @@ describe("the explorer's rows", () => {
       ...['60.02 b 1.3 APP_FINALIZE bob', '60.04 c 1.3 APP_FINALIZE bob'],
     );
     atOnce(model.setLogs(logs));
-    atOnce(model.explain());
+    atOnce(model.replay());
     atOnce(model.search('opcode:CN_APP_FINALIZE'));
     assert.deepEqual(
       eventLinesOf(model).map(({ who, hsms, repeated }) => [textOf(who), hsms.length, repeated]),

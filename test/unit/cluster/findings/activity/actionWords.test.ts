@@ -7,14 +7,14 @@ import {
 } from '../../../../../src/cluster/findings/activity/actionWords';
 import type { Act } from '../../../../../src/cluster/findings/activity/activity';
 import {
-  commandIn,
+  commandPhrase,
   describeActs,
   formatActivity,
   formatSubject,
 } from '../../../../../src/cluster/findings/activity/activityWords';
-import { formatKeys, nameOf } from '../../../../../src/cluster/findings/activity/keyWords';
+import { formatKeys, formatKeyName } from '../../../../../src/cluster/findings/activity/keyWords';
 import { formatRate } from '../../../../../src/cluster/findings/activity/rates';
-import { unseenHsmNotes } from '../../../../../src/cluster/findings/activity/unseenHsms';
+import { warnOfUnseenHsms } from '../../../../../src/cluster/findings/activity/unseenHsms';
 import { formatSender } from '../../../../../src/cluster/findings/phrases';
 import { inferredLabel } from '../../../../../src/log/listings/keyLabel';
 import { scriptedTexts } from '../../../../fixtures/cluster/scriptedLog';
@@ -207,7 +207,7 @@ describe('the words for an activity', () => {
   });
 
   it('include no command name for a failure', () => {
-    assert.equal(commandIn({ verb: 'fail', object: 'cluster', detail: '140' }), undefined);
+    assert.equal(commandPhrase({ verb: 'fail', object: 'cluster', detail: '140' }), undefined);
   });
 });
 
@@ -277,9 +277,9 @@ describe('the name of a key', () => {
   it('has its label in quotes, unless the label is one word that cannot be mistaken for a handle', () => {
     const plain = ['a', 'tls-root', 'a.b/c@d:e', 'a'.repeat(64)];
     const quoted = ['two words', '123', '0x1f', 'root.', '-root', 'a'.repeat(65)];
-    const isQuoted = (label: string) => nameOf({ handle: '7', label }).startsWith('"');
+    const isQuoted = (label: string) => formatKeyName({ handle: '7', label }).startsWith('"');
     assert.deepEqual([...plain, ...quoted].filter(isQuoted), quoted);
-    assert.equal(nameOf({ handle: '7', label: 'two words' }), '"two words" 7');
+    assert.equal(formatKeyName({ handle: '7', label: 'two words' }), '"two words" 7');
   });
 
   it('does not say “key” twice for a KMS key', () => {
@@ -340,7 +340,7 @@ describe('the rate of regular work', () => {
 
 describe('the note on an HSM whose log is absent', () => {
   it('gives the fact and the remedy', () => {
-    assert.deepEqual(unseenHsmNotes([at(0)]), [
+    assert.deepEqual(warnOfUnseenHsms([at(0)]), [
       'The logs may be incomplete: keys were copied, but the HSM at the other end is not in them (2030-01-01). If the cluster had other HSMs, pass their logs too.',
     ]);
   });

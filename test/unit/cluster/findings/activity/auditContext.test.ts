@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { initialisation } from '../../../../../src/cluster/findings/activity/auditContext';
+import { findInitialisation } from '../../../../../src/cluster/findings/activity/auditContext';
 import { formatUsualRate } from '../../../../../src/cluster/findings/activity/rates';
-import { routineOf } from '../../../../../src/cluster/findings/activity/routine';
+import { listRoutines } from '../../../../../src/cluster/findings/activity/routine';
 import { atOnce } from '../../../../../src/log/slices';
 import { second, secondOf } from '../detect/contexts';
 import { aDay, anHour, times } from '../scenarios/scenario';
@@ -15,7 +15,7 @@ describe('a listed routine', () => {
 
   it('says who does what and how often, and cites every command', () => {
     const context = scripted(lines);
-    const listed = routineOf(context)[0]!;
+    const listed = listRoutines(context)[0]!;
     const { events, perDay } = listed;
     assert.deepEqual(listed, {
       ...listed,
@@ -38,7 +38,7 @@ describe('a listed routine', () => {
 
   it('begins with a capital letter if its sender has no name', () => {
     assert.equal(
-      routineOf(scripted([lateStart, ...lines.slice(1)]))[0]?.who,
+      listRoutines(scripted([lateStart, ...lines.slice(1)]))[0]?.who,
       'Someone on connection 0x2801',
     );
   });
@@ -47,8 +47,8 @@ describe('a listed routine', () => {
     const countsWithout = (count: number) => {
       const context = scripted(lines);
       const activity = context.routines[0]!;
-      context.setApart([{ activity, rows: activity.rows().slice(0, count) }]);
-      return routineOf(context).map((one) => one.count);
+      context.markIncidentActs([{ activity, rows: activity.rows().slice(0, count) }]);
+      return listRoutines(context).map((one) => one.count);
     };
     assert.deepEqual([3, 6, 7, 8].map(countsWithout), [[5], [2], [], []]);
   });
@@ -67,7 +67,7 @@ describe('a listed routine', () => {
       commands.map((one, at) => `${start + 20 * at} a ${index + 1}.1 ${one}`),
     );
     assert.deepEqual(
-      [...new Set(routineOf(scripted(all)).map(({ object }) => object))],
+      [...new Set(listRoutines(scripted(all)).map(({ object }) => object))],
       ['quorum', 'admins', 'persistent keys', 'users', 'session keys', 'cluster'],
     );
   });
@@ -79,7 +79,7 @@ describe('a listed routine', () => {
       `${at + 2} a 0.1 BACKUP_END`,
     ]);
     assert.deepEqual(
-      routineOf(scripted([login, ...all])).map(({ who, what }) => `${who} ${what}`),
+      listRoutines(scripted([login, ...all])).map(({ who, what }) => `${who} ${what}`),
       ['AWS backs up the cluster'],
     );
   });
@@ -87,7 +87,7 @@ describe('a listed routine', () => {
   it('counts the commands of incidents too if only one day of usual work is left', () => {
     const context = scripted(lines);
     const activity = context.routines[0]!;
-    context.setApart([{ activity, rows: activity.rows().slice(1) }]);
+    context.markIncidentActs([{ activity, rows: activity.rows().slice(1) }]);
     assert.equal(formatUsualRate(activity, context), '8 times so far');
   });
 
@@ -105,7 +105,7 @@ describe('a listed routine', () => {
     const later = [200, 201, 202, 203, 215].map((at) => `${at * aDay} a 1.1 WRAP_KEY 7`);
     const first = times(9, (at) => `${at + 9} a 1.1 WRAP_KEY 7`);
     const context = scripted(['0 a 0.1 INIT_TOKEN', '1 a 1.1 LOGIN bob', ...first, ...later]);
-    const { count, howOften } = routineOf(context)[0]!;
+    const { count, howOften } = listRoutines(context)[0]!;
     assert.deepEqual([count, howOften], [14, 'about 6 a quarter']);
   });
 
@@ -128,10 +128,10 @@ describe('the past of a user', () => {
     const end = second(9 * aDay);
     assert.deepEqual(
       [
-        context.pastOf('bob', end),
-        context.pastOf('bob', second(2 * aDay)),
-        context.pastOf('bob', end, 1),
-        context.pastOf('ann', end),
+        context.countPastDays('bob', end),
+        context.countPastDays('bob', second(2 * aDay)),
+        context.countPastDays('bob', end, 1),
+        context.countPastDays('ann', end),
       ],
       [3, 2, 1, 0],
     );
@@ -149,8 +149,11 @@ describe('the past of a user', () => {
       '3901 a 2.1 WRAP_KEY 7',
     ]);
     const [exports, deletions] = context.activitiesOf('bob');
-    context.setApart([{ rows: [], evidence: deletions!.rows() }]);
-    assert.deepEqual(Array.from(context.shownOf(exports!).times, secondOf), [5, 3901]);
+    context.markIncidentActs([{ rows: [], evidence: deletions!.rows() }]);
+    assert.deepEqual(
+      Array.from(context.withoutIncidentLogins(exports!).times, secondOf),
+      [5, 3901],
+    );
   });
 
   it('keeps the work between the occasions of a finding that lasts for hours', () => {
@@ -163,15 +166,18 @@ describe('the past of a user', () => {
       '9900 a 1.1 WRAP_KEY 7',
     ]);
     const [exports, deletions] = context.activitiesOf('bob');
-    context.setApart([{ activity: deletions, rows: deletions!.rows() }]);
-    assert.deepEqual(Array.from(context.shownOf(exports!).times, secondOf), [5000, 9900]);
+    context.markIncidentActs([{ activity: deletions, rows: deletions!.rows() }]);
+    assert.deepEqual(
+      Array.from(context.withoutIncidentLogins(exports!).times, secondOf),
+      [5000, 9900],
+    );
   });
 
   it('keeps an act that is only cited by a finding about another kind of act', () => {
     const context = scripted([login, '5 a 1.1 WRAP_KEY 7', '9 a 1.1 TOMBSTONE_OBJECT 8']);
     const [exports, deletions] = context.activitiesOf('bob');
-    context.setApart([{ activity: deletions, rows: exports!.rows() }]);
-    assert.equal(context.usualOf(exports!).count, 1);
+    context.markIncidentActs([{ activity: deletions, rows: exports!.rows() }]);
+    assert.equal(context.withoutIncidents(exports!).count, 1);
   });
 });
 
@@ -181,21 +187,21 @@ describe('the set-up of a cluster', () => {
   it('lasts for a day from its initialisation', () => {
     const context = scripted([init, '20 a 1.1 LOGIN admin']);
     assert.deepEqual(
-      [9 + aDay, 10 + aDay].map((at) => context.isSetUp(second(at))),
+      [9 + aDay, 10 + aDay].map((at) => context.isInSetUp(second(at))),
       [true, false],
     );
   });
 
   it('is not assumed if the HSM is initialised after a login', () => {
     assert.deepEqual(
-      [[init], [login, init]].map((lines) => initialisation(scripted(lines).facts)),
+      [[init], [login, init]].map((lines) => findInitialisation(scripted(lines).facts)),
       [second(10), -Infinity],
     );
   });
 
   it('is not assumed if the HSM is restored from a backup before the first login', () => {
     const restoredAt = (at: number) =>
-      initialisation(
+      findInitialisation(
         scripted([
           init,
           `${at} a 0.1 RESTORE_BEGIN`,
@@ -218,7 +224,7 @@ describe('the context of an audit', () => {
   it('knows whether the rules file sets any of the given thresholds', () => {
     const context = scripted([login], { rules: { thresholds: { burstKeys: 10 } } });
     assert.deepEqual(
-      [context.isSet('burstUsers', 'burstKeys'), context.isSet('burstUsers')],
+      [context.hasThreshold('burstUsers', 'burstKeys'), context.hasThreshold('burstUsers')],
       [true, false],
     );
   });

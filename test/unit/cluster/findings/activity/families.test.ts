@@ -79,7 +79,7 @@ describe('the accounts of a job', () => {
         ['login', 14_405, 28_805],
       ],
     );
-    assert.equal(own[1]!.loginAt(1)?.user, 'ci_3');
+    assert.equal(own[1]!.loginRowAt(1)?.user, 'ci_3');
   });
 
   it('count as having a random suffix only if at least two, and a quarter, have a letter after a digit', () => {

@@ -80,7 +80,7 @@ describe('the history of a cluster', () => {
     const opcodes = ['RESTORE_BEGIN', 'RESTORE_END', 'BACKUP_BEGIN', 'BACKUP_END', 'BACKUP_BEGIN'];
     const { history, facts } = scripted(opcodes.map((opcode, at) => `${at} a 0.1 ${opcode}`));
     assert.deepEqual(
-      [history.restores, history.backups].map(({ places }) => secondsOf(facts, places.values())),
+      [history.restores, history.backups].map(({ refs }) => secondsOf(facts, refs.values())),
       [[1], [3]],
     );
   });
@@ -173,7 +173,7 @@ describe('the history of a cluster', () => {
       '60 b 1.1 WRAP_KEY 8',
       '80 a 1.1 WRAP_KEY 7',
     ]);
-    assert.deepEqual(secondsOf(facts, history.activities[0]!.places.values()), [20, 60, 80]);
+    assert.deepEqual(secondsOf(facts, history.activities[0]!.refs.values()), [20, 60, 80]);
   });
 });
 
@@ -206,7 +206,7 @@ describe('an activity', () => {
       'WRAP_KEY',
     ];
     const [first, again, next, missing] = atOnce(
-      exportsOf(commands.map((one, at) => `${60 * (at + 1)} a 1.1 ${one}`)).keys(),
+      exportsOf(commands.map((one, at) => `${60 * (at + 1)} a 1.1 ${one}`)).readKeys(),
     );
     assert.deepEqual(
       [first === again, first === next, next! >= 0, missing! >= 0],
@@ -229,7 +229,7 @@ describe('an activity', () => {
       [second(0) - 1, second(0), second(60)].map((time) => logins.loginAfter(time)?.time),
       [second(0), second(60), undefined],
     );
-    assert.equal(logins.loginAt(-1), undefined);
+    assert.equal(logins.loginRowAt(-1), undefined);
   });
 
   it('is never marked “kind unknown” unless it is about persistent keys', () => {
@@ -238,7 +238,7 @@ describe('an activity', () => {
   });
 
   it('gains the acts of other activities that are merged into its subject', () => {
-    assert.equal(atOnce(Activity.merged([actsAt([1]), actsAt([2])], 'alice')).count, 2);
+    assert.equal(atOnce(Activity.merge([actsAt([1]), actsAt([2])], 'alice')).count, 2);
   });
 
   it('identifies an unnamed sender by its user id if the HSM logs one, or else by its connection', () => {

@@ -3,7 +3,7 @@ import type { Act } from '../../../../../src/cluster/findings/activity/activity'
 import {
   isHarmful,
   mergeKeyOf,
-  weightOf,
+  rankAct,
   isOnOwnNewKeys,
 } from '../../../../../src/cluster/findings/activity/stakes';
 import { isAttempt } from '../../../../../src/cluster/findings/detect/departures/failing';
@@ -173,14 +173,14 @@ describe('the facts about users', () => {
 
   it('count an admin from its creation until its deletion', () => {
     const { facts } = played();
-    const { made, ended } = facts.usersNamed('backup_officer')[0]!;
+    const { created, ended } = facts.usersNamed('backup_officer')[0]!;
     assert.deepEqual(
-      [made!.time - 1, made!.time, ended!.time - 1, ended!.time, facts.end].map((time) =>
-        facts.officersAt(time),
+      [created!.time - 1, created!.time, ended!.time - 1, ended!.time, facts.end].map((time) =>
+        facts.countOfficers(time),
       ),
       [2, 3, 3, 2, 2],
     );
-    assert.equal(facts.officersAt(facts.end, 'admin'), 1);
+    assert.equal(facts.countOfficers(facts.end, 'admin'), 1);
   });
 
   it('treat a name as deleted only until it is used again', () => {
@@ -189,8 +189,8 @@ describe('the facts about users', () => {
     const moments = [
       first!.ended!.time,
       first!.ended!.time + 1,
-      second!.made!.time - 1,
-      second!.made!.time,
+      second!.created!.time - 1,
+      second!.created!.time,
     ];
     assert.deepEqual(
       moments.map((time) => facts.deletionOf('backup_officer', time) !== undefined),
@@ -259,7 +259,7 @@ describe('an act', () => {
       { verb: 'run', object: 'cluster' },
     ] as const;
     assert.deepEqual(
-      best.toReversed().sort((one, other) => weightOf(one) - weightOf(other)),
+      best.toReversed().sort((one, other) => rankAct(one) - rankAct(other)),
       best,
     );
   });
@@ -314,7 +314,7 @@ describe('the facts about a period', () => {
     );
     const { facts } = verdictOn(events, {}, { from: login, to: time });
     assert.deepEqual(
-      [login - 1, login, facts.end, time].map((one) => facts.isInTime(one)),
+      [login - 1, login, facts.end, time].map((one) => facts.isInPeriod(one)),
       [false, true, true, false],
     );
   });
@@ -344,7 +344,7 @@ describe('the facts about a period', () => {
   it('count an HSM as a member from its first event, and the time just after a restart as joining', () => {
     const { facts } = judge((cluster) => cluster.restart(cluster.hsms[1]!));
     const { first } = facts.record.hsms.at(-1)!;
-    assert.equal(facts.membersAt(first).length, facts.membersAt(first - 1).length + 1);
+    assert.equal(facts.hsmsAt(first).length, facts.hsmsAt(first - 1).length + 1);
     const [restart = NaN] = facts.record.hsms.flatMap(({ restarts }) => restarts);
     assert.deepEqual(
       [-1, 0, hour - 1, hour].map((later) => facts.isJoinTime(restart + later, hour)),
@@ -361,7 +361,7 @@ describe('the facts about a period', () => {
       verdictOn(events.map((own) => own.slice(-4))),
     ];
     assert.deepEqual(
-      verdicts.map(({ facts }) => facts.isWhole),
+      verdicts.map(({ facts }) => facts.showsAllUsers),
       [true, false, false],
     );
   });

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { deliveryOf } from '../../../../../src/cluster/findings/activity/delivery';
+import { estimateDelivery } from '../../../../../src/cluster/findings/activity/delivery';
 import { RecordFacts } from '../../../../../src/cluster/findings/activity/recordFacts';
 import { hour } from '../../../../../src/cluster/findings/series';
 import { atOnce } from '../../../../../src/log/slices';
@@ -15,10 +15,10 @@ function factsOf(lines: readonly string[], scope?: Scope): RecordFacts {
 describe('the delivery of a log group', () => {
   /** The second up to which each HSM has delivered, if the group is read five hours in. */
   const delivered = (...lines: string[]) =>
-    Array.from(deliveryOf(scriptedRecord(...lines), second(5 * anHour), hour), ([hsm, time]) => [
-      hsm.name,
-      secondOf(time),
-    ]);
+    Array.from(
+      estimateDelivery(scriptedRecord(...lines), second(5 * anHour), hour),
+      ([hsm, time]) => [hsm.name, secondOf(time)],
+    );
 
   it('is complete up to an HSM’s last event, or up to the delay before the group was read', () => {
     assert.deepEqual(delivered(...alive(0, 'ab'), ...alive(4.5 * anHour)), [
@@ -48,7 +48,7 @@ describe('the delivery of a log group', () => {
 
   it('has caught up as far as its slowest HSM, which counts as silent only up to then', () => {
     const record = scriptedRecord(...alive(0, 'ab'), ...alive(4.5 * anHour));
-    const delivery = deliveryOf(record, second(5 * anHour), hour);
+    const delivery = estimateDelivery(record, second(5 * anHour), hour);
     const facts = atOnce(RecordFacts.read(record, -Infinity, Infinity, false, delivery));
     assert.equal(facts.caughtUp, second(4 * anHour));
     assert.deepEqual(
@@ -141,7 +141,9 @@ describe('a range of time', () => {
 
 describe('the time since which no login can be missing', () => {
   const since = (lines: readonly string[], scope?: Scope) =>
-    secondOf(factsOf([...alive(0), ...gap(100, 200), ...alive(900), ...lines], scope).wholeSince);
+    secondOf(
+      factsOf([...alive(0), ...gap(100, 200), ...alive(900), ...lines], scope).completeSince,
+    );
   const other = (first: number, last: number) => [...alive(first, 'b'), ...alive(last, 'b')];
 
   it('is the end of the last gap', () => {
@@ -171,7 +173,7 @@ describe('the time since which no login can be missing', () => {
       judge((cluster) => {
         visit(cluster, 'signing_app');
         for (const { events } of cluster.hsms.slice(0, lost)) events.pop();
-      }).facts.isWhole;
+      }).facts.showsAllUsers;
     assert.deepEqual([1, 3].map(isWhole), [true, false]);
   });
 });

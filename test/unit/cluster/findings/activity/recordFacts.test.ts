@@ -22,7 +22,7 @@ describe('a masked copy of a key', () => {
       [login, '100 a 1.1 EXTRACT_MASKED_OBJECT_USER 7', ...alive(900), ...lines],
       scope,
     );
-    return facts.isTakenIn(facts.events.withCopies('CN_EXTRACT_MASKED_OBJECT_USER')[0]!);
+    return facts.wasReceived(facts.events.withCopies('CN_EXTRACT_MASKED_OBJECT_USER')[0]!);
   };
   const other = [...alive(0, 'b'), ...alive(900, 'b')];
 
@@ -36,7 +36,7 @@ describe('a masked copy of a key', () => {
   it('was not received if the only HSM’s log ends with it', () => {
     const facts = factsOf([login, '100 a 1.1 EXTRACT_MASKED_OBJECT_USER 7']);
     assert.equal(
-      facts.isTakenIn(facts.events.withCopies('CN_EXTRACT_MASKED_OBJECT_USER')[0]!),
+      facts.wasReceived(facts.events.withCopies('CN_EXTRACT_MASKED_OBJECT_USER')[0]!),
       false,
     );
   });
@@ -78,7 +78,7 @@ describe('the facts of a record', () => {
       to: second(200),
     });
     assert.deepEqual(
-      [facts.sessionKeys, Array.from(facts.lastingKeys, ({ handle }) => handle)],
+      [facts.sessionKeyCount, Array.from(facts.lastingKeys, ({ handle }) => handle)],
       [1, [7]],
     );
   });
@@ -99,10 +99,10 @@ describe('the facts of a record', () => {
       '60 a 2.1 DELETE_USER eve !1',
       '60.03 b 2.1 DELETE_USER eve !1',
     ]);
-    const refused = atOnce(facts.events.originals(Unsuccessful.refusedLogin)).places[0]!;
-    const failed = atOnce(facts.events.originals(Unsuccessful.failed)).places[0]!;
+    const refused = atOnce(facts.events.readOriginals(Unsuccessful.refusedLogin)).refs[0]!;
+    const failed = atOnce(facts.events.readOriginals(Unsuccessful.failed)).refs[0]!;
     assert.deepEqual(
-      [facts.refusersOf(refused), facts.refusersOf(failed)],
+      [facts.refusingHsms(refused), facts.refusingHsms(failed)],
       [
         [hsmA, hsmB],
         [hsmA, hsmB],
@@ -121,7 +121,7 @@ describe('the facts of a record', () => {
   it('count an admin who is older than the log from its first event', () => {
     const facts = factsOf([login, '100 a 2.1 LOGIN admin']);
     assert.deepEqual(
-      [99, 100].map((at) => facts.officersAt(second(at))),
+      [99, 100].map((at) => facts.countOfficers(second(at))),
       [0, 1],
     );
   });
@@ -134,7 +134,7 @@ describe('the facts of a record', () => {
       '300 a 1.1 CREATE_USER ann',
     ]);
     assert.deepEqual(
-      [50, 299, 300].map((at) => secondOf(facts.userAt('ann', second(at))!.made!.time)),
+      [50, 299, 300].map((at) => secondOf(facts.userAt('ann', second(at))!.created!.time)),
       [100, 100, 300],
     );
   });

@@ -4,8 +4,8 @@ import { formatSubject } from '../../../../../src/cluster/findings/activity/acti
 import {
   isOnOwnNewKeys,
   mergeKeyOf,
-  ruleOf,
-  weightOf,
+  ruleForAct,
+  rankAct,
 } from '../../../../../src/cluster/findings/activity/stakes';
 import { opcodes } from '../../../../fixtures/sample/codes';
 import { second } from '../detect/contexts';
@@ -42,7 +42,7 @@ describe('acts', () => {
       ['login', 'cluster', undefined],
     ] as const;
     assert.deepEqual(
-      rules.map(([verb, object]) => [verb, object, ruleOf({ verb, object })]),
+      rules.map(([verb, object]) => [verb, object, ruleForAct({ verb, object })]),
       rules,
     );
   });
@@ -69,7 +69,7 @@ describe('acts', () => {
 
   it('on persistent keys rank in the order export, share, import, creation, deletion', () => {
     const verbs = ['export', 'share', 'import', 'create', 'delete'] as const;
-    const weight = (verb: Act['verb']) => weightOf({ verb, object: 'persistent keys' });
+    const weight = (verb: Act['verb']) => rankAct({ verb, object: 'persistent keys' });
     assert.deepEqual(
       verbs.toReversed().sort((one, other) => weight(one) - weight(other)),
       verbs,

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { RecordFacts } from '../../../../../src/cluster/findings/activity/recordFacts';
-import { copiesOfUnseenHsms } from '../../../../../src/cluster/findings/activity/unseenHsms';
+import { findUnseenCopies } from '../../../../../src/cluster/findings/activity/unseenHsms';
 import { atOnce } from '../../../../../src/log/slices';
 import { second, secondOf } from '../detect/contexts';
 import { alive, gap, scripted, withUnclearHsms } from '../scriptedAudit';
@@ -63,7 +63,7 @@ describe('the copies to an HSM whose log is absent', () => {
     const count = (arrived: number) => {
       const delivery = new Map([[record.hsms[0]!, second(arrived)]]);
       const facts = atOnce(RecordFacts.read(record, -Infinity, Infinity, false, delivery));
-      return atOnce(copiesOfUnseenHsms(facts)).length;
+      return atOnce(findUnseenCopies(facts)).length;
     };
     assert.deepEqual([100, 101].map(count), [0, 1]);
   });
@@ -75,7 +75,7 @@ describe('the copies to an HSM whose log is absent', () => {
   it('are not inferred if it is unclear which HSM wrote each event', () => {
     const { facts } = scripted([login, ...copyAt(101)]);
     assert.deepEqual(
-      [facts, withUnclearHsms(facts)].map((one) => atOnce(copiesOfUnseenHsms(one)).length),
+      [facts, withUnclearHsms(facts)].map((one) => atOnce(findUnseenCopies(one)).length),
       [1, 0],
     );
   });

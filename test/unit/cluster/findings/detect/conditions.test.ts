@@ -187,7 +187,7 @@ describe('the condition of a built-in rule', () => {
     ];
     const [one] = found('user-without-quorum', script);
     assert.deepEqual(
-      [one?.headline, one?.did],
+      [one?.headline, one?.action],
       ['admin created bob without quorum approval', 'created bob without quorum approval'],
     );
     assert.doesNotMatch(

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { runDetectors } from '../../../../../src/cluster/findings/detect/detection';
-import { reasonsOf, type Finding } from '../../../../../src/cluster/findings/detect/finding';
+import { listReasons, type Finding } from '../../../../../src/cluster/findings/detect/finding';
 import { guidanceOf, ruleText } from '../../../../../src/cluster/findings/rules/ruleWords';
 import { atOnce } from '../../../../../src/log/slices';
 import { keyList, verboseKey } from '../../../../fixtures/listings';
@@ -40,14 +40,14 @@ describe('what a detector finds', () => {
 
   it('is explained by the description of its rule if the detector gives no reason', () => {
     const one = first('events-missing', [login, '10 a 0.0 -', onEach('a', 20)]);
-    assert.deepEqual(reasonsOf(one), [ruleText(one.rule.description)]);
+    assert.deepEqual(listReasons(one), [ruleText(one.rule.description)]);
   });
 
   it('is explained by the set-up only if it is work on keys or users', () => {
     const script = [...newCluster, newKey(100, 7), '200 a 1.1 MADE_UP'];
     assert.deepEqual(
       ['key-created', 'unknown-command'].map((id) =>
-        reasonsOf(first(id, script)).includes('It is part of the cluster’s set-up.'),
+        listReasons(first(id, script)).includes('It is part of the cluster’s set-up.'),
       ),
       [true, false],
     );
@@ -125,8 +125,8 @@ describe('an exported key that a list shows', () => {
         ]),
       ),
     ];
-    return reasonsOf(first(id, [login, ...exportOf(7), ...exportOf(8)], { listings })).find((one) =>
-      one.includes('key list'),
+    return listReasons(first(id, [login, ...exportOf(7), ...exportOf(8)], { listings })).find(
+      (one) => one.includes('key list'),
     );
   };
 

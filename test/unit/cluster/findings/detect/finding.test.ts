@@ -3,13 +3,13 @@ import { runDetectors } from '../../../../../src/cluster/findings/detect/detecti
 import {
   actsOf,
   evidenceOf,
-  harmOf,
+  weighHarm,
   hasActs,
-  involvedIn,
+  listInvolved,
   isNotable,
   laterRowsOf,
-  reasonsOf,
-  timeOf,
+  listReasons,
+  findingTime,
   withRows,
 } from '../../../../../src/cluster/findings/detect/finding';
 import {
@@ -17,7 +17,7 @@ import {
   type Observation,
   type ObservationGroup,
 } from '../../../../../src/cluster/findings/detect/observations';
-import { placeOf } from '../../../../../src/cluster/record/recordLog';
+import { toEventRef } from '../../../../../src/cluster/record/recordLog';
 import { atOnce } from '../../../../../src/log/slices';
 import { activity, at, finding, hoursOf, row } from '../madeUpFindings';
 import { aDay } from '../scenarios/scenario';
@@ -34,7 +34,7 @@ describe('a finding that loses rows', () => {
   });
   const left = (from: number, to: number) => {
     const part = withRows(whole, whole.rows.slice(from, to));
-    return [timeOf(part), part.occasions?.(), part.isOngoing, part.level];
+    return [findingTime(part), part.occasions?.(), part.isOngoing, part.level];
   };
 
   it('begins later, and no longer stands for a habit, if it loses its first row', () => {
@@ -52,14 +52,14 @@ describe('a finding', () => {
   });
 
   it('involves each user, key, HSM and login once', () => {
-    const [one, other] = [1, 2].map((time) => ({ user: 'bob', time, event: placeOf(0, time) }));
+    const [one, other] = [1, 2].map((time) => ({ user: 'bob', time, event: toEventRef(0, time) }));
     const rows = [
       row(1, { users: ['bob', undefined], keys: ['7'], hsms: ['a'], login: one }),
       row(2, { users: ['bob', 'carol'], keys: ['7', '8'], hsms: ['a', 'b'], login: { ...one! } }),
       row(3, { login: other }),
       row(4),
     ];
-    assert.deepEqual(involvedIn({ rows }), {
+    assert.deepEqual(listInvolved({ rows }), {
       users: ['bob', 'carol'],
       keys: ['7', '8'],
       hsms: ['a', 'b'],
@@ -69,7 +69,7 @@ describe('a finding', () => {
 
   it('leaves out the reasons that do not apply', () => {
     assert.deepEqual(
-      reasonsOf(
+      listReasons(
         finding('key-exported', [1], { why: () => ['One.', '', false, undefined, 'Two.'] }),
       ),
       ['One.', 'Two.'],
@@ -121,7 +121,7 @@ describe('the harm of a finding', () => {
 
   outcomes(
     'is the weight of its rule, or 1 if a high rule has no weight',
-    (id: Parameters<typeof finding>[0]) => harmOf(finding(id, [1])),
+    (id: Parameters<typeof finding>[0]) => weighHarm(finding(id, [1])),
     [
       ['key-exported', 2],
       ['surge', -1],
@@ -133,7 +133,7 @@ describe('the harm of a finding', () => {
   it('is at most 0 if it was harmless', () => {
     assert.deepEqual(
       (['burst', 'surge'] as const).map((id) =>
-        harmOf(finding(id, [1], { lowered: ['harmless'] })),
+        weighHarm(finding(id, [1], { lowered: ['harmless'] })),
       ),
       [0, -1],
     );
@@ -145,7 +145,7 @@ describe('the harm of a finding', () => {
       const deletions = [7, 8].map((key) =>
         onEach('ab', 2 * aDay + key - 8, `1.1 TOMBSTONE_OBJECT ${key}`),
       );
-      return harmOf(
+      return weighHarm(
         detected('key-deleted', newKey(1.5 * aDay, 7), newKey(created, 8), ...deletions),
       );
     },
@@ -159,8 +159,8 @@ describe('the harm of a finding', () => {
     const exported = detected('key-exported', newKey(100, 7), '200 a 1.1 WRAP_KEY 7');
     assert.deepEqual(
       [
-        harmOf(detected('key-deleted', onEach('ab', 100, '1.1 TOMBSTONE_OBJECT 7'))),
-        harmOf(exported),
+        weighHarm(detected('key-deleted', onEach('ab', 100, '1.1 TOMBSTONE_OBJECT 7'))),
+        weighHarm(exported),
       ],
       [2, 2],
     );

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { alertsOf, auditedOf } from '../../../../../src/cli/audit/alerts';
-import { writtenReview } from '../../../../../src/cluster/findings/incidents/reviews';
+import { buildAlerts, describeAuditScope } from '../../../../../src/cli/audit/alerts';
+import { buildReview } from '../../../../../src/cluster/findings/incidents/reviews';
 import type { Verdict } from '../../../../../src/cluster/findings/verdict';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import {
@@ -22,7 +22,7 @@ const user = 'payments_app';
 const daysBefore = ({ now }: SimulatedCluster, days: number): number =>
   Number(now) - days * aDay * 1e6;
 const reviewsOf = ({ incidents }: Verdict) => ({
-  reviews: incidents.map((one) => writtenReview(one, 'Known')),
+  reviews: incidents.map((one) => buildReview(one, 'Known')),
 });
 
 /** Exports one key after another, from a handle on, with a pause of some days after each. */
@@ -43,12 +43,12 @@ function steal(
 /** How many of the last nights would fail a job that keeps a baseline. */
 function failingNights(cluster: SimulatedCluster, nights: number): number {
   let before = verdictOn(cluster.events, {}, { to: daysBefore(cluster, nights) });
-  let alerts = alertsOf(before, undefined);
+  let alerts = buildAlerts(before, undefined);
   return times(nights, (night) => {
     const results = new Map(alerts.map((one) => [one.fingerprint, one.reported]));
-    const baseline = { ...auditedOf(before, []), isOfFirstVersion: false, results };
+    const baseline = { ...describeAuditScope(before, []), isOfFirstVersion: false, results };
     before = verdictOn(cluster.events, {}, { to: daysBefore(cluster, nights - night - 1) });
-    alerts = alertsOf(before, baseline);
+    alerts = buildAlerts(before, baseline);
     return alerts.some(
       ({ finding, novelty }) => novelty !== 'unchanged' && finding.level !== 'low',
     );

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { applyConditions } from '../../../../../src/cluster/findings/detect/conditions';
 import { runDetectors } from '../../../../../src/cluster/findings/detect/detection';
 import { lastingLevelOf } from '../../../../../src/cluster/findings/detect/finding';
-import { lengthReason, unmetNeed } from '../../../../../src/cluster/findings/detect/needs';
-import { notesOn } from '../../../../../src/cluster/findings/detect/notTested';
+import { lengthReason, findUnmetNeed } from '../../../../../src/cluster/findings/detect/needs';
+import { listVerdictNotes } from '../../../../../src/cluster/findings/detect/notTested';
 import { bundledRules } from '../../../../../src/cluster/findings/rules/rule';
 import { day, hour } from '../../../../../src/cluster/findings/series';
 import { atOnce } from '../../../../../src/log/slices';
@@ -95,8 +95,8 @@ describe('the requirement of a detector', () => {
 
   it('is met by a log of exactly the required length', () => {
     const context = contextOf(waits(2));
-    assert.equal(unmetNeed([() => context.length], context), undefined);
-    assert.notEqual(unmetNeed([() => context.length + 1], context), undefined);
+    assert.equal(findUnmetNeed([() => context.length], context), undefined);
+    assert.notEqual(findUnmetNeed([() => context.length + 1], context), undefined);
   });
 
   it('is reported as a shortfall if the required and the actual length would print the same', () => {
@@ -205,7 +205,7 @@ describe('a built-in condition', () => {
 
 describe('the notes on a verdict', () => {
   const notes = (days: number, options?: Options): string =>
-    notesOn(contextOf(waits(days), options)).join(' ');
+    listVerdictNotes(contextOf(waits(days), options)).join(' ');
 
   it('say that a log of less than a week shows no routine, unless it is only a part', () => {
     assert.match(notes(6.9), /Learning what is routine needs 7 days/);

@@ -2,10 +2,14 @@ import assert from 'node:assert/strict';
 import {
   groupOfOne,
   type Observation,
-  type Observed,
+  type SourceCheck,
 } from '../../../../../src/cluster/findings/detect/observations';
-import { writtenReview } from '../../../../../src/cluster/findings/incidents/reviews';
-import { gate, narrowed, type VerdictScope } from '../../../../../src/cluster/findings/verdict';
+import { buildReview } from '../../../../../src/cluster/findings/incidents/reviews';
+import {
+  decideGate,
+  narrowVerdict,
+  type VerdictScope,
+} from '../../../../../src/cluster/findings/verdict';
 import { aDay, alarms, judge } from '../scenarios/scenario';
 
 const rule = 'log-changed';
@@ -14,7 +18,7 @@ function seen(subject: string, more: Partial<Observation> = {}): Observation {
   return { rule, subject, headline: 'It changed', sentence: `${subject} changed.`, ...more };
 }
 
-function scopeOf(observations: Observation[], more: Partial<Observed> = {}): VerdictScope {
+function scopeOf(observations: Observation[], more: Partial<SourceCheck> = {}): VerdictScope {
   return { observed: [{ rules: [rule], groups: () => observations.map(groupOfOne), ...more }] };
 }
 
@@ -36,8 +40,8 @@ describe('findings from outside the events', () => {
       [2, 1],
     );
     assert.equal(
-      gate(
-        narrowed(verdict, () => false),
+      decideGate(
+        narrowVerdict(verdict, () => false),
         'critical',
       ),
       'fail',
@@ -46,9 +50,9 @@ describe('findings from outside the events', () => {
 
   it('stay reviewed as the log grows, until the subject changes', () => {
     const [incident] = judge(quiet, {}, scopeOf([seen('a')])).incidents;
-    const rules = { reviews: [writtenReview(incident!, 'Known')] };
+    const rules = { reviews: [buildReview(incident!, 'Known')] };
     const later = (subject: string): string =>
-      gate(
+      decideGate(
         judge((cluster) => cluster.pass(aDay), rules, scopeOf([seen(subject)])),
         'critical',
       );
@@ -94,7 +98,7 @@ describe('findings from outside the events', () => {
 
   it('keep the gate from passing only if their input was unusable', () => {
     const results = (['log', 'input'] as const).map((cause) =>
-      gate(
+      decideGate(
         judge(quiet, {}, scopeOf([], { notTested: [{ rule, reason: 'No.', cause }] })),
         'critical',
       ),

@@ -1,15 +1,15 @@
 /** Audits of logs that are written line by line. See `scriptedTexts` for the form of a line. */
 import assert from 'node:assert/strict';
 import {
-  assumptionsOf,
+  checkAssumptions,
   type Assumption,
   type AssumptionId,
 } from '../../../../../src/cluster/findings/detect/assumptions/assumptions';
-import { verdictInSteps } from '../../../../../src/cluster/findings/findings';
+import { buildVerdict } from '../../../../../src/cluster/findings/findings';
 import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
 import type { Verdict, VerdictScope } from '../../../../../src/cluster/findings/verdict';
 import { ClusterRecord } from '../../../../../src/cluster/record/clusterRecord';
-import type { Place, RecordLog } from '../../../../../src/cluster/record/recordLog';
+import type { EventRef, RecordLog } from '../../../../../src/cluster/record/recordLog';
 import type { NamedListing } from '../../../../../src/log/listings/listing';
 import { atOnce } from '../../../../../src/log/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
@@ -78,13 +78,14 @@ export function contextInOrder(lines: readonly string[]) {
 
 export function verdictFor(script: Script, scope: ScriptScope = {}): Verdict {
   const record = new ClusterRecord(logsOf(script, scope), undefined, scope.listings);
-  return atOnce(verdictInSteps(record, readRules(JSON.stringify(scope.rules ?? {})), scope));
+  return atOnce(buildVerdict(record, readRules(JSON.stringify(scope.rules ?? {})), scope));
 }
 
 /** How well an assumption holds in a log. */
 export function measured(id: AssumptionId, script: Script, scope?: ScriptScope): Assumption {
   return (
-    atOnce(assumptionsOf(contextFor(script, scope))).find((one) => one.id === id) ?? assert.fail(id)
+    atOnce(checkAssumptions(contextFor(script, scope))).find((one) => one.id === id) ??
+    assert.fail(id)
   );
 }
 
@@ -109,7 +110,7 @@ export function nameOf(hsm: string): string {
 /** The HSM and the second of each event: `a 100`. */
 export function cited(
   { facts }: Pick<Verdict, 'facts'>,
-  events: readonly (Place | undefined)[] = [],
+  events: readonly (EventRef | undefined)[] = [],
 ): readonly string[] {
   return events.map((event) =>
     event === undefined

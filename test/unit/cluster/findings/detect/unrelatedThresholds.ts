@@ -1,13 +1,13 @@
 /** The thresholds of other rules, which a detector's numbers are easily mistaken for. */
 import { returningAccounts } from '../../../../../src/cluster/findings/detect/departures/back';
-import { failing } from '../../../../../src/cluster/findings/detect/departures/failing';
+import { failingCommands } from '../../../../../src/cluster/findings/detect/departures/failing';
 import {
   laterOccasions,
   newCommands,
 } from '../../../../../src/cluster/findings/detect/departures/newActs';
 import { unusualHours } from '../../../../../src/cluster/findings/detect/departures/offHours';
 import { outOfPattern } from '../../../../../src/cluster/findings/detect/departures/outOfPattern';
-import { stopped } from '../../../../../src/cluster/findings/detect/departures/stopped';
+import { stoppedWork } from '../../../../../src/cluster/findings/detect/departures/stopped';
 import type { Detector } from '../../../../../src/cluster/findings/detect/detector';
 import { fewHsms } from '../../../../../src/cluster/findings/detect/events/hsmChanges';
 import { silentHsms } from '../../../../../src/cluster/findings/detect/events/silentHsms';
@@ -17,11 +17,11 @@ import { bundledThresholds, type Thresholds } from '../../../../../src/cluster/f
 const unrelated = new Map<Detector, readonly (keyof Thresholds)[]>([
   [unusualHours, ['routineDays', 'alikeFactor', 'graceTime']],
   [returningAccounts, ['routineSpan', 'graceTime']],
-  [failing, ['burstFactor']],
+  [failingCommands, ['burstFactor']],
   [laterOccasions, ['burstKeys']],
   [newCommands, ['burstKeys', 'spreeWindow']],
   [outOfPattern, ['burstKeys']],
-  [stopped, ['unusualHours', 'longLoginFactor', 'graceTime']],
+  [stoppedWork, ['unusualHours', 'longLoginFactor', 'graceTime']],
   [silentHsms, ['graceTime']],
   [fewHsms, ['occasionPause', 'routineSpan']],
   [insertedKeys, ['silenceLength']],

@@ -6,8 +6,8 @@ import type {
   Involved,
 } from '../../../../../src/cluster/findings/activity/tables/factRow';
 import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
-import { coversOf, eventTimesOf } from '../../../../../src/cluster/findings/incidents/coverage';
-import { newsSince, type Seen } from '../../../../../src/cluster/findings/incidents/news';
+import { countCovered, listRowEnds } from '../../../../../src/cluster/findings/incidents/coverage';
+import { listNews, type SeenExtent } from '../../../../../src/cluster/findings/incidents/news';
 import { byTime, once } from '../../../../../src/cluster/findings/series';
 import type { SimulatedClient } from '../../../../fixtures/cluster/simulatedClient';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
@@ -44,14 +44,14 @@ function played(
   /** What the last of the given steps adds to a review of the earlier ones. */
   const news = (indexes: readonly number[], more: Partial<Finding> = {}, own = context) => {
     const some = indexes.map((index) => rows[index]!);
-    return newsSince({ through: some.at(-1)!.time }, [finding('burst', some, more)], own);
+    return listNews({ through: some.at(-1)!.time }, [finding('burst', some, more)], own);
   };
   /** The same, if the first step stands for the others. */
-  const newsOfHabit = ([first, ...later]: readonly number[], seen: Partial<Seen> = {}) => {
+  const newsOfHabit = ([first, ...later]: readonly number[], seen: Partial<SeenExtent> = {}) => {
     const habit = finding('burst', [rows[first!]!], {
       laterRows: () => later.map((index) => rows[index]!),
     });
-    return newsSince({ through: rows[later.at(-1)!]!.time, ...seen }, [habit], context);
+    return listNews({ through: rows[later.at(-1)!]!.time, ...seen }, [habit], context);
   };
   return { context, rows, old, news, newsOfHabit };
 }
@@ -143,7 +143,7 @@ describe('a command after a review', () => {
     const failing = { activity: activity('app', 'fail', 'cluster'), question: 'failing' } as const;
     const { rows, context } = deleting();
     const after = (count: number) =>
-      newsSince(
+      listNews(
         { through: rows[2]!.time },
         [finding('failed-commands', rows.slice(0, count), failing)],
         context,
@@ -189,8 +189,11 @@ describe('a command after a review', () => {
 
 describe('the list of what is new since a review', () => {
   const [alice, bob] = [{ users: ['alice'] }, { users: ['bob'] }];
-  const news = (rows: readonly FactRow[], seen: Partial<Seen> = {}, more: Partial<Finding> = {}) =>
-    newsSince({ through: at(10), ...seen }, [finding('burst', rows, more)], quietContext());
+  const news = (
+    rows: readonly FactRow[],
+    seen: Partial<SeenExtent> = {},
+    more: Partial<Finding> = {},
+  ) => listNews({ through: at(10), ...seen }, [finding('burst', rows, more)], quietContext());
   const counted = (hours: number, amounts: FactRow['amounts'], involved?: Involved) => ({
     ...row(hours, involved),
     amounts,
@@ -222,7 +225,7 @@ describe('the list of what is new since a review', () => {
   it('ignores the time of a state, which moves with the end of the log', () => {
     const lasting = { ...row(1), last: at(2) };
     assert.deepEqual(
-      [state(alice), lasting].map((one) => eventTimesOf(finding('burst', [one]))),
+      [state(alice), lasting].map((one) => listRowEnds(finding('burst', [one]))),
       [[], [at(2)]],
     );
   });
@@ -293,7 +296,7 @@ describe('a key that got the handle of a reviewed one', () => {
     const context = scripted(['0 a 1.1 LOGIN bob', ...life(10), ...life(90)]);
     const rows = commandsIn(context).filter(({ verb }) => verb === 'export');
     const findings = [finding('burst', rows)];
-    assert.deepEqual(newsSince({ through: rows[1]!.time }, findings, context), ['key 6']);
-    assert.equal(coversOf(findings, context).keys, 1);
+    assert.deepEqual(listNews({ through: rows[1]!.time }, findings, context), ['key 6']);
+    assert.equal(countCovered(findings, context).keys, 1);
   });
 });

@@ -2,10 +2,14 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { newsOf } from '../../../../../src/cli/audit/alerts';
-import { baselineOf, type Baseline } from '../../../../../src/cli/audit/sarifBaseline';
+import { subtractBaseline } from '../../../../../src/cli/audit/alerts';
+import { parseBaseline, type Baseline } from '../../../../../src/cli/audit/sarifBaseline';
 import { withReview } from '../../../../../src/cluster/findings/incidents/reviews';
-import { gate, openIncidents, type Verdict } from '../../../../../src/cluster/findings/verdict';
+import {
+  decideGate,
+  openIncidents,
+  type Verdict,
+} from '../../../../../src/cluster/findings/verdict';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { projectRoot } from '../../../../host/projectPaths';
 import { coincidence, failingJob } from '../scenarios/repeatedWork';
@@ -33,7 +37,7 @@ function reviewsOf(name: string): readonly object[] {
 }
 
 function baseline(name: string): Baseline {
-  return baselineOf(gunzipSync(released(`${name}.sarif.gz`)).toString());
+  return parseBaseline(gunzipSync(released(`${name}.sarif.gz`)).toString());
 }
 
 describe('things that happen in the same hour', () => {
@@ -186,7 +190,7 @@ describe('what version 0.3.0 wrote about three incidents that are now one', () =
   it('closes it only if each was reviewed', () => {
     const without = (at: number) => judge(failingJob, { reviews: reviews.toSpliced(at, 1) });
     assert.deepEqual(
-      [0, 1, 2, 3].map((at) => [headlines(without(at)).length, gate(without(at), 'medium')]),
+      [0, 1, 2, 3].map((at) => [headlines(without(at)).length, decideGate(without(at), 'medium')]),
       [
         [1, 'fail'],
         [1, 'fail'],
@@ -199,8 +203,11 @@ describe('what version 0.3.0 wrote about three incidents that are now one', () =
 
   it('covers no further repeat, as a review or as a baseline', () => {
     const again = (rules?: object) => judge((cluster) => failingJob(cluster, 4), rules);
-    assert.equal(gate(again({ reviews }), 'medium'), 'fail');
-    assert.equal(gate(newsOf(again(), baseline('failing-job'), []), 'medium'), 'fail');
+    assert.equal(decideGate(again({ reviews }), 'medium'), 'fail');
+    assert.equal(
+      decideGate(subtractBaseline(again(), baseline('failing-job'), []), 'medium'),
+      'fail',
+    );
   });
 
   it('leaves nothing new against its baseline, even if that lacks a reviewed part', () => {
@@ -208,8 +215,8 @@ describe('what version 0.3.0 wrote about three incidents that are now one', () =
       ['failing-job', {}],
       ['failing-job-reviewed-once', { reviews: reviews.slice(0, 1) }],
     ] as const) {
-      const news = newsOf(judge(failingJob, rules), baseline(name), []);
-      assert.deepEqual([headlines(news), gate(news, 'low')], [[], 'pass']);
+      const news = subtractBaseline(judge(failingJob, rules), baseline(name), []);
+      assert.deepEqual([headlines(news), decideGate(news, 'low')], [[], 'pass']);
     }
   });
 
@@ -228,8 +235,8 @@ describe('what version 0.3.0 wrote about an incident that is now two and a minor
   });
 
   it('leaves nothing new against its baseline', () => {
-    const news = newsOf(judge(coincidence), baseline('coincidence'), []);
-    assert.deepEqual([headlines(news), gate(news, 'low')], [[], 'pass']);
+    const news = subtractBaseline(judge(coincidence), baseline('coincidence'), []);
+    assert.deepEqual([headlines(news), decideGate(news, 'low')], [[], 'pass']);
     assert.doesNotMatch(news.notes.join(), /no longer an incident/);
   });
 });

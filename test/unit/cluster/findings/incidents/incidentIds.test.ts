@@ -4,17 +4,20 @@ import type {
   Involved,
 } from '../../../../../src/cluster/findings/activity/tables/factRow';
 import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
-import { possibleIdsOf } from '../../../../../src/cluster/findings/incidents/formerIds';
-import { idAt, idOf } from '../../../../../src/cluster/findings/incidents/incidentIds';
-import { timeOfId, type RuleId } from '../../../../../src/cluster/findings/rules/rule';
-import { placeOf } from '../../../../../src/cluster/record/recordLog';
+import { listPossibleIds } from '../../../../../src/cluster/findings/incidents/formerIds';
+import {
+  idFromTime,
+  buildIncidentId,
+} from '../../../../../src/cluster/findings/incidents/incidentIds';
+import { incidentIdTime, type RuleId } from '../../../../../src/cluster/findings/rules/rule';
+import { toEventRef } from '../../../../../src/cluster/record/recordLog';
 import { at, finding, quietContext, row } from '../madeUpFindings';
 import { actsAt, verdictOf } from '../madeUpStages';
 
 const alice = { users: ['alice'] };
 
 function idFor(...members: Finding[]): string {
-  return idOf(members, quietContext());
+  return buildIncidentId(members, quietContext());
 }
 
 function stateAt(hours: number, involved: Involved = alice): FactRow {
@@ -25,24 +28,27 @@ describe('the id of an incident', () => {
   it('gives the second in which it began', () => {
     const id = idFor(finding('burst', [1.5]));
     assert.match(id, /^20300101-013000-[\da-f]{4}$/);
-    assert.deepEqual([timeOfId(id), timeOfId('log-changed-5d41402a')], [at(1.5), NaN]);
+    assert.deepEqual([incidentIdTime(id), incidentIdTime('log-changed-5d41402a')], [at(1.5), NaN]);
   });
 
   it('is taken from a login at most an hour earlier', () => {
-    const login = { user: 'alice', time: at(0), event: placeOf(0, 0) };
+    const login = { user: 'alice', time: at(0), event: toEventRef(0, 0) };
     assert.deepEqual(
       [1, 1.5].map((hours) => idFor(finding('burst', [row(hours, { login })]))),
-      [idAt(at(0)), idAt(at(1.5))],
+      [idFromTime(at(0)), idFromTime(at(1.5))],
     );
   });
 
   it('skips a low finding, unless that is a change to a user', () => {
-    assert.equal(idFor(finding('key-created', [1]), finding('burst', [2])), idAt(at(2)));
-    assert.equal(idFor(finding('user-changed', [1]), finding('burst', [2])), idAt(at(1)));
+    assert.equal(idFor(finding('key-created', [1]), finding('burst', [2])), idFromTime(at(2)));
+    assert.equal(idFor(finding('user-changed', [1]), finding('burst', [2])), idFromTime(at(1)));
   });
 
   it('prefers an event to a state', () => {
-    assert.equal(idFor(finding('few-officers', [stateAt(1)]), finding('burst', [2])), idAt(at(2)));
+    assert.equal(
+      idFor(finding('few-officers', [stateAt(1)]), finding('burst', [2])),
+      idFromTime(at(2)),
+    );
   });
 
   it('differs for the states of two users, and stays the same as the log grows', () => {
@@ -64,13 +70,15 @@ describe('the id of an incident', () => {
     const { event, time } = quietContext()
       .activities.findLast(({ verb }) => verb === 'createUser')!
       .rowAt(0);
-    const id = idFor(finding('few-officers', [{ ...stateAt(1), events: [placeOf(0, 0), event] }]));
-    assert.equal(timeOfId(id), time - (time % 1e6));
+    const id = idFor(
+      finding('few-officers', [{ ...stateAt(1), events: [toEventRef(0, 0), event] }]),
+    );
+    assert.equal(incidentIdTime(id), time - (time % 1e6));
   });
 
   it('dates a silence from the last act before it', () => {
     assert.equal(
-      timeOfId(idFor(finding('routine-stopped', [1], { joins: 'start', began: at(3) }))),
+      incidentIdTime(idFor(finding('routine-stopped', [1], { joins: 'start', began: at(3) }))),
       at(1),
     );
   });
@@ -86,12 +94,15 @@ describe('the id of an incident', () => {
     const { incidents } = verdictOf([finding('burst', [1]), finding('flood', [1])]);
     assert.deepEqual(
       incidents.map(({ id }) => id),
-      [idAt(at(1)), `${idAt(at(1))}-2`],
+      [idFromTime(at(1)), `${idFromTime(at(1))}-2`],
     );
   });
 
   it('stays as it was when reviewed, unless another incident now has that id', () => {
-    const [id, login] = [idAt(at(2)), { user: 'alice', time: at(2), event: placeOf(0, 1) }];
+    const [id, login] = [
+      idFromTime(at(2)),
+      { user: 'alice', time: at(2), event: toEventRef(0, 1) },
+    ];
     const idsOf = (...findings: Finding[]) =>
       verdictOf(findings, [
         { incident: id, reason: 'Drill', findings: 9 },
@@ -102,18 +113,18 @@ describe('the id of an incident', () => {
     ]);
     assert.deepEqual(
       idsOf(finding('burst', [2]), finding('burst', [row(5, { ...alice, login })])),
-      [idAt(at(5)), id],
+      [idFromTime(at(5)), id],
     );
   });
 
   it('may formerly have come from any act within an hour of a burst’s start, or three days of a spree’s', () => {
     const hours = [27, 28, 98.5, 99, 100, 101, 101.5];
     const possible = (more: Partial<Finding>) => {
-      const ids = possibleIdsOf(
+      const ids = listPossibleIds(
         [finding('burst', [100], { activity: actsAt(hours), ...more })],
         quietContext(),
       );
-      return hours.filter((one) => ids.includes(idAt(at(one))));
+      return hours.filter((one) => ids.includes(idFromTime(at(one))));
     };
     assert.deepEqual(possible({ question: 'new' }), [100]);
     assert.deepEqual(possible({ question: 'more' }), [99, 100, 101]);

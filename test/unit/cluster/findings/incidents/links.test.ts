@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { placeOf } from '../../../../../src/cluster/record/recordLog';
+import { toEventRef } from '../../../../../src/cluster/record/recordLog';
 import { atOnce } from '../../../../../src/log/slices';
 import { at, finding, quietContext, row } from '../madeUpFindings';
 import { Activity } from '../../../../../src/cluster/findings/activity/activity';
@@ -37,7 +37,7 @@ describe('two findings', () => {
   });
 
   it('are linked by a login however far apart they are', () => {
-    assert.ok(areLinked(500, [{ login: { user: 'alice', time: at(0), event: placeOf(0, 1) } }]));
+    assert.ok(areLinked(500, [{ login: { user: 'alice', time: at(0), event: toEventRef(0, 1) } }]));
   });
 
   it('are linked by an HSM only if one is about that HSM, and the other went wrong on it', () => {
@@ -106,9 +106,9 @@ describe('two findings', () => {
       verb: 'delete',
       object: 'persistent keys',
     });
-    acts.add(placeOf(0, 1), at(0));
+    acts.add(toEventRef(0, 1), at(0));
     assert.deepEqual(
-      [placeOf(0, 1), placeOf(0, 2)].map((causedBy) =>
+      [toEventRef(0, 1), toEventRef(0, 2)].map((causedBy) =>
         areLinked(500, [{}], { rows: acts.rows() }, { causedBy }),
       ),
       [true, false],

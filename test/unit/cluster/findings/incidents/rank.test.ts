@@ -1,34 +1,34 @@
 import assert from 'node:assert/strict';
 import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
-import { idAt } from '../../../../../src/cluster/findings/incidents/incidentIds';
+import { idFromTime } from '../../../../../src/cluster/findings/incidents/incidentIds';
 import {
   byRankKeys,
-  groupOf,
-  rankKeysOf,
+  chooseGroup,
+  buildRankKeys,
 } from '../../../../../src/cluster/findings/incidents/rank';
 import {
-  gate,
-  latestChanges,
+  decideGate,
+  summariseChanges,
   withoutReported,
-  silentRules,
-  narrowed,
+  listPassedRules,
+  narrowVerdict,
 } from '../../../../../src/cluster/findings/verdict';
 import { at, finding, hoursOf, row } from '../madeUpFindings';
 import { times } from '../scenarios/scenario';
 import { described, verdictOf } from '../madeUpStages';
 
-const review = { incident: idAt(at(1)), reason: 'Drill', findings: 1 };
+const review = { incident: idFromTime(at(1)), reason: 'Drill', findings: 1 };
 const exception = { rule: 'burst', where: {}, reason: 'Job', until: Infinity };
 
 describe('the rank of an incident', () => {
-  const keys = (...findings: Finding[]) => rankKeysOf(findings, undefined);
+  const keys = (...findings: Finding[]) => buildRankKeys(findings, undefined);
   const ongoing = { isOngoing: true };
 
   for (const [what, higher, lower] of [
     [
       'an open incident above a reviewed change to the log',
       keys(finding('flood', [1])),
-      rankKeysOf([finding('log-changed', [2])], review),
+      buildRankKeys([finding('log-changed', [2])], review),
     ],
     [
       'a changed log above what is failing now',
@@ -106,7 +106,7 @@ describe('the group of an incident', () => {
     ['attention', 'a change whose level is high', finding('admin-changed', [1], { level: 'high' })],
     ['attention', 'refused logins', finding('refused-logins', [1])],
   ] as const)
-    it(`is “${group}” for ${what}`, () => assert.equal(groupOf(findings), group));
+    it(`is “${group}” for ${what}`, () => assert.equal(chooseGroup(findings), group));
 });
 
 describe('the lists of a verdict', () => {
@@ -137,7 +137,7 @@ describe('the lists of a verdict', () => {
 
   it('show eight changes one by one, and nine as the latest of each rule', () => {
     const shown = (count: number) =>
-      latestChanges(times(count, (index) => described('key-created', [9 - index])));
+      summariseChanges(times(count, (index) => described('key-created', [9 - index])));
     assert.equal(shown(8).length, 8);
     assert.deepEqual(
       shown(9).map(({ latest, count }) => [latest.time, count]),
@@ -165,7 +165,10 @@ describe('the lists of a verdict', () => {
       finding('key-created', [row(1, { keys: ['7'] })]),
       finding('burst', [row(2, { keys: ['7'] })]),
     ]);
-    const { incidents, changes, findings } = narrowed(verdict, (event) => event === row(1).event);
+    const { incidents, changes, findings } = narrowVerdict(
+      verdict,
+      (event) => event === row(1).event,
+    );
     assert.deepEqual([incidents[0]?.findings.length, changes.length, findings.length], [2, 0, 1]);
   });
 
@@ -174,14 +177,14 @@ describe('the lists of a verdict', () => {
       const seen = finding('log-changed', [{ ...row(1, involved), event: undefined, events: [] }], {
         anchor: { subject: 'a', isDated: true },
       });
-      return narrowed(verdictOf([seen]), () => false).findings.length;
+      return narrowVerdict(verdictOf([seen]), () => false).findings.length;
     });
     assert.deepEqual(kept, [1, 0, 0]);
   });
 
   it('call a rule silent only if it was tested and found nothing', () => {
     const notTested = [{ rule: finding('flood', [1]).rule, cause: 'log', reason: '' }] as const;
-    const ids = silentRules({ ...verdictOf([finding('burst', [1])]), notTested }).map(
+    const ids = listPassedRules({ ...verdictOf([finding('burst', [1])]), notTested }).map(
       ({ id }) => id,
     );
     assert.deepEqual(
@@ -195,7 +198,7 @@ describe('the gate', () => {
   it('fails at or above the given level, but not for a known exception', () => {
     const verdict = verdictOf([finding('flood', [1]), finding('burst', [2], { exception })]);
     assert.deepEqual(
-      (['low', 'medium', 'high'] as const).map((level) => gate(verdict, level)),
+      (['low', 'medium', 'high'] as const).map((level) => decideGate(verdict, level)),
       ['fail', 'fail', 'pass'],
     );
   });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { withReview } from '../../../../../src/cluster/findings/incidents/reviews';
-import { gate, type Verdict } from '../../../../../src/cluster/findings/verdict';
+import { decideGate, type Verdict } from '../../../../../src/cluster/findings/verdict';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { failingJob } from '../scenarios/repeatedWork';
 import {
@@ -169,7 +169,10 @@ describe('the review of an incident that has happened several times', () => {
     for (const runs of [1, 3]) {
       const [same, again] = [runs, runs + 1].map((count) => after(count, reviewAfter(runs)));
       const [{ id, lapsedReview, news, findings } = assert.fail()] = again!.incidents;
-      assert.deepEqual([gate(same!, 'medium'), gate(again!, 'medium')], ['pass', 'fail']);
+      assert.deepEqual(
+        [decideGate(same!, 'medium'), decideGate(again!, 'medium')],
+        ['pass', 'fail'],
+      );
       assert.deepEqual([id, lapsedReview?.reason], [same!.incidents[0]?.id, 'Known']);
       assert.match(news.join(), new RegExp(`^1 of its ${runs + 1} occasions, from 2026-`));
       assert.equal(findings.filter(({ review }) => review === undefined).length, 1);

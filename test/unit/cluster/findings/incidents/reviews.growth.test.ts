@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import type { FactRow } from '../../../../../src/cluster/findings/activity/tables/factRow';
 import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
-import { newsSince, type Seen } from '../../../../../src/cluster/findings/incidents/news';
-import { idAt } from '../../../../../src/cluster/findings/incidents/incidentIds';
+import { listNews, type SeenExtent } from '../../../../../src/cluster/findings/incidents/news';
+import { idFromTime } from '../../../../../src/cluster/findings/incidents/incidentIds';
 import {
-  noveltyOf,
+  judgeNovelty,
   isCovered,
-  type Reported,
+  type BaselineEntry,
 } from '../../../../../src/cluster/findings/incidents/reported';
-import { reviewStateOf, extentOf } from '../../../../../src/cluster/findings/incidents/reviews';
+import { applyReviews, measureExtent } from '../../../../../src/cluster/findings/incidents/reviews';
 import type { Review } from '../../../../../src/cluster/findings/rules/rule';
 import { at, finding, quietContext, row } from '../madeUpFindings';
 
@@ -19,8 +19,11 @@ function counted(hours: number, amounts: FactRow['amounts']): FactRow {
 }
 
 describe('what is new since a review', () => {
-  const news = (rows: readonly FactRow[], seen: Partial<Seen> = {}, more: Partial<Finding> = {}) =>
-    newsSince({ through: at(10), ...seen }, [finding('burst', rows, more)], quietContext());
+  const news = (
+    rows: readonly FactRow[],
+    seen: Partial<SeenExtent> = {},
+    more: Partial<Finding> = {},
+  ) => listNews({ through: at(10), ...seen }, [finding('burst', rows, more)], quietContext());
 
   it('begins at the very end of the reviewed time', () => {
     assert.deepEqual(
@@ -116,7 +119,7 @@ describe('what is new since a review', () => {
 describe('the reviews of an incident', () => {
   const review = (more: Partial<Review>): Review => ({ incident: 'a', reason: 'Drill', ...more });
   const holds = (members: readonly Finding[], ...given: Partial<Review>[]): boolean =>
-    reviewStateOf(
+    applyReviews(
       members,
       given.map((one) => [review(one)]),
       quietContext(),
@@ -127,7 +130,7 @@ describe('the reviews of an incident', () => {
     const habit = finding('burst', [row(1, alice), row(5, bob), row(5.5, bob)], {
       laterRows: () => [counted(30, { refusals: 2 })],
     });
-    assert.deepEqual(extentOf([habit], quietContext()), {
+    assert.deepEqual(measureExtent([habit], quietContext()), {
       findings: 1,
       through: at(30),
       latest: at(5),
@@ -152,7 +155,7 @@ describe('the reviews of an incident', () => {
 
   describe('that has merged with others', () => {
     const of = (hours: number) => ({
-      incident: idAt(at(hours)),
+      incident: idFromTime(at(hours)),
       through: at(hours) + 1e6,
       findings: 9,
       covers: {},
@@ -174,7 +177,7 @@ describe('the reviews of an incident', () => {
 
   it('cover an extra minor finding in the reviewed time, and list the candidates for an extra serious one', () => {
     const news = (level: Finding['level']) =>
-      reviewStateOf(
+      applyReviews(
         [finding('burst', [1]), finding('flood', [2], { level })],
         [[review({ findings: 1, through: at(3) })]],
         quietContext(),
@@ -204,7 +207,7 @@ describe('the reviews of an incident', () => {
 
   it('are represented by the last one that holds, or else by the last one that has lapsed', () => {
     const stateOf = (...counts: number[]) => {
-      const state = reviewStateOf(
+      const state = applyReviews(
         two,
         [counts.map((findings) => review({ findings }))],
         quietContext(),
@@ -224,15 +227,16 @@ describe('the reviews of an incident', () => {
     const members = (['burst', 'flood', 'spree', 'surge', 'key-shared'] as const).map((id, index) =>
       finding(id, [index]),
     );
-    assert.deepEqual(
-      reviewStateOf(members, [[review({ through: at(0.5) })]], quietContext()).news,
-      ['flood', 'spree', 'surge'],
-    );
+    assert.deepEqual(applyReviews(members, [[review({ through: at(0.5) })]], quietContext()).news, [
+      'flood',
+      'spree',
+      'surge',
+    ]);
   });
 });
 
 describe('a finding that a baseline has reported', () => {
-  const before: Reported = {
+  const before: BaselineEntry = {
     rule: 'burst',
     level: 'medium',
     last: at(2),
@@ -294,7 +298,7 @@ describe('a finding that a baseline has reported', () => {
     ],
   ] as const)
     it(`is ${expected} if ${when}`, () =>
-      assert.equal(noveltyOf(one, { ...before, ...now }, then), expected));
+      assert.equal(judgeNovelty(one, { ...before, ...now }, then), expected));
 
   it('covers a circumstantial finding that began before it ended, and a surge that was over by then', () => {
     const covers = (hours: number[], more: Partial<Finding>) =>

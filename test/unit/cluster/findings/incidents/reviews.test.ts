@@ -2,23 +2,23 @@ import assert from 'node:assert/strict';
 import type { FactRow } from '../../../../../src/cluster/findings/activity/tables/factRow';
 import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
 import {
-  idsEndingIn,
-  possibleIdsOf,
+  matchReviewsByEnd,
+  listPossibleIds,
 } from '../../../../../src/cluster/findings/incidents/formerIds';
 import { groupFindings } from '../../../../../src/cluster/findings/incidents/grouping';
-import { idAt } from '../../../../../src/cluster/findings/incidents/incidentIds';
+import { idFromTime } from '../../../../../src/cluster/findings/incidents/incidentIds';
 import {
-  expiredReportOf,
-  noveltyOf,
-  type Reported,
+  findExpiredEntry,
+  judgeNovelty,
+  type BaselineEntry,
 } from '../../../../../src/cluster/findings/incidents/reported';
 import {
-  extentOf,
-  reviewStateOf,
-  writtenReview,
+  measureExtent,
+  applyReviews,
+  buildReview,
 } from '../../../../../src/cluster/findings/incidents/reviews';
 import type { Review } from '../../../../../src/cluster/findings/rules/rule';
-import { placeOf } from '../../../../../src/cluster/record/recordLog';
+import { toEventRef } from '../../../../../src/cluster/record/recordLog';
 import { atOnce } from '../../../../../src/log/slices';
 import { at, finding, quietContext, row } from '../madeUpFindings';
 import { contextWith } from '../madeUpContext';
@@ -29,7 +29,7 @@ const second = 1e6;
 /** The review of an incident from its first to its last event, in hours. */
 function reviewOf(first: number, last: number, more: Partial<Review> = {}): Review {
   return {
-    incident: idAt(at(first)),
+    incident: idFromTime(at(first)),
     reason: 'Drill',
     through: at(last) + second,
     covers: {},
@@ -39,7 +39,7 @@ function reviewOf(first: number, last: number, more: Partial<Review> = {}): Revi
 
 /** Events before hour 0 have expired. */
 function newsOf(members: readonly Finding[], ...reviews: Review[]): string {
-  const state = reviewStateOf(
+  const state = applyReviews(
     members,
     reviews.map((one) => [one]),
     contextWith({ expiredUntil: at(0) }),
@@ -53,7 +53,7 @@ function refusal(hours: number): FactRow {
 
 describe('a review', () => {
   it('records the latest event and the latest occasion of any of its findings', () => {
-    const { through, latest } = extentOf(
+    const { through, latest } = measureExtent(
       [finding('burst', [1, 5, 5.5]), finding('flood', [2])],
       quietContext(),
     );
@@ -62,7 +62,7 @@ describe('a review', () => {
 
   it('is written with at most six ids of its cluster, if there are any', () => {
     const extent = { findings: 1, through: at(1.5), latest: at(1), covers: { keys: 2 } };
-    const written = (cluster: string[]) => writtenReview({ id: 'a', cluster, extent }, 'Drill');
+    const written = (cluster: string[]) => buildReview({ id: 'a', cluster, extent }, 'Drill');
     const plain = {
       incident: 'a',
       findings: 1,
@@ -143,7 +143,7 @@ describe('a review', () => {
   });
 
   it('covers the surge that it names even if that now begins later, but no further occasion', () => {
-    const login = { user: 'alice', time: at(1), event: placeOf(0, 1) };
+    const login = { user: 'alice', time: at(1), event: toEventRef(0, 1) };
     const of = (rows: readonly (number | FactRow)[], question: Finding['question']) =>
       newsOf([finding('flood', rows, { question })], reviewOf(1, 1));
     const first = row(1.2, { login });
@@ -238,7 +238,7 @@ describe('the id under which an incident was reviewed', () => {
   it('is matched by the incident’s last event, if the first has expired', () => {
     assert.deepEqual(
       [-1, 0].flatMap((first) => idsOf([finding('burst', [1, 2])], [reviewOf(first, 2)])),
-      [idAt(at(-1)), idAt(at(1))],
+      [idFromTime(at(-1)), idFromTime(at(1))],
     );
   });
 
@@ -246,12 +246,15 @@ describe('the id under which an incident was reviewed', () => {
     const refusals = [1, 2].map((hours) => ({ ...row(hours, bob), amounts: { refusals: 1 } }));
     const idFor = (covers: Review['covers']) =>
       idsOf([finding('refused-logins', refusals)], [reviewOf(-1, 2, { covers })]);
-    assert.deepEqual([{}, { users: 1, refusals: 9 }].flatMap(idFor), [idAt(at(1)), idAt(at(-1))]);
+    assert.deepEqual([{}, { users: 1, refusals: 9 }].flatMap(idFor), [
+      idFromTime(at(1)),
+      idFromTime(at(-1)),
+    ]);
   });
 
   it('is matched only by an event in the last second of the review', () => {
     const isFound = (through: number) =>
-      idsEndingIn(
+      matchReviewsByEnd(
         [finding('burst', [1, 2])],
         [reviewOf(-1, 0, { through })],
         contextWith({ expiredUntil: at(0) }),
@@ -268,38 +271,45 @@ describe('the id under which an incident was reviewed', () => {
       finding('flood', [row(2, alice)]),
       finding('burst', [9]),
     ];
-    assert.deepEqual(idsOf(findings, [reviewOf(2, 2), reviewOf(9, 9)]), [idAt(at(2)), idAt(at(9))]);
+    assert.deepEqual(idsOf(findings, [reviewOf(2, 2), reviewOf(9, 9)]), [
+      idFromTime(at(2)),
+      idFromTime(at(9)),
+    ]);
   });
 
   it('goes to only one of two incidents that may have had it', () => {
     assert.deepEqual(
       idsOf([finding('burst', [1, 2]), finding('flood', [1.5, 2])], [reviewOf(-1, 2)]),
-      [idAt(at(-1)), idAt(at(1.5))],
+      [idFromTime(at(-1)), idFromTime(at(1.5))],
     );
   });
 
   it('may be that of a later occasion only for refusals', () => {
     const mayBe = (rows: readonly (number | FactRow)[]) =>
-      possibleIdsOf([finding('burst', rows)], quietContext()).includes(idAt(at(9)));
+      listPossibleIds([finding('burst', rows)], quietContext()).includes(idFromTime(at(9)));
     assert.deepEqual([mayBe([1, 9].map(refusal)), mayBe([1, 9])], [true, false]);
   });
 });
 
 describe('the baseline’s entry for a finding whose first event has expired', () => {
-  const before: Reported = {
+  const before: BaselineEntry = {
     rule: 'flood',
     level: 'medium',
     last: at(2),
     through: at(1),
-    incident: idAt(at(-1)),
+    incident: idFromTime(at(-1)),
     covers: { keys: 1 },
   };
   const [low, recent] = [
     { ...before, level: 'low' } as const,
-    { ...before, incident: idAt(at(0)) },
+    { ...before, incident: idFromTime(at(0)) },
   ];
-  const reportOf = (ofRule: readonly Reported[], more: Partial<Finding> = {}, same?: Reported) =>
-    expiredReportOf(
+  const reportOf = (
+    ofRule: readonly BaselineEntry[],
+    more: Partial<Finding> = {},
+    same?: BaselineEntry,
+  ) =>
+    findExpiredEntry(
       finding('flood', [1, 2, 3], more),
       same,
       ofRule,
@@ -353,7 +363,7 @@ describe('the baseline’s entry for a finding whose first event has expired', (
 
 describe('a reported finding that has become ongoing', () => {
   it('counts as updated', () => {
-    const before: Reported = {
+    const before: BaselineEntry = {
       rule: 'flood',
       level: 'medium',
       last: at(1),
@@ -362,6 +372,6 @@ describe('a reported finding that has become ongoing', () => {
       covers: {},
     };
     const ongoing = finding('flood', [1], { level: 'high', isOngoing: true });
-    assert.equal(noveltyOf(ongoing, { ...before, level: 'high' }, before), 'updated');
+    assert.equal(judgeNovelty(ongoing, { ...before, level: 'high' }, before), 'updated');
   });
 });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Act } from '../../../../../src/cluster/findings/activity/activity';
-import { reasonsOf, type Finding } from '../../../../../src/cluster/findings/detect/finding';
+import { listReasons, type Finding } from '../../../../../src/cluster/findings/detect/finding';
 import {
   dropDuplicates,
   dropRequested,
@@ -103,7 +103,7 @@ describe('a match that a rules file asks for', () => {
       finding('key-exported', [1], { rule, isByCondition: true, why: () => 'It matches.' }),
       finding('key-exported', [1], { rule, why: () => 'It is rare.' }),
       finding('key-exported', [2], { rule, why: () => 'It is new.' }),
-    ]).flatMap((one) => reasonsOf(one));
+    ]).flatMap((one) => listReasons(one));
 
   it('replaces only the detector’s finding about the same event', () =>
     assert.deepEqual(pair(setRule('key-exported')), ['It is rare.', 'It is new.']));

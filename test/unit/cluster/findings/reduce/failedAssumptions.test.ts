@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Assumption } from '../../../../../src/cluster/findings/detect/assumptions/assumptions';
-import { involvedIn, type Finding } from '../../../../../src/cluster/findings/detect/finding';
-import { exceptionLookup } from '../../../../../src/cluster/findings/reduce/exceptions';
+import { listInvolved, type Finding } from '../../../../../src/cluster/findings/detect/finding';
+import { indexExceptions } from '../../../../../src/cluster/findings/reduce/exceptions';
 import { foldFailedAssumptions } from '../../../../../src/cluster/findings/reduce/failedAssumptions';
 import { bundledRules, type Exception } from '../../../../../src/cluster/findings/rules/rule';
 import { at, finding, hoursOf, quietContext, row } from '../madeUpFindings';
@@ -32,7 +32,7 @@ function fold(
     findings,
     assumptions.map((one) => ({ ...gaps, ...one })),
     context.rule('assumption-fails'),
-    exceptionLookup({ rules: bundledRules, exceptions }, context.facts, []),
+    indexExceptions({ rules: bundledRules, exceptions }, context.facts, []),
     context,
   );
 }
@@ -142,5 +142,5 @@ describe('an assumption that fails', () => {
     });
 
   it('involves the keys of what it replaces', () =>
-    assert.deepEqual(involvedIn(fold([on('hsm-a')])[0]!).keys, ['7']));
+    assert.deepEqual(listInvolved(fold([on('hsm-a')])[0]!).keys, ['7']));
 });

@@ -2,7 +2,10 @@ import assert from 'node:assert/strict';
 import type { Act, Activity } from '../../../../../src/cluster/findings/activity/activity';
 import type { AuditContext } from '../../../../../src/cluster/findings/activity/auditContext';
 import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
-import { backgroundWork, sameLoginWork } from '../../../../../src/cluster/findings/reduce/related';
+import {
+  findBackgroundWork,
+  findSameLoginWork,
+} from '../../../../../src/cluster/findings/reduce/related';
 import { day, dayOf, hour, once } from '../../../../../src/cluster/findings/series';
 import { atOnce } from '../../../../../src/log/slices';
 import { opcodes } from '../../../../fixtures/sample/codes';
@@ -40,13 +43,13 @@ describe('the other work in the login of a finding', () => {
   const context = once(() => judge(deleting).context);
   const deletions = () => actsOf(context(), 'delete');
   const added = (...findings: Finding[]) =>
-    indexesIn(deletions(), sameLoginWork(findings, context()));
+    indexesIn(deletions(), findSameLoginWork(findings, context()));
 
   it('includes the acts before and after it, but not those of the next login', () =>
     assert.deepEqual(added(about(deletions(), [1])), [[0, 2]]));
 
   it('is circumstantial, and is described together with the finding', () => {
-    const [work] = sameLoginWork([about(deletions(), [1])], context());
+    const [work] = findSameLoginWork([about(deletions(), [1])], context());
     assert.deepEqual(
       [work!.lowered, work!.isContext, work!.isCircumstantial, work!.mergeKey],
       [['same-login'], true, true, deletions().kind],
@@ -75,7 +78,7 @@ describe('the other work in the login of a finding', () => {
 
   it('is not added if the rules file asks for every such act anyway', () => {
     const asking = judge(deleting, { levels: { 'key-deleted': 'high' } }).context;
-    assert.deepEqual(sameLoginWork([about(actsOf(asking, 'delete'), [1])], asking), []);
+    assert.deepEqual(findSameLoginWork([about(actsOf(asking, 'delete'), [1])], asking), []);
   });
 
   it('is added after a serious password reset, but not after a low one or the creation of a user', () => {
@@ -88,7 +91,7 @@ describe('the other work in the login of a finding', () => {
     });
     const after = (verb: Act['verb'], level: Finding['level']) => {
       const acts = own.activitiesOf('security_officer').find((one) => one.verb === verb)!;
-      return sameLoginWork([about(acts, [0], { level })], own).length;
+      return findSameLoginWork([about(acts, [0], { level })], own).length;
     };
     assert.deepEqual(
       [
@@ -128,7 +131,7 @@ describe('the other work in the login of a finding', () => {
     );
     const around = (verb: Act['verb']) => {
       const acts = actsOf(old(), verb);
-      return indexesIn(acts, sameLoginWork([about(acts, [1, 4])], old()));
+      return indexesIn(acts, findSameLoginWork([about(acts, [1, 4])], old()));
     };
 
     it('is limited to the exports during the finding whose wrapping key is unknown', () =>
@@ -151,7 +154,7 @@ describe('the routine changes to users around a finding', () => {
       }).context,
   );
   const resets = () => actsOf(context(), 'resetPassword');
-  const work = (...findings: Finding[]) => atOnce(backgroundWork(findings, context()));
+  const work = (...findings: Finding[]) => atOnce(findBackgroundWork(findings, context()));
   const added = (...findings: Finding[]) => indexesIn(resets(), work(...findings));
   /** A row so many days after that midnight. */
   const after = (days: number) => ({ ...row(0), time: (dayOf(resets().last) + days) * day });

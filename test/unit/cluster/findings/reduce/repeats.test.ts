@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { reasonsOf, type Finding } from '../../../../../src/cluster/findings/detect/finding';
+import { listReasons, type Finding } from '../../../../../src/cluster/findings/detect/finding';
 import { cutToPeriod } from '../../../../../src/cluster/findings/reduce/period';
 import { foldRepeats } from '../../../../../src/cluster/findings/reduce/repeats';
 import { contextOf } from '../detect/detected';
@@ -80,7 +80,7 @@ describe('a finding that keeps coming back', () => {
   it('is counted in occurrences instead of days if it happens twice in a day', () => {
     const folded = fold(onDays([0, 0.125, 3, 7], { why: () => 'It is odd.' }));
     assert.deepEqual(
-      folded.slice(0, 2).map((one) => reasonsOf(one)),
+      folded.slice(0, 2).map((one) => listReasons(one)),
       [['It is odd. This has happened 4 times.'], ['This has happened 4 times.']],
     );
   });

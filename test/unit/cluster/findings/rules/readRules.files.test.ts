@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { withItem, withoutReviews } from '../../../../../src/cluster/findings/rules/editRules';
 import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
-import { isOfCluster, thresholdsOf } from '../../../../../src/cluster/findings/rules/rule';
+import { isOfCluster, resolveThresholds } from '../../../../../src/cluster/findings/rules/rule';
 import { RulesError } from '../../../../../src/cluster/findings/rules/ruleReader';
 import { hour } from '../../../../../src/cluster/findings/series';
 
@@ -83,7 +83,7 @@ describe('reading a rules file', () => {
   });
 
   it('lets thresholds replace the built-in ones, with a fraction only for a factor', () => {
-    const { burstKeys, burstFactor, burstWindow, occasionPause } = thresholdsOf(
+    const { burstKeys, burstFactor, burstWindow, occasionPause } = resolveThresholds(
       read({ thresholds: { burstKeys: 1, burstFactor: 1.5, burstWindow: '2h' } }),
     );
     assert.deepEqual(

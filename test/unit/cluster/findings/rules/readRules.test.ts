@@ -6,7 +6,10 @@ import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
 import { bundledRules, levels } from '../../../../../src/cluster/findings/rules/rule';
 import { RulesError } from '../../../../../src/cluster/findings/rules/ruleReader';
 import { tableSchemas } from '../../../../../src/cluster/findings/rules/tableSchemas';
-import { literal, testOf } from '../../../../../src/cluster/findings/rules/values';
+import {
+  escapeWildcards,
+  compileCondition,
+} from '../../../../../src/cluster/findings/rules/values';
 import { formatReview } from '../../../../../src/cluster/findings/words/incidentFrame';
 import { projectRoot } from '../../../../host/projectPaths';
 import { schemaFaults } from '../../../../fixtures/reportSchema';
@@ -111,31 +114,31 @@ describe('a rules file', () => {
 describe('a condition', () => {
   it('never matches an unknown value', () => {
     for (const condition of ['x', 0, false, { not: 'x' }, { lessThan: 5 }, { atLeast: '0s' }]) {
-      assert.equal(testOf(condition)(undefined), false);
+      assert.equal(compileCondition(condition)(undefined), false);
     }
   });
 
   it('treats * as a wildcard', () => {
-    assert.equal(testOf('archive_*')('archive_app_2'), true);
-    assert.equal(testOf('*app*2')('archive_app_2'), true);
-    assert.equal(testOf('ab*b')('ab'), false);
-    assert.equal(testOf({ not: ['arc*', 'x'] })('archive'), false);
-    assert.equal(testOf('.')('.*'), false);
+    assert.equal(compileCondition('archive_*')('archive_app_2'), true);
+    assert.equal(compileCondition('*app*2')('archive_app_2'), true);
+    assert.equal(compileCondition('ab*b')('ab'), false);
+    assert.equal(compileCondition({ not: ['arc*', 'x'] })('archive'), false);
+    assert.equal(compileCondition('.')('.*'), false);
   });
 
   it('counts only the earlier events within a given time', () => {
     const minutes = (within = Infinity): number =>
       [50, 9, 3, 1].filter((one) => one * 60e6 <= within).length;
-    assert.equal(testOf({ atLeast: 3, within: '10m' })(minutes), true);
-    assert.equal(testOf({ atLeast: 4, within: '10m' })(minutes), false);
-    assert.equal(testOf({ atLeast: 4 })(minutes), true);
+    assert.equal(compileCondition({ atLeast: 3, within: '10m' })(minutes), true);
+    assert.equal(compileCondition({ atLeast: 4, within: '10m' })(minutes), false);
+    assert.equal(compileCondition({ atLeast: 4 })(minutes), true);
   });
 });
 
 describe('an exception that is added to a rules file', () => {
   const exception = {
     rule: 'shared-account',
-    where: { role: literal('a*') },
+    where: { role: escapeWildcards('a*') },
     reason: 'A "drill"',
     since: '2026-03-02',
     until: '2026-03-02',
@@ -153,7 +156,10 @@ describe('an exception that is added to a rules file', () => {
 
   it('escapes an asterisk in a name, so that it covers no other user', () => {
     const condition = readRules(withException('', exception)).exceptions[0]?.where.role ?? '';
-    assert.deepEqual([testOf(condition)('a*'), testOf(condition)('admin')], [true, false]);
+    assert.deepEqual(
+      [compileCondition(condition)('a*'), compileCondition(condition)('admin')],
+      [true, false],
+    );
   });
 
   it('covers the whole of its first and last day', () => {

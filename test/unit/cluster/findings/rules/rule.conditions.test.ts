@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
-import { gradeOf } from '../../../../../src/cluster/findings/rules/levels';
+import { gradeFinding } from '../../../../../src/cluster/findings/rules/levels';
 import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
 import { usesCondition } from '../../../../../src/cluster/findings/rules/rule';
 import { guidanceOf } from '../../../../../src/cluster/findings/rules/ruleWords';
 import {
-  testOf,
-  mayTest,
+  compileCondition,
+  compileMayMatch,
   exactValues,
-  rowTest,
+  compileWhere,
 } from '../../../../../src/cluster/findings/rules/values';
 import { hour } from '../../../../../src/cluster/findings/series';
 import { at } from '../madeUpFindings';
@@ -20,13 +20,13 @@ function ruleIn(file: object, id: string): Finding['rule'] {
 
 describe('a comparison in a rule', () => {
   it('includes its lower limit and excludes its upper one', () => {
-    assert.deepEqual([1, 2, 3, 4].map(testOf({ atLeast: 2, lessThan: 4 })), [
+    assert.deepEqual([1, 2, 3, 4].map(compileCondition({ atLeast: 2, lessThan: 4 })), [
       false,
       true,
       true,
       false,
     ]);
-    assert.deepEqual([2, 3].map(testOf({ atLeast: 2, not: 2 })), [false, true]);
+    assert.deepEqual([2, 3].map(compileCondition({ atLeast: 2, not: 2 })), [false, true]);
   });
 
   it('holds for an age range only if it holds at both ends, and may hold if it holds at one', () => {
@@ -35,26 +35,35 @@ describe('a comparison in a rule', () => {
       { least: 4, most: 5 },
       { least: 5, most: 9 },
     ];
-    assert.deepEqual(ages.map(testOf({ atLeast: 5 })), [false, false, true]);
-    assert.deepEqual(ages.map(testOf({ lessThan: 5 })), [true, false, false]);
-    assert.deepEqual([...ages, undefined].map(mayTest({ atLeast: 5 })), [false, true, true, true]);
-    assert.deepEqual(ages.map(mayTest({ lessThan: 5 })), [true, true, false]);
+    assert.deepEqual(ages.map(compileCondition({ atLeast: 5 })), [false, false, true]);
+    assert.deepEqual(ages.map(compileCondition({ lessThan: 5 })), [true, false, false]);
+    assert.deepEqual([...ages, undefined].map(compileMayMatch({ atLeast: 5 })), [
+      false,
+      true,
+      true,
+      true,
+    ]);
+    assert.deepEqual(ages.map(compileMayMatch({ lessThan: 5 })), [true, true, false]);
   });
 
   it('ignores the letter case on both sides', () => {
     assert.deepEqual(
-      [testOf('Alice')('aLICE'), testOf('Al*')('aLICE'), testOf('Al')('alice')],
+      [
+        compileCondition('Alice')('aLICE'),
+        compileCondition('Al*')('aLICE'),
+        compileCondition('Al')('alice'),
+      ],
       [true, true, false],
     );
   });
 
   it('matches an exact duration or count', () => {
-    assert.deepEqual([hour, hour + 1].map(testOf('1h')), [true, false]);
-    assert.deepEqual([() => 2, () => 3].map(testOf(2)), [true, false]);
+    assert.deepEqual([hour, hour + 1].map(compileCondition('1h')), [true, false]);
+    assert.deepEqual([() => 2, () => 3].map(compileCondition(2)), [true, false]);
   });
 
   it('needs every column to match', () => {
-    const matches = rowTest({ by: 'alice', user: 'bob' });
+    const matches = compileWhere({ by: 'alice', user: 'bob' });
     assert.deepEqual(
       [
         matches({ value: () => 'alice' }),
@@ -79,18 +88,18 @@ describe('the level of a finding', () => {
   it('is the lowest that any reason allows', () => {
     assert.deepEqual(
       [[], ['over'], ['few', 'over'], [false]].map(
-        (reasons) => gradeOf(rule, reasons as Parameters<typeof gradeOf>[1]).level,
+        (reasons) => gradeFinding(rule, reasons as Parameters<typeof gradeFinding>[1]).level,
       ),
       ['high', 'medium', 'low', 'high'],
     );
   });
 
   it('lists only the reasons that lowered it', () => {
-    assert.deepEqual(gradeOf(rule, ['over', 'few'], 'medium').lowered, ['few']);
+    assert.deepEqual(gradeFinding(rule, ['over', 'few'], 'medium').lowered, ['few']);
   });
 
   it('is never lowered if the rules file sets it', () => {
-    const { level, lowered } = gradeOf(
+    const { level, lowered } = gradeFinding(
       ruleIn({ levels: { 'key-exported': 'critical' } }, 'key-exported'),
       ['few'],
       'medium',

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { gradeOf, loweringNames } from '../../../../../src/cluster/findings/rules/levels';
+import { gradeFinding, loweringNames } from '../../../../../src/cluster/findings/rules/levels';
 import {
   atLeast,
   bundledRules,
@@ -13,9 +13,9 @@ import {
 import {
   exactForm,
   exactValues,
-  mayTest,
-  rowTest,
-  testOf,
+  compileMayMatch,
+  compileWhere,
+  compileCondition,
 } from '../../../../../src/cluster/findings/rules/values';
 import { hour } from '../../../../../src/cluster/findings/series';
 import { finding } from '../madeUpFindings';
@@ -23,7 +23,7 @@ import { setRule } from '../madeUpContext';
 
 describe('the test of a value', () => {
   it('includes the lower limit, but not the upper one', () => {
-    assert.deepEqual([1, 2, 3, 4].map(testOf({ atLeast: 2, lessThan: 4 })), [
+    assert.deepEqual([1, 2, 3, 4].map(compileCondition({ atLeast: 2, lessThan: 4 })), [
       false,
       true,
       true,
@@ -32,7 +32,7 @@ describe('the test of a value', () => {
   });
 
   it('ignores case, and accepts any value in a list', () => {
-    assert.deepEqual(['ANN', 'Bobby', 'eve'].map(testOf(['Ann', 'BOB*', 'x*'])), [
+    assert.deepEqual(['ANN', 'Bobby', 'eve'].map(compileCondition(['Ann', 'BOB*', 'x*'])), [
       true,
       true,
       false,
@@ -42,12 +42,12 @@ describe('the test of a value', () => {
   it('compares a duration, a flag and a number exactly', () => {
     assert.deepEqual(
       [
-        testOf(['2h', '1h'])(hour),
-        testOf('1h')(hour + 1),
-        testOf(false)(false),
-        testOf(false)(true),
-        testOf(2)(() => 2),
-        testOf(2)(() => 3),
+        compileCondition(['2h', '1h'])(hour),
+        compileCondition('1h')(hour + 1),
+        compileCondition(false)(false),
+        compileCondition(false)(true),
+        compileCondition(2)(() => 2),
+        compileCondition(2)(() => 3),
       ],
       [true, false, true, false, true, false],
     );
@@ -64,17 +64,17 @@ describe('the test of a value', () => {
     ];
     const age = { least: 2, most: 4 };
     assert.deepEqual(
-      conditions.map((one) => testOf(one)(age)),
+      conditions.map((one) => compileCondition(one)(age)),
       [true, false, false, true, false, false],
     );
     assert.deepEqual(
-      conditions.map((one) => mayTest(one)(age)),
+      conditions.map((one) => compileMayMatch(one)(age)),
       [true, true, false, true, true, false],
     );
   });
 
   it('may be met by an unknown value, but not by a different one', () => {
-    assert.deepEqual([undefined, 'ann', 'bob'].map(mayTest('ann')), [true, true, false]);
+    assert.deepEqual([undefined, 'ann', 'bob'].map(compileMayMatch('ann')), [true, true, false]);
   });
 
   it('must be met in every column of a row', () => {
@@ -83,7 +83,7 @@ describe('the test of a value', () => {
       [
         { a: 'a', b: 'b' },
         { a: 'a', b: 'c' },
-      ].map((where) => rowTest(where)(row)),
+      ].map((where) => compileWhere(where)(row)),
       [true, false],
     );
   });
@@ -98,7 +98,7 @@ describe('the test of a value', () => {
   });
 
   it('treats an escaped asterisk as a literal asterisk, without the backslash', () => {
-    assert.deepEqual(['a*', 'a\\*'].map(testOf('a\\*')), [true, false]);
+    assert.deepEqual(['a*', 'a\\*'].map(compileCondition('a\\*')), [true, false]);
   });
 });
 
@@ -106,7 +106,7 @@ describe('the level of a finding', () => {
   const { rule } = finding('burst', [0]);
 
   it('is lowered to medium for five of the reasons, and to low for the others', () => {
-    const levels = loweringNames.map((name) => [name, gradeOf(rule, [name]).level]);
+    const levels = loweringNames.map((name) => [name, gradeFinding(rule, [name]).level]);
     assert.deepEqual(
       levels.filter(([, level]) => level !== 'low'),
       ['harmless', 'several', 'habit', 'over', 'some-left'].map((name) => [name, 'medium']),
@@ -115,7 +115,9 @@ describe('the level of a finding', () => {
 
   it('is the lowest that its reasons allow, and names only those that lower it', () => {
     assert.deepEqual(
-      (['high', 'medium'] as const).map((start) => gradeOf(rule, ['over', false, 'few'], start)),
+      (['high', 'medium'] as const).map((start) =>
+        gradeFinding(rule, ['over', false, 'few'], start),
+      ),
       [
         { rule, level: 'low', lowered: ['few', 'over'] },
         { rule, level: 'low', lowered: ['few'] },
@@ -124,7 +126,7 @@ describe('the level of a finding', () => {
   });
 
   it('is never lowered if the rules file sets it', () => {
-    const { level, lowered } = gradeOf(setRule('burst'), ['few'], 'medium');
+    const { level, lowered } = gradeFinding(setRule('burst'), ['few'], 'medium');
     assert.deepEqual([level, lowered], ['high', []]);
   });
 

@@ -5,7 +5,7 @@ import { detectors } from '../../../../../src/cluster/findings/detect/registry';
 import { loweringNames } from '../../../../../src/cluster/findings/rules/levels';
 import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
 import { bundledRules, bundledThresholds } from '../../../../../src/cluster/findings/rules/rule';
-import { silentRules, type Verdict } from '../../../../../src/cluster/findings/verdict';
+import { listPassedRules, type Verdict } from '../../../../../src/cluster/findings/verdict';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { opcodes, userTypes } from '../../../../fixtures/sample/codes';
 import { schemaFaults } from '../../../../fixtures/reportSchema';
@@ -338,7 +338,7 @@ describe('the built-in rules', () => {
   for (const [what, audit] of Object.entries(damages)) {
     it(`find their test case in ${what}, or are reported as not tested @slow`, () => {
       const silent = Object.entries(cases).flatMap(([id, [happens]]) =>
-        silentRules(audit(play(happens))).some((rule) => rule.id === id) ? id : [],
+        listPassedRules(audit(play(happens))).some((rule) => rule.id === id) ? id : [],
       );
       // What happens to another HSM is not in this one's log.
       const ofOthers = [

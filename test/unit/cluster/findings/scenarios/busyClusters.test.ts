@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { alertsOf, auditedOf } from '../../../../../src/cli/audit/alerts';
-import { baselineOf } from '../../../../../src/cli/audit/sarifBaseline';
-import { verdictInSteps } from '../../../../../src/cluster/findings/findings';
+import { buildAlerts, describeAuditScope } from '../../../../../src/cli/audit/alerts';
+import { parseBaseline } from '../../../../../src/cli/audit/sarifBaseline';
+import { buildVerdict } from '../../../../../src/cluster/findings/findings';
 import type { DescribedFinding } from '../../../../../src/cluster/findings/words/describedFinding';
 import type { Incident } from '../../../../../src/cluster/findings/words/incident';
 import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
@@ -25,8 +25,9 @@ function audit(recipe: ClusterRecipe) {
   const logs = cluster.logs.map(({ hsm, text }) => ({ table: AuditLog.of(text).table, name: hsm }));
   const record = new ClusterRecord(logs);
   const numbers = new Map(logs.map(({ name }, number) => [name, number]));
-  const verdict = atOnce(verdictInSteps(record, defaultRules.rules));
-  const senderOf = (hsm: string, row: number) => record.by(numbers.get(hsm) ?? 0, row, false).name;
+  const verdict = atOnce(buildVerdict(record, defaultRules.rules));
+  const senderOf = (hsm: string, row: number) =>
+    record.senderAt(numbers.get(hsm) ?? 0, row, false).name;
   const events = cluster.logs.flatMap((log) => log.events);
   const scored = score(cluster, verdict.findings, senderOf);
   return { name: recipe.name, events, record, verdict, score: scored };
@@ -121,12 +122,12 @@ for (const [what, recipes, planted, least] of sets) {
     it('does not fail a nightly run again when a finding changes its rule or a habit gains an HSM', () => {
       for (const { name, record, verdict } of audits.filter((one) => one.name in earlierNights)) {
         const to = Date.parse(earlierNights[name] ?? '') * 1000;
-        const earlier = atOnce(verdictInSteps(record, defaultRules.rules, { to }));
+        const earlier = atOnce(buildVerdict(record, defaultRules.rules, { to }));
         const results = new Map(
-          alertsOf(earlier, undefined).map((one) => [one.fingerprint, one.reported]),
+          buildAlerts(earlier, undefined).map((one) => [one.fingerprint, one.reported]),
         );
-        const baseline = { ...auditedOf(earlier, []), isOfFirstVersion: false, results };
-        const again = alertsOf(verdict, baseline).filter(
+        const baseline = { ...describeAuditScope(earlier, []), isOfFirstVersion: false, results };
+        const again = buildAlerts(verdict, baseline).filter(
           ({ finding, novelty }) =>
             novelty !== 'unchanged' && finding.level !== 'low' && finding.time < to,
         );
@@ -142,7 +143,7 @@ for (const [what, recipes, planted, least] of sets) {
       let grown = 0;
       for (const { name, record } of audits) {
         const rules = readRules(released(`${name}.json`).toString());
-        const { incidents } = atOnce(verdictInSteps(record, rules));
+        const { incidents } = atOnce(buildVerdict(record, rules));
         for (const { incident, findings = 0 } of rules.reviews ?? []) {
           const now = incidents.find(({ id, formerIds }) => [id, ...formerIds].includes(incident));
           // An incident may also have become a mere change.
@@ -169,7 +170,7 @@ for (const [what, recipes, planted, least] of sets) {
     it('closes every incident with the reviews that version 0.2.0 wrote', () => {
       for (const { name, record } of audits) {
         const rules = readRules(released(`${name}.json`, '0.2.0').toString());
-        const { incidents } = atOnce(verdictInSteps(record, rules));
+        const { incidents } = atOnce(buildVerdict(record, rules));
         const open = incidents.filter(
           ({ review, findings }) => !review && !findings.every(isRaised),
         );
@@ -184,8 +185,10 @@ for (const [what, recipes, planted, least] of sets) {
 
     it('reports no serious finding as new against a baseline of version 0.2.0', () => {
       for (const { name, verdict } of audits) {
-        const baseline = baselineOf(gunzipSync(released(`${name}.sarif.gz`, '0.2.0')).toString());
-        const news = alertsOf(verdict, baseline).filter(
+        const baseline = parseBaseline(
+          gunzipSync(released(`${name}.sarif.gz`, '0.2.0')).toString(),
+        );
+        const news = buildAlerts(verdict, baseline).filter(
           ({ finding, novelty }) =>
             novelty !== 'unchanged' && finding.level !== 'low' && !isRaised(finding),
         );
@@ -199,13 +202,11 @@ for (const [what, recipes, planted, least] of sets) {
 
     it('reports no serious finding as new if a baseline of version 0.1.0 has its incident', () => {
       for (const { name, record, verdict } of audits) {
-        const baseline = baselineOf(gunzipSync(released(`${name}.sarif.gz`)).toString());
+        const baseline = parseBaseline(gunzipSync(released(`${name}.sarif.gz`)).toString());
         const rules = readRules(released(`${name}.json`).toString());
-        const known = atOnce(verdictInSteps(record, rules)).incidents.filter(
-          ({ review }) => review,
-        );
+        const known = atOnce(buildVerdict(record, rules)).incidents.filter(({ review }) => review);
         const times = new Set(known.flatMap(({ findings }) => findings.map(({ time }) => time)));
-        const news = alertsOf(verdict, baseline).filter(
+        const news = buildAlerts(verdict, baseline).filter(
           ({ finding, novelty }) =>
             novelty !== 'unchanged' && finding.level !== 'low' && times.has(finding.time),
         );

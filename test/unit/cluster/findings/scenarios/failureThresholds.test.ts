@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { failing } from '../../../../../src/cluster/findings/detect/departures/failing';
+import { failingCommands } from '../../../../../src/cluster/findings/detect/departures/failing';
 import { refusedLogins } from '../../../../../src/cluster/findings/detect/events/refusedLogins';
 import { slowRefusals } from '../../../../../src/cluster/findings/detect/events/slowRefusals';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
@@ -9,7 +9,7 @@ import { aDay, anHour, command, guess, times, visit } from './scenario';
 import { casesOf, detections, every, user } from '../detect/detected';
 
 describe('failed commands', () => {
-  const cases = casesOf(failing);
+  const cases = casesOf(failingCommands);
   const [failed, few, repeat] = [
     'failed-commands',
     'failed-commands few',
@@ -97,7 +97,7 @@ describe('failed commands', () => {
 
   it('are attributed to the deletion of their key, unless they tried to export it', () => {
     const hasCause = (opcode: Coded): readonly boolean[] =>
-      detections(failing, (cluster) => {
+      detections(failingCommands, (cluster) => {
         visit(cluster, user, (client) => client.deleteKey(7));
         fail(cluster, 3, opcode);
       }).map(({ causedBy }) => causedBy !== undefined);

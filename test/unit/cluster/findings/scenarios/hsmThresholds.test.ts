@@ -1,5 +1,8 @@
-import { differing } from '../../../../../src/cluster/findings/detect/departures/differing';
-import { fewHsms, hsmTurns } from '../../../../../src/cluster/findings/detect/events/hsmChanges';
+import { differingHsms } from '../../../../../src/cluster/findings/detect/departures/differing';
+import {
+  fewHsms,
+  hsmTransitions,
+} from '../../../../../src/cluster/findings/detect/events/hsmChanges';
 import { gapsInLogs } from '../../../../../src/cluster/findings/detect/events/missing';
 import {
   silentHsms,
@@ -98,7 +101,7 @@ describe('a silent HSM', () => {
 });
 
 describe('HSMs that differ', () => {
-  const cases = casesOf(differing);
+  const cases = casesOf(differingHsms);
   const reset = (cluster: SimulatedCluster): void =>
     visit(cluster, 'security_officer', (client) => client.changePassword(user));
   cases(
@@ -169,7 +172,7 @@ describe('a cluster with few HSMs', () => {
 });
 
 describe('a restart or restore', () => {
-  const cases = casesOf(hsmTurns);
+  const cases = casesOf(hsmTransitions);
   const joined = 'hsm-restored new-hsm';
   cases(
     'is low for a restart in the first hour of an HSM',

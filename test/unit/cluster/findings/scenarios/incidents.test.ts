@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
-import { verdictInSteps } from '../../../../../src/cluster/findings/findings';
+import { buildVerdict } from '../../../../../src/cluster/findings/findings';
 import { withReview } from '../../../../../src/cluster/findings/incidents/reviews';
 import { defaultRules } from '../../../../../src/cluster/findings/rules/rule';
 import {
-  gate,
-  narrowed,
+  decideGate,
+  narrowVerdict,
   type Verdict,
   withoutReported,
 } from '../../../../../src/cluster/findings/verdict';
@@ -205,7 +205,7 @@ describe('a review', () => {
   it('closes its incident and no other', () => {
     assert.deepEqual(schemaFaults('rules', rules), []);
     assert.equal(
-      gate(
+      decideGate(
         later((cluster) => cluster.pass(30 * aDay)),
         'medium',
       ),
@@ -219,7 +219,10 @@ describe('a review', () => {
       verdict.incidents.map(({ review }) => review?.reason),
       [undefined, 'Planned'],
     );
-    assert.deepEqual([gate(verdict, 'high'), gate(verdict, 'medium')], ['pass', 'fail']);
+    assert.deepEqual(
+      [decideGate(verdict, 'high'), decideGate(verdict, 'medium')],
+      ['pass', 'fail'],
+    );
   });
 
   it('no longer holds once the incident gains a finding, whether it gives a count or a time', () => {
@@ -231,7 +234,7 @@ describe('a review', () => {
       { ...both, findings: undefined },
     ]) {
       assert.equal(
-        gate(
+        decideGate(
           later(() => undefined, { reviews: [review] }),
           'high',
         ),
@@ -243,7 +246,7 @@ describe('a review', () => {
       );
       const [{ id, lapsedReview } = assert.fail()] = verdict.incidents;
       assert.deepEqual(
-        [id, lapsedReview?.reason, gate(verdict, 'high')],
+        [id, lapsedReview?.reason, decideGate(verdict, 'high')],
         [incident.id, 'Planned', 'fail'],
       );
     }
@@ -255,8 +258,10 @@ describe('a verdict', () => {
     const verdict = judge((cluster) => exportKeys(cluster, [7, 8, 9], 77));
     const [{ events, allEvents } = assert.fail()] = verdict.findings;
     const middle = allEvents.find((event) => !events.includes(event));
-    assert.deepEqual(alarms(narrowed(verdict, (event) => event === middle)), ['high key-exported']);
-    assert.deepEqual(narrowed(verdict, () => false).incidents, []);
+    assert.deepEqual(alarms(narrowVerdict(verdict, (event) => event === middle)), [
+      'high key-exported',
+    ]);
+    assert.deepEqual(narrowVerdict(verdict, () => false).incidents, []);
   });
 
   it('on a part of the logs leaves out what the rest could explain, and says so', () => {
@@ -278,7 +283,7 @@ describe('a verdict', () => {
     const reasons = new Map(verdict.notTested.map(({ rule, reason }) => [rule.id, reason]));
     assert.match(reasons.get('dormant-user') ?? '', /needs 90 days .* 2 days\.$/);
     assert.match(reasons.get('user-without-quorum') ?? '', /does not show that a quorum was set/);
-    assert.equal(gate(verdict, 'medium'), 'pass');
+    assert.equal(decideGate(verdict, 'medium'), 'pass');
   });
 
   it('reports no missing events if the HSMs cannot be told apart', () => {
@@ -293,7 +298,7 @@ describe('a verdict', () => {
     const text = alike.filter((_, index) => index !== 20).join('\n\n');
     const record = new ClusterRecord([{ table: AuditLog.of(`${text}\n`).table, name: 'archive' }]);
     assert.ok(record.isMixed);
-    const { findings, notTested } = atOnce(verdictInSteps(record, defaultRules.rules));
+    const { findings, notTested } = atOnce(buildVerdict(record, defaultRules.rules));
     for (const id of ['events-missing', 'hsm-silent', 'user-on-some-hsms', 'masked-copy-out']) {
       assert.ok(!findings.some(({ rule }) => rule.id === id), id);
       assert.match(notTested.find(({ rule }) => rule.id === id)?.reason ?? '', /which HSM/, id);

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { RuleId } from '../../../../../src/cluster/findings/rules/rule';
 import type { DescribedFinding } from '../../../../../src/cluster/findings/words/describedFinding';
-import { logOf, rowOf, type Place } from '../../../../../src/cluster/record/recordLog';
+import { logOf, rowOf, type EventRef } from '../../../../../src/cluster/record/recordLog';
 import { innocentCluster, repairedUser } from '../../../../fixtures/cluster/innocentCluster';
 import type { KnownEvent } from '../../../../fixtures/cluster/simulatedHsm';
 import { caseCount } from '../../../../host/caseCount';
@@ -53,7 +53,7 @@ function isAboutRepairedUser({ sentence }: DescribedFinding, lacking: string | u
 function falseStatements(seed: number): readonly string[] {
   const { logs, lacking } = innocentCluster(seed);
   const { findings, incidents, facts } = verdictOn(logs);
-  const eventAt = (place: Place) => logs[logOf(place)]?.[rowOf(place)];
+  const eventAt = (place: EventRef) => logs[logOf(place)]?.[rowOf(place)];
   const printed = new Set(logs.flat().map(({ usecs }) => Number(usecs)));
   // A silence is dated when the work was due, and a state at the end of the log.
   const dated = findings.filter(({ rule, isState }) => !isState && rule.id !== 'routine-stopped');
@@ -77,7 +77,7 @@ function falseStatements(seed: number): readonly string[] {
       .map((event) => `evidence at another time: ${eventAt(event)?.text}`),
     ...logs.flatMap((log, number) =>
       log.flatMap(({ by, text }, row) => {
-        const { name = by } = facts.record.by(number, row, false);
+        const { name = by } = facts.record.senderAt(number, row, false);
         return name === by ? [] : `not sent by ${name}: ${text}`;
       }),
     ),

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { verdictInSteps } from '../../../../../src/cluster/findings/findings';
+import { buildVerdict } from '../../../../../src/cluster/findings/findings';
 import { defaultRules } from '../../../../../src/cluster/findings/rules/rule';
-import { gate } from '../../../../../src/cluster/findings/verdict';
+import { decideGate } from '../../../../../src/cluster/findings/verdict';
 import { ClusterRecord } from '../../../../../src/cluster/record/clusterRecord';
 import { atOnce } from '../../../../../src/log/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
@@ -30,7 +30,7 @@ describe('the audit', () => {
       hsm.write({ usecs: own.now, opcode: opcodes.generateKeyKey, sessionHandle, userId: 1 });
     });
     const row = cluster.hsms[3]!.events.findIndex(({ opcode }) => opcode === 'CN_GEN_KEY_ENC_KEY');
-    assert.equal(new ClusterRecord(recordLogs(cluster.events)).by(3, row).name, undefined);
+    assert.equal(new ClusterRecord(recordLogs(cluster.events)).senderAt(3, row).name, undefined);
   });
 
   it('does not treat an HSM’s clock records as commands', () => {
@@ -81,8 +81,8 @@ describe('the audit', () => {
     const pasted = left.flat().sort((one, other) => Number(one.usecs - other.usecs));
     const { table } = AuditLog.of(pasted.map(({ text }) => `${text}\n\n`).join(''));
     const record = new ClusterRecord([{ table, name: 'pasted.log' }]);
-    const verdict = atOnce(verdictInSteps(record, defaultRules.rules));
-    assert.deepEqual([alarms(verdict), gate(verdict, 'high')], [[], 'fail']);
+    const verdict = atOnce(buildVerdict(record, defaultRules.rules));
+    assert.deepEqual([alarms(verdict), decideGate(verdict, 'high')], [[], 'fail']);
     assert.ok(verdict.notTested.some(({ rule }) => rule.id === 'hsm-silent'));
   });
 });

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { LogSet } from '../../../../../src/answers/logSet';
-import { verdictOf } from '../../../../../src/answers/questions/audit';
-import { stateOf } from '../../../../../src/answers/questions/state';
+import { auditLogs } from '../../../../../src/answers/questions/audit';
+import { buildStateAnswer } from '../../../../../src/answers/questions/state';
 import { defaultRules } from '../../../../../src/cluster/findings/rules/rule';
 import { userColumns } from '../../../../../src/cluster/names/inventoryColumns';
-import { stateAt } from '../../../../../src/cluster/record/clusterState';
-import { changesBetween } from '../../../../../src/cluster/record/stateChanges';
-import { stateHead } from '../../../../../src/cluster/report/stateText';
+import { buildClusterState } from '../../../../../src/cluster/record/clusterState';
+import { listStateChanges } from '../../../../../src/cluster/record/stateChanges';
+import { formatStateHeader } from '../../../../../src/cluster/report/stateText';
 import { atOnce } from '../../../../../src/log/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import {
@@ -20,7 +20,7 @@ const day = 86_400;
 const start = ['0 a 0.1 INIT_TOKEN', '1 a 1.1 LOGIN admin'];
 
 function verdictOn(...lines: readonly string[]) {
-  return atOnce(verdictOf(new LogSet(scriptedLogs(...lines)), defaultRules.rules));
+  return atOnce(auditLogs(new LogSet(scriptedLogs(...lines)), defaultRules.rules));
 }
 
 function sentences(rule: string, ...lines: readonly string[]): readonly string[] {
@@ -29,7 +29,7 @@ function sentences(rule: string, ...lines: readonly string[]): readonly string[]
 
 function usersAtEnd(...lines: readonly string[]): readonly string[] {
   const record = scriptedRecord(...lines);
-  return stateAt(record, record.last).users.map(({ name, role }) => `${name}: ${role}`);
+  return buildClusterState(record, record.last).users.map(({ name, role }) => `${name}: ${role}`);
 }
 
 /** The lines of newer firmware about the user that a command is on. */
@@ -54,7 +54,7 @@ describe('a cluster whose HSMs come and go', () => {
 
   it('keeps its users without an HSM, and says where they are', () => {
     const lines = [...start, '2 a 1.1 CREATE_USER ann', '9 a 0.1 END_MARKER_OPCODE'];
-    const { state } = atOnce(stateOf(new LogSet(scriptedLogs(...lines))));
+    const { state } = atOnce(buildStateAnswer(new LogSet(scriptedLogs(...lines))));
     assert.deepEqual(
       state.users.map(({ name, on }) => [name, on]),
       [
@@ -62,7 +62,7 @@ describe('a cluster whose HSMs come and go', () => {
         ['ann', []],
       ],
     );
-    assert.match(stateHead(state, undefined, String), /No HSM is left/);
+    assert.match(formatStateHeader(state, undefined, String), /No HSM is left/);
     assert.equal(userColumns().on.word(state.users[0]!)?.text, 'No HSM left');
   });
 
@@ -99,7 +99,7 @@ describe('a cluster whose HSMs come and go', () => {
       '110 b 0.1 END_MARKER_OPCODE',
       '200 c 0.1 RESTORE_BEGIN',
     );
-    assert.deepEqual(stateAt(record, record.last).users.at(-1)?.on, [hsmC]);
+    assert.deepEqual(buildClusterState(record, record.last).users.at(-1)?.on, [hsmC]);
   });
 
   it('does not take an initialisation within a restore for an erasure', () => {
@@ -227,7 +227,7 @@ describe('the keys of a lab', () => {
 
   it('are not deleted by whoever gets their handle next', () => {
     const record = scriptedRecord(...begin, at(1, 'GENERATE_KEY 6'), at(60, 'GENERATE_KEY 6'));
-    const { keys } = changesBetween(record, record.first, record.last);
+    const { keys } = listStateChanges(record, record.first, record.last);
     assert.deepEqual(
       keys.map(({ change }) => change),
       ['made', 'gone', 'made'],
@@ -248,7 +248,7 @@ describe('the keys of a lab', () => {
         `bob deleted key ${newer} or ${older}.`,
       ]);
       const record = scriptedRecord(...lines);
-      assert.deepEqual(stateAt(record, record.last).keys, []);
+      assert.deepEqual(buildClusterState(record, record.last).keys, []);
     }
   });
 
@@ -267,7 +267,7 @@ describe('the keys of a lab', () => {
       const incident = verdictOn(...lines).incidents.find(({ level }) => level === 'high');
       assert.match(incident?.headline ?? '', new RegExp(`exported key ${older} or ${newer}`));
       assert.match(incident?.advice ?? '', new RegExp(`replace keys ${older} and ${newer}`));
-      const { state } = atOnce(stateOf(new LogSet(scriptedLogs(...lines))));
+      const { state } = atOnce(buildStateAnswer(new LogSet(scriptedLogs(...lines))));
       assert.deepEqual(
         state.keys.map(({ handle, isExportUnsure }) => [handle, isExportUnsure]),
         [['6', true]],

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { alertsOf, auditedOf } from '../../../../../src/cli/audit/alerts';
+import { buildAlerts, describeAuditScope } from '../../../../../src/cli/audit/alerts';
 import { aDay, daily, judge, visit } from './scenario';
 
 describe('a silence that a baseline has with another start', () => {
@@ -9,11 +9,11 @@ describe('a silence that a baseline has with another start', () => {
       cluster.pass(4 * aDay);
       daily(cluster, laterDays, () => visit(cluster, 'payments_app'));
     });
-    const { reported } = alertsOf(verdict, undefined)[0] ?? assert.fail();
+    const { reported } = buildAlerts(verdict, undefined)[0] ?? assert.fail();
     assert.equal(reported.rule, 'routine-stopped');
     const results = new Map([['another fingerprint', { ...reported, incident: 'another id' }]]);
-    const baseline = { ...auditedOf(verdict, []), isOfFirstVersion: false, results };
-    return alertsOf(verdict, baseline)[0]?.novelty;
+    const baseline = { ...describeAuditScope(verdict, []), isOfFirstVersion: false, results };
+    return buildAlerts(verdict, baseline)[0]?.novelty;
   }
 
   it('is recognised by the event that ended it', () => {

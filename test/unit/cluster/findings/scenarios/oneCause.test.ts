@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { writtenReview } from '../../../../../src/cluster/findings/incidents/reviews';
+import { buildReview } from '../../../../../src/cluster/findings/incidents/reviews';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { opcodes } from '../../../../fixtures/sample/codes';
 import {
@@ -94,7 +94,7 @@ describe('a review that covered only refused logins', () => {
       cluster.pass(aDay);
     });
     const [alone] = verdictOn(events, { levels: { 'user-changed': 'off' } }).incidents;
-    const { incidents } = verdictOn(events, { reviews: [writtenReview(alone!, 'Known')] });
+    const { incidents } = verdictOn(events, { reviews: [buildReview(alone!, 'Known')] });
     assert.deepEqual(
       incidents.map(({ findings, review }) => [findings.length, review?.reason]),
       [[2, 'Known']],

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import type { AssumptionId } from '../../../../../src/cluster/findings/detect/assumptions/assumptions';
-import { verdictInSteps } from '../../../../../src/cluster/findings/findings';
-import { writtenReview } from '../../../../../src/cluster/findings/incidents/reviews';
+import { buildVerdict } from '../../../../../src/cluster/findings/findings';
+import { buildReview } from '../../../../../src/cluster/findings/incidents/reviews';
 import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
-import { gate, type Verdict } from '../../../../../src/cluster/findings/verdict';
+import { decideGate, type Verdict } from '../../../../../src/cluster/findings/verdict';
 import { ClusterRecord } from '../../../../../src/cluster/record/clusterRecord';
 import { atOnce } from '../../../../../src/log/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
@@ -28,7 +28,7 @@ function audit(logs: Logs, rewrite: Rewrite = (events) => events, rules = {}): V
       table: AuditLog.of(rewritten(text, at, rewrite)).table,
     })),
   );
-  return atOnce(verdictInSteps(record, readRules(JSON.stringify(rules))));
+  return atOnce(buildVerdict(record, readRules(JSON.stringify(rules))));
 }
 
 function logsOf({ hsms }: SimulatedCluster): Logs {
@@ -100,7 +100,10 @@ describe('the assumptions about a log', () => {
     const logs = approvedChanges(4);
     assert.equal(resultOf(audit(logs), 'approval-tokens'), 'holds');
     const verdict = audit(logs, otherHardware.noTokens);
-    assert.deepEqual([failing(verdict), gate(verdict, 'high')], [['approval-tokens'], 'fail']);
+    assert.deepEqual(
+      [failing(verdict), decideGate(verdict, 'high')],
+      [['approval-tokens'], 'fail'],
+    );
     assert.ok(!verdict.findings.some(({ rule }) => rule.id === 'user-without-quorum'));
     assert.deepEqual(foldOf(verdict).users, []);
   });
@@ -183,8 +186,8 @@ describe('the assumptions about a log', () => {
         events.filter((_, at) => hsm > 0 || (at % every !== 20 && (at < 101 || at > 110)));
     const verdict = audit(keyWork, lossy(24));
     assert.deepEqual(alarms(verdict).toSorted(), ['high assumption-fails', 'high events-missing']);
-    const reviews = verdict.incidents.map((incident) => writtenReview(incident, 'Known'));
-    assert.equal(gate(audit(keyWork, lossy(24), { reviews }), 'high'), 'pass');
+    const reviews = verdict.incidents.map((incident) => buildReview(incident, 'Known'));
+    assert.equal(decideGate(audit(keyWork, lossy(24), { reviews }), 'high'), 'pass');
     const { incidents } = audit(keyWork, lossy(21), { reviews });
     assert.match(incidents.flatMap(({ news }) => news).join(), /more missing events/);
   });
@@ -214,8 +217,8 @@ describe('a simulated cluster on other hardware @slow', () => {
       const [{ record }, truth] = [verdict.facts, known.facts.record];
       for (const [log, { table }] of record.logs.entries())
         for (let row = 0; row < table.length; row++) {
-          const { name: sender } = record.by(log, row, false);
-          assert.ok(sender === undefined || sender === truth.by(log, row, false).name);
+          const { name: sender } = record.senderAt(log, row, false);
+          assert.ok(sender === undefined || sender === truth.senderAt(log, row, false).name);
         }
     });
 });
@@ -229,7 +232,7 @@ describe('an unknown command, or a key inserted from outside', () => {
     assert.match(once.incidents[0]?.steps[0]?.sentence ?? '', /ran CN_SET_SOME_POLICY/);
     const routine = judge((cluster) => daily(cluster, 10, () => command(cluster, policy, 0)));
     assert.deepEqual([alarms(routine), failing(routine)], [[], ['known-opcodes']]);
-    assert.equal(gate(routine, 'low'), 'fail');
+    assert.equal(decideGate(routine, 'low'), 'fail');
   });
 
   it('does not include a copy that is logged just before its key is created', () => {

@@ -9,8 +9,8 @@ import type { Assumption } from '../../../../../src/cluster/findings/detect/assu
 import {
   isOpen,
   laterRowsOf,
-  reasonsOf,
-  timeOf,
+  listReasons,
+  findingTime,
   type Finding,
 } from '../../../../../src/cluster/findings/detect/finding';
 import {
@@ -19,11 +19,14 @@ import {
 } from '../../../../../src/cluster/findings/reduce/duplicates';
 import {
   applyExceptions,
-  exceptionLookup,
+  indexExceptions,
 } from '../../../../../src/cluster/findings/reduce/exceptions';
 import { foldFailedAssumptions } from '../../../../../src/cluster/findings/reduce/failedAssumptions';
 import { cutToPeriod } from '../../../../../src/cluster/findings/reduce/period';
-import { backgroundWork, sameLoginWork } from '../../../../../src/cluster/findings/reduce/related';
+import {
+  findBackgroundWork,
+  findSameLoginWork,
+} from '../../../../../src/cluster/findings/reduce/related';
 import { foldRepeats } from '../../../../../src/cluster/findings/reduce/repeats';
 import {
   bundledRules,
@@ -101,7 +104,7 @@ describe('the pass for duplicates', () => {
       finding('key-exported', [2, 3], { rule, ...exports(), why: () => 'It is rare.' }),
     ]);
     assert.deepEqual(summaries(kept), ['high key-exported 1,2', 'high key-exported 3']);
-    assert.deepEqual(reasonsOf(kept[0]!), ['It is rare.']);
+    assert.deepEqual(listReasons(kept[0]!), ['It is rare.']);
   });
 });
 
@@ -120,7 +123,7 @@ describe('the pass for repeats', () => {
     ]);
     assert.equal(first!.occasions?.(), 3);
     assert.deepEqual(hoursOf(laterRowsOf(first!)), [72, 168]);
-    assert.match(reasonsOf(first!).join(), /This has happened on 3 days\.$/);
+    assert.match(listReasons(first!).join(), /This has happened on 3 days\.$/);
   });
 
   it('lowers nothing on fewer days, within less than a week, or for different subjects', () => {
@@ -196,8 +199,8 @@ describe('the pass for related work', () => {
     const deletions = context.activities.find(({ verb }) => verb === 'delete')!;
     const first = finding('key-deleted', [deletions.rowAt(0)], { activity: deletions, level });
     const related = [
-      ...sameLoginWork([first], context),
-      ...atOnce(backgroundWork([first], context)),
+      ...findSameLoginWork([first], context),
+      ...atOnce(findBackgroundWork([first], context)),
     ];
     assert.ok(related.every(({ isContext }) => isContext));
     return related.map(({ level: own, rule, rows }) => `${own} ${rule.id} ${rows.length}`);
@@ -224,7 +227,7 @@ describe('the pass for related work', () => {
         activity: changes,
         level: 'medium',
       });
-      return sameLoginWork([change], context).length;
+      return findSameLoginWork([change], context).length;
     };
     assert.deepEqual(['security_officer', 'payments_app'].map(addedAfter), [1, 0]);
   });
@@ -234,7 +237,7 @@ describe('the pass for exceptions', () => {
   const known = { rule: 'key-exported', where: { by: 'escrow' }, reason: 'Known', until: at(48) };
   const run = (one: Finding, exceptions: readonly Exception[] = [known]) => {
     const context = quietContext();
-    const exceptionOf = exceptionLookup({ rules: bundledRules, exceptions }, context.facts, []);
+    const exceptionOf = indexExceptions({ rules: bundledRules, exceptions }, context.facts, []);
     return atOnce(applyExceptions([one], exceptionOf, context));
   };
   const by = (user: string, hours: number) => row(hours, { users: [user] });
@@ -287,7 +290,7 @@ describe('the pass for exceptions', () => {
     const more = { laterRows: () => [by('escrow', 49)], aliases: [{ rule: 'burst', time: at(1) }] };
     const [, rest] = run(finding('key-exported', [by('escrow', 1)], more));
     assert.deepEqual(
-      [reasonsOf(rest!), rest!.aliases],
+      [listReasons(rest!), rest!.aliases],
       [['An exception covers how this routine began, but not this.'], undefined],
     );
   });
@@ -352,7 +355,7 @@ describe('the pass for the period', () => {
     const whole = finding('burst', [9, 10, 11], { began: at(8) });
     const cut = run(finding('spree', [1, 9.9]), whole, finding('flood', [12]));
     assert.deepEqual(summaries(cut), ['high burst 10,11', 'medium flood 12']);
-    assert.deepEqual([cut[0]!.whole, timeOf(cut[0]!)], [whole, at(10)]);
+    assert.deepEqual([cut[0]!.whole, findingTime(cut[0]!)], [whole, at(10)]);
   });
 
   it('keeps a silence that began before the period and lasts into it', () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { idAt } from '../../../../../src/cluster/findings/incidents/incidentIds';
-import { writtenReview } from '../../../../../src/cluster/findings/incidents/reviews';
+import { idFromTime } from '../../../../../src/cluster/findings/incidents/incidentIds';
+import { buildReview } from '../../../../../src/cluster/findings/incidents/reviews';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { responses, userTypes } from '../../../../fixtures/sample/codes';
 import type { Coded, EventResponse } from '../../../../fixtures/sample/eventText';
@@ -332,8 +332,8 @@ describe('the cause of a refusal', () => {
         visit(cluster, user);
       });
       const review = {
-        ...writtenReview(verdictOn(events).incidents[0]!, 'Known'),
-        incident: idAt(start),
+        ...buildReview(verdictOn(events).incidents[0]!, 'Known'),
+        incident: idFromTime(start),
       };
       assert.deepEqual(alarms(verdictOn(events, { reviews: [review] })), []);
     }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { LogSet } from '../../../../../src/answers/logSet';
-import { verdictOf } from '../../../../../src/answers/questions/audit';
+import { auditLogs } from '../../../../../src/answers/questions/audit';
 import { withReview } from '../../../../../src/cluster/findings/incidents/reviews';
 import { withoutReviews } from '../../../../../src/cluster/findings/rules/editRules';
 import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
@@ -16,7 +16,7 @@ function audit(rules: string, hsms: string, cluster?: string): Verdict {
     cluster,
     log: AuditLog.of(events.map(({ message }) => `${message}\n\n`).join('')),
   }));
-  return atOnce(verdictOf(new LogSet(logs), readRules(rules)));
+  return atOnce(auditLogs(new LogSet(logs), readRules(rules)));
 }
 
 describe('the cluster of a review @slow', () => {

@@ -3,12 +3,12 @@ import { readdirSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { groupOfOne } from '../../../../../src/cluster/findings/detect/observations';
 import { gunzipSync } from 'node:zlib';
-import { verdictInSteps } from '../../../../../src/cluster/findings/findings';
-import { idAt } from '../../../../../src/cluster/findings/incidents/incidentIds';
-import { withReview, writtenReview } from '../../../../../src/cluster/findings/incidents/reviews';
+import { buildVerdict } from '../../../../../src/cluster/findings/findings';
+import { idFromTime } from '../../../../../src/cluster/findings/incidents/incidentIds';
+import { withReview, buildReview } from '../../../../../src/cluster/findings/incidents/reviews';
 import { defaultRules } from '../../../../../src/cluster/findings/rules/rule';
 import type { Verdict, VerdictScope } from '../../../../../src/cluster/findings/verdict';
-import { frameOf } from '../../../../../src/cluster/findings/words/incidentFrame';
+import { buildIncidentFooter } from '../../../../../src/cluster/findings/words/incidentFrame';
 import { ClusterRecord } from '../../../../../src/cluster/record/clusterRecord';
 import { atOnce } from '../../../../../src/log/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
@@ -41,7 +41,7 @@ type Version = 'today' | '0.1.0';
 function reviewsOf({ incidents }: Verdict, version: Version): object {
   const reviews = incidents.map((incident) => {
     const through = `${formatUtc(incident.extent.latest).replace(' ', 'T')}Z`;
-    const review = writtenReview(incident, 'Planned');
+    const review = buildReview(incident, 'Planned');
     return version === 'today' ? review : { ...review, through, covers: undefined };
   });
   assert.deepEqual(schemaFaults('rules', JSON.stringify({ reviews })), []);
@@ -256,7 +256,7 @@ describe('a review', () => {
     const { incidents } = afterReview('today', oneExport, (cluster) =>
       exportKeys(cluster, [8], 77),
     );
-    const { explanations } = frameOf(incidents[0] ?? assert.fail());
+    const { explanations } = buildIncidentFooter(incidents[0] ?? assert.fail());
     assert.deepEqual(explanations[0], { label: 'New since review', text: 'key 8.' });
   });
 
@@ -317,7 +317,7 @@ describe('a review', () => {
     const retired = judge(stopping).incidents.find(({ users }) => users.includes('signing_app'))!;
     const where = { by: 'signing_app' };
     const verdict = judge(stopping, {
-      reviews: [writtenReview(retired, 'Retired')],
+      reviews: [buildReview(retired, 'Retired')],
       exceptions: [{ rule: 'routine-stopped', where, reason: 'Retired', until: '2099-01-01' }],
     });
     assert.deepEqual(news(verdict), ['payments_app has stopped logging in']);
@@ -329,10 +329,10 @@ describe('a review', () => {
     const { incidents, history } = judge(pausing);
     const creations = history.activities.find(({ verb }) => verb === 'create')!;
     const namedAfter = (act: number): readonly string[] => {
-      const incident = idAt(creations.timeAt(act), 'routine-stopped');
+      const incident = idFromTime(creations.timeAt(act), 'routine-stopped');
       assert.notEqual(incident, incidents[0]?.id);
       return news(
-        judge(pausing, { reviews: [{ ...writtenReview(incidents[0]!, 'Planned'), incident }] }),
+        judge(pausing, { reviews: [{ ...buildReview(incidents[0]!, 'Planned'), incident }] }),
       );
     };
     assert.deepEqual([20, 19].map(namedAfter), [
@@ -367,7 +367,7 @@ describe('a review', () => {
           table: AuditLog.of(`${order(events).join('\n\n')}\n`).table,
         })),
       );
-      return atOnce(verdictInSteps(record, defaultRules.rules)).incidents.map(({ id }) => id);
+      return atOnce(buildVerdict(record, defaultRules.rules)).incidents.map(({ id }) => id);
     };
     const oldestFirst = ids((events) => events);
     assert.equal(oldestFirst.length, 10);

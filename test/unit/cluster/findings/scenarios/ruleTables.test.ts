@@ -170,7 +170,7 @@ describe('the usual work of a user', () => {
           client.exportKey(7, 77);
         });
       });
-      return context.shownOf(history.logins.get('payments_app')!).count;
+      return context.withoutIncidentLogins(history.logins.get('payments_app')!).count;
     };
     assert.deepEqual([usualLogins(3500), usualLogins(3601)], [1, 2]);
   });

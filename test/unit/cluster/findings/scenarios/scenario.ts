@@ -1,4 +1,4 @@
-import { verdictInSteps } from '../../../../../src/cluster/findings/findings';
+import { buildVerdict } from '../../../../../src/cluster/findings/findings';
 import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
 import type { Verdict, VerdictScope } from '../../../../../src/cluster/findings/verdict';
 import { ClusterRecord } from '../../../../../src/cluster/record/clusterRecord';
@@ -32,7 +32,7 @@ export function verdictOn(
   scope?: VerdictScope,
 ): Verdict {
   const text = typeof rules === 'string' ? rules : JSON.stringify(rules);
-  return atOnce(verdictInSteps(new ClusterRecord(recordLogs(events)), readRules(text), scope));
+  return atOnce(buildVerdict(new ClusterRecord(recordLogs(events)), readRules(text), scope));
 }
 
 export function judge(happens: Scenario, rules?: object | string, scope?: VerdictScope): Verdict {
@@ -47,8 +47,8 @@ export function judgeListed(
   scope?: VerdictScope,
 ): Verdict {
   const listings = namedListings(files);
-  const record = atOnce(ClusterRecord.inSteps(recordLogs(events), undefined, 'all', listings));
-  return atOnce(verdictInSteps(record, readRules(JSON.stringify(rules)), scope));
+  const record = atOnce(ClusterRecord.buildInSteps(recordLogs(events), undefined, 'all', listings));
+  return atOnce(buildVerdict(record, readRules(JSON.stringify(rules)), scope));
 }
 
 /** The open findings of level medium or higher, in rank order: `high key-exported`. */

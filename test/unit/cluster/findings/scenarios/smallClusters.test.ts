@@ -3,7 +3,7 @@ import * as path from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { LogSet } from '../../../../../src/answers/logSet';
 import type { NamedLog } from '../../../../../src/answers/namedLog';
-import { verdictOf } from '../../../../../src/answers/questions/audit';
+import { auditLogs } from '../../../../../src/answers/questions/audit';
 import { readLogs } from '../../../../../src/answers/reading/fileReading';
 import { defaultRules } from '../../../../../src/cluster/findings/rules/rule';
 import { atOnce } from '../../../../../src/log/slices';
@@ -19,7 +19,7 @@ function labLogs(cluster: string): readonly NamedLog[] {
 }
 
 function assertVerdictOn(name: string, logs: readonly NamedLog[]): void {
-  const verdict = atOnce(verdictOf(new LogSet(logs), defaultRules.rules));
+  const verdict = atOnce(auditLogs(new LogSet(logs), defaultRules.rules));
   assertStoredVerdict(name, verdict, { hasSteps: true });
 }
 

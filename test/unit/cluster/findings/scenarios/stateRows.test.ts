@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { clusterRows } from '../../../../../src/cluster/findings/activity/tables/clusterTable';
-import { keyRows } from '../../../../../src/cluster/findings/activity/tables/keyTable';
-import { userRows } from '../../../../../src/cluster/findings/activity/tables/userTable';
+import { readClusterRows } from '../../../../../src/cluster/findings/activity/tables/clusterTable';
+import { readKeyRows } from '../../../../../src/cluster/findings/activity/tables/keyTable';
+import { readUserRows } from '../../../../../src/cluster/findings/activity/tables/userTable';
 import { keyList, namedListings, verboseKey } from '../../../../fixtures/listings';
 import { second, type Scope } from '../detect/contexts';
 import { aDay, times } from './scenario';
@@ -32,7 +32,7 @@ function backup(at: number): readonly string[] {
 describe('the row of a user', () => {
   const annIn = (lines: readonly string[], scope?: Scope) => {
     const { facts } = scripted(['0 a 1.1 LOGIN admin', ...lines], scope);
-    const row = rowsOf(userRows(facts)).find((one) => one.value('user') === 'ann')!;
+    const row = rowsOf(readUserRows(facts)).find((one) => one.value('user') === 'ann')!;
     return { row, facts };
   };
   const missingOn = (lines: readonly string[], scope?: Scope) =>
@@ -51,13 +51,13 @@ describe('the row of a user', () => {
 
   it('describes its silence for a rule that does not ask about HSMs', () => {
     const { row, facts } = annIn([...skipped, '200 a 2.1 LOGIN ann', '300 a 2.1 LOGOUT ann']);
-    const shown = row.shownFor!({ silence: { atLeast: '1m' } });
+    const shown = row.adaptTo!({ silence: { atLeast: '1m' } });
     assert.match(shown.sentence!, /^ann has not logged in for 10 ?m/);
     assert.deepEqual(
       [shown.since, shown.value('silence'), shown.value('role'), secondsOf(facts, shown.events)],
       [undefined, 600e6, 'crypto user', [100, 200]],
     );
-    assert.equal(row.shownFor!({ missingOn: 1 }).sentence, row.sentence);
+    assert.equal(row.adaptTo!({ missingOn: 1 }).sentence, row.sentence);
   });
 
   it('does not count the login of an earlier user with the same name', () => {
@@ -168,7 +168,7 @@ describe('the row of a user', () => {
       '300 a 2.1 LOGOUT ann',
       ...gap(400, 500),
     ]);
-    assert.deepEqual([row.gaps?.length, row.shownFor!({}).gaps?.length], [2, 1]);
+    assert.deepEqual([row.gaps?.length, row.adaptTo!({}).gaps?.length], [2, 1]);
   });
 
   it('cites a password change at the last moment of the log', () => {
@@ -205,7 +205,7 @@ describe('the row of a user', () => {
   });
 
   it('does not show it as missing anywhere if it is unclear which HSM wrote each event', () => {
-    const rows = rowsOf(userRows(withUnclearHsms(annIn(skipped).facts)));
+    const rows = rowsOf(readUserRows(withUnclearHsms(annIn(skipped).facts)));
     assert.equal(rows.find((row) => row.value('user') === 'ann')?.value('missingOn'), 0);
   });
 });
@@ -226,7 +226,7 @@ describe('the row of a new key', () => {
       ['0 a 1.1 LOGIN bob', ...made(1000, 7), ...later, ...lines, ...alive(aDay, 'ab')],
       scope,
     );
-    return { row: rowsOf(keyRows(facts, {})).find((one) => one.value('key') === '7')!, facts };
+    return { row: rowsOf(readKeyRows(facts, {})).find((one) => one.value('key') === '7')!, facts };
   };
   const missingOn = (lines: readonly string[], others?: number) =>
     keyIn(lines, others).row.value('missingOn');
@@ -306,7 +306,7 @@ describe('the row of a new key', () => {
   it('is created for a session key only if the rule could match one', () => {
     const { facts } = keyIn(['100 a 1.1 GENERATE_KEY 9', '101 a 1.1 DESTROY_OBJECT 9'], 0);
     assert.deepEqual(
-      [{}, { kind: 'token' }].map((where) => rowsOf(keyRows(facts, where)).length),
+      [{}, { kind: 'token' }].map((where) => rowsOf(readKeyRows(facts, where)).length),
       [2, 1],
     );
   });
@@ -325,7 +325,7 @@ describe('the row of a new key', () => {
   it('leaves missingOn unknown if another HSM’s log ends before its creation', () => {
     const later = [100, 200, 300].flatMap((at) => copied(at, at));
     const { facts } = scripted(['0 a 1.1 LOGIN bob', ...there, ...later, ...made(1000, 7)]);
-    assert.equal(rowsOf(keyRows(facts, {})).at(-1)?.value('missingOn'), undefined);
+    assert.equal(rowsOf(readKeyRows(facts, {})).at(-1)?.value('missingOn'), undefined);
   });
 
   it('assumes that a key known as persistent only from a list is on every HSM, unless the list disagrees', () => {
@@ -337,7 +337,7 @@ describe('the row of a new key', () => {
       const { facts } = keyIn([...there, '2000 a 1.1 GENERATE_KEY 8'], 3, {
         listings: namedListings({ list }),
       });
-      return rowsOf(keyRows(facts, {}))
+      return rowsOf(readKeyRows(facts, {}))
         .find((row) => row.value('key') === '8')
         ?.value('missingOn');
     };
@@ -345,7 +345,7 @@ describe('the row of a new key', () => {
   });
 
   it('names no HSM if it is unclear which HSM wrote each event', () => {
-    const [row] = rowsOf(keyRows(withUnclearHsms(keyIn(there).facts), {}));
+    const [row] = rowsOf(readKeyRows(withUnclearHsms(keyIn(there).facts), {}));
     assert.equal(row?.sentence, 'bob created key 7.');
   });
 
@@ -357,7 +357,7 @@ describe('the row of a new key', () => {
         ...made(100, 7),
         ...alive(900, 'ab'),
       ]);
-      return rowsOf(keyRows(facts, {}))[0]?.involved.hsms;
+      return rowsOf(readKeyRows(facts, {}))[0]?.involved.hsms;
     };
     assert.deepEqual([10, 11].map(beginningAt), [[hsmA, hsmB], [hsmA]]);
   });
@@ -370,7 +370,7 @@ describe('the row of the cluster', () => {
   ];
   const rowFor = (lines: readonly string[], scope?: Scope) => {
     const { facts } = scripted(lines, scope);
-    return { row: rowsOf(clusterRows(facts))[0], facts };
+    return { row: rowsOf(readClusterRows(facts))[0], facts };
   };
 
   it('counts the admins in its sentence', () => {
@@ -383,7 +383,7 @@ describe('the row of the cluster', () => {
   it('counts the HSMs instead for a rule that is only about them', () => {
     const { row } = rowFor(admins(1));
     assert.deepEqual(
-      [{ hsms: 1 }, { hsms: 1, officers: 2 }].map((where) => row?.shownFor?.(where).sentence),
+      [{ hsms: 1 }, { hsms: 1, officers: 2 }].map((where) => row?.adaptTo?.(where).sentence),
       ['The cluster has 1 HSM.', 'The cluster has 2 admins.'],
     );
   });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import * as path from 'node:path';
-import { gate, type Verdict } from '../../../../../src/cluster/findings/verdict';
+import { decideGate, type Verdict } from '../../../../../src/cluster/findings/verdict';
 import type { DescribedFinding } from '../../../../../src/cluster/findings/words/describedFinding';
 import { projectRoot } from '../../../../host/projectPaths';
 import {
@@ -163,7 +163,7 @@ describe('the values of a rule', () => {
     it(`leave the rule untested if one cannot occur: ${JSON.stringify(where)}`, () => {
       const verdict = judged(table, where);
       assert.match(verdict.notTested.find(({ rule }) => rule.id === 'own')?.reason ?? '', reason);
-      assert.equal(gate(verdict, 'critical'), 'untested');
+      assert.equal(decideGate(verdict, 'critical'), 'untested');
     });
   }
 });

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import type { ActionRow } from '../../../../../src/cluster/findings/activity/tables/actionTable';
 import type { RuleId } from '../../../../../src/cluster/findings/rules/rule';
-import { adviceOn } from '../../../../../src/cluster/findings/words/advice';
+import { buildAdvice } from '../../../../../src/cluster/findings/words/advice';
 import type { DescribedFinding } from '../../../../../src/cluster/findings/words/describedFinding';
-import { newWrappingKeys } from '../../../../../src/cluster/findings/words/newWrappingKeys';
-import { storyOf } from '../../../../../src/cluster/findings/words/story';
-import { topicOf, topicsOf } from '../../../../../src/cluster/findings/words/topics';
+import { describeNewWrappingKeys } from '../../../../../src/cluster/findings/words/newWrappingKeys';
+import { buildIncidentStory } from '../../../../../src/cluster/findings/words/story';
+import { mergeTopic, groupTopics } from '../../../../../src/cluster/findings/words/topics';
 import { finding, row } from '../madeUpFindings';
 import { aDay } from '../scenarios/scenario';
 import { described } from '../madeUpStages';
@@ -22,8 +22,8 @@ function advice(
   const lines = commands.map((one, at) => `${60 * (at + 1)} a 1.1 ${one}`);
   const context = scripted(['0 a 1.1 LOGIN bob', ...lines, ...more, ...alive(999)]);
   const findings = findingsOf(commandsIn(context).slice(0, commands.length));
-  return adviceOn(
-    findings.flatMap((one) => topicOf([one])),
+  return buildAdvice(
+    findings.flatMap((one) => mergeTopic([one])),
     context.facts,
   );
 }
@@ -227,7 +227,7 @@ describe('a new wrapping key', () => {
   };
   const reasons = (opcode: string, age: number) => {
     const { acts, context } = exported(opcode, age);
-    return newWrappingKeys(described('key-exported', acts), context);
+    return describeNewWrappingKeys(described('key-exported', acts), context);
   };
 
   it('is mentioned with its age until it is a day old', () => {
@@ -246,8 +246,10 @@ describe('a new wrapping key', () => {
   it('is given as a reason only for a serious step', () => {
     const { acts, context } = exported('GENERATE_KEY', 300);
     const why = (level: 'high' | 'low') =>
-      storyOf(topicsOf([described('key-exported', acts, { level, why: () => '' })]), context)
-        .steps[0]?.why;
+      buildIncidentStory(
+        groupTopics([described('key-exported', acts, { level, why: () => '' })]),
+        context,
+      ).steps[0]?.why;
     assert.deepEqual(
       [why('high'), why('low')],
       ['The wrapping key had been created 5 minutes earlier.', undefined],

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
-import { idAt } from '../../../../../src/cluster/findings/incidents/incidentIds';
+import { idFromTime } from '../../../../../src/cluster/findings/incidents/incidentIds';
 import type { RuleId } from '../../../../../src/cluster/findings/rules/rule';
 import type { Verdict } from '../../../../../src/cluster/findings/verdict';
-import { adviceOn } from '../../../../../src/cluster/findings/words/advice';
-import { formerIncidentNotes } from '../../../../../src/cluster/findings/words/formerIncidents';
-import { newWrappingKeys } from '../../../../../src/cluster/findings/words/newWrappingKeys';
-import { topicsOf } from '../../../../../src/cluster/findings/words/topics';
+import { buildAdvice } from '../../../../../src/cluster/findings/words/advice';
+import { noteFormerIncidents } from '../../../../../src/cluster/findings/words/formerIncidents';
+import { describeNewWrappingKeys } from '../../../../../src/cluster/findings/words/newWrappingKeys';
+import { groupTopics } from '../../../../../src/cluster/findings/words/topics';
 import { finding, quietContext, row } from '../madeUpFindings';
 import { exportKeys, judge, makeKeys, visit, type Scenario } from '../scenarios/scenario';
 import { described, verdictOf } from '../madeUpStages';
@@ -15,7 +15,7 @@ import { described, verdictOf } from '../madeUpStages';
 function adviceFor(id: RuleId, happens: Scenario, more: Partial<Finding> = {}): string {
   const { history, facts } = judge(happens);
   const acts = history.activities.flatMap((one) => one.rows()).filter((act) => act.by !== 'admin');
-  return adviceOn(topicsOf(acts.map((act) => described(id, [act], more))), facts);
+  return buildAdvice(groupTopics(acts.map((act) => described(id, [act], more))), facts);
 }
 
 function exportOf(...keys: number[]): Scenario {
@@ -85,7 +85,7 @@ describe('the steps in the advice', () => {
     const { history, facts } = judge(exportOf(7, 8));
     const acts = history.activities.find(({ verb }) => verb === 'export')!.rows();
     const habit = described('key-exported', acts.slice(0, 1), { laterRows: () => acts.slice(1) });
-    assert.match(adviceOn(topicsOf([habit]), facts), /replace keys 7 and 8\.$/);
+    assert.match(buildAdvice(groupTopics([habit]), facts), /replace keys 7 and 8\.$/);
   });
 });
 
@@ -95,7 +95,7 @@ describe('the reasons for an export', () => {
       for (const wrapping of makeKeys(cluster, 3)) exportKeys(cluster, [900], wrapping);
     });
     const acts = history.activities.find(({ verb }) => verb === 'export')!.rows();
-    const reasons = newWrappingKeys(described('key-exported', acts), context);
+    const reasons = describeNewWrappingKeys(described('key-exported', acts), context);
     assert.deepEqual(
       reasons.map((one) => /^Key \d+ had been created/.test(one)),
       [true, true],
@@ -105,12 +105,12 @@ describe('the reasons for an export', () => {
 
 describe('the note on an earlier incident', () => {
   const notes = (id: string, incidents: Verdict['incidents'] = []) =>
-    formerIncidentNotes({ incidents, context: quietContext(), notTested: [] }, [id]);
+    noteFormerIncidents({ incidents, context: quietContext(), notTested: [] }, [id]);
 
   it('is given only if the log covers its time', () => {
     const { first, end } = quietContext().facts;
     assert.deepEqual(
-      [first - 1e6, first, end, end + 1e6].map((time) => notes(idAt(time)).length),
+      [first - 1e6, first, end, end + 1e6].map((time) => notes(idFromTime(time)).length),
       [0, 1, 1, 0],
     );
   });
@@ -120,7 +120,7 @@ describe('the note on an earlier incident', () => {
     const rows = [end - 1e6, end].map((time) => ({ ...row(0, { users: ['alice'] }), time }));
     const { incidents } = verdictOf(rows.map((one) => finding('burst', [one])));
     assert.deepEqual(
-      [end - 2e6, end - 1e6, end].map((time) => notes(idAt(time), incidents).length),
+      [end - 2e6, end - 1e6, end].map((time) => notes(idFromTime(time), incidents).length),
       [1, 0, 0],
     );
   });

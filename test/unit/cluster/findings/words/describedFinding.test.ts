@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { FactRow } from '../../../../../src/cluster/findings/activity/tables/factRow';
 import {
   DescribedFinding,
-  findingTotals,
+  formatFindingTotals,
 } from '../../../../../src/cluster/findings/words/describedFinding';
 import { finding, row } from '../madeUpFindings';
 import { times } from '../scenarios/scenario';
@@ -81,8 +81,8 @@ describe('a finding as front ends show it', () => {
     const known = described('flood', [1], {
       exception: { rule: 'flood', where: {}, reason: 'Job', until: Infinity },
     });
-    assert.deepEqual(findingTotals(open), ['Findings: 1 high, 1 low.']);
-    assert.deepEqual(findingTotals([reviewed, known]), [
+    assert.deepEqual(formatFindingTotals(open), ['Findings: 1 high, 1 low.']);
+    assert.deepEqual(formatFindingTotals([reviewed, known]), [
       'Findings: none.',
       'Reviewed findings: 1.',
       'Findings that are known exceptions: 1.',

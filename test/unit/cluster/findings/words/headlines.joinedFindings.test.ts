@@ -3,8 +3,8 @@ import { describeClause } from '../../../../../src/cluster/findings/activity/wor
 import type { FactRow } from '../../../../../src/cluster/findings/activity/tables/factRow';
 import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
 import type { DescribedFinding } from '../../../../../src/cluster/findings/words/describedFinding';
-import { storyOf } from '../../../../../src/cluster/findings/words/story';
-import { topicsOf } from '../../../../../src/cluster/findings/words/topics';
+import { buildIncidentStory } from '../../../../../src/cluster/findings/words/story';
+import { groupTopics } from '../../../../../src/cluster/findings/words/topics';
 import { activity, at, finding, quietContext, row } from '../madeUpFindings';
 import { times } from '../scenarios/scenario';
 import { acts, saying } from '../madeUpActs';
@@ -99,7 +99,7 @@ describe('the headline of several findings', () => {
     const main = described(
       'burst',
       [1],
-      saying('ann', 'was refused a new password', { didAfterChange: 'was refused' }),
+      saying('ann', 'was refused a new password', { actionAfterChange: 'was refused' }),
     );
     const beside = (own: FactRow, more: Partial<Finding> = {}) =>
       headlineOf([main, described('flood', [own], { ...more, ...saying('eve', 'acted') })]).split(
@@ -140,7 +140,7 @@ describe('the headline of several findings', () => {
 describe('a topic of a habit', () => {
   it('stops counting occasions once it has all the repeats', () => {
     const occasions = (...repeats: (string | undefined)[]) =>
-      topicsOf([
+      groupTopics([
         described('burst', [0], { mergeKey: 'a', occasions: () => 3 }),
         ...repeats.map((repeatOf, index) =>
           described('burst', [index + 1], { mergeKey: 'a', repeatOf }),
@@ -155,7 +155,7 @@ describe('a topic of a habit', () => {
 
 describe('a step of an incident', () => {
   const steps = (...findings: DescribedFinding[]) =>
-    storyOf(topicsOf(findings), quietContext()).steps;
+    buildIncidentStory(groupTopics(findings), quietContext()).steps;
   const stepCount = (...parts: (readonly (FactRow | number)[])[]) =>
     steps(...parts.map((rows) => described('burst', rows, { mergeKey: 'a' }))).length;
   const sentence = (text: string, more: Partial<Finding> = {}) => ({

@@ -5,14 +5,14 @@ import { Incident } from '../../../../../src/cluster/findings/words/incident';
 import {
   formatNews,
   formatReview,
-  frameOf,
+  buildIncidentFooter,
 } from '../../../../../src/cluster/findings/words/incidentFrame';
 import {
-  exceptableFindings,
+  listExceptable,
   formatSilenced,
-  proposalFor,
+  proposeException,
 } from '../../../../../src/cluster/findings/words/proposedExceptions';
-import { placeOf } from '../../../../../src/cluster/record/recordLog';
+import { toEventRef } from '../../../../../src/cluster/record/recordLog';
 import { activity, at, finding, quietContext, row } from '../madeUpFindings';
 import { times } from '../scenarios/scenario';
 import { acts, saying } from '../madeUpActs';
@@ -80,7 +80,11 @@ describe('an incident', () => {
 
   it('has no innocent explanation if a change caused refused logins', () => {
     const logins = { activity: activity('bob', 'login', 'cluster') };
-    const others = [{ ...logins, causedBy: placeOf(0, 1) }, logins, { causedBy: placeOf(0, 1) }];
+    const others = [
+      { ...logins, causedBy: toEventRef(0, 1) },
+      logins,
+      { causedBy: toEventRef(0, 1) },
+    ];
     assert.deepEqual(
       others.map((more) => mayBeInnocent(change(), described('refused-logins', [1], more))),
       [false, true, true],
@@ -102,7 +106,7 @@ describe('an incident', () => {
   it('warns of missing events if one of its first twenty findings has a gap', () => {
     const gaps = [{}] as unknown as NonNullable<FactRow['gaps']>;
     const warns = (before: number) =>
-      frameOf(
+      buildIncidentFooter(
         incidentOf(
           ...times(before, (index) => described('burst', [index])),
           described('burst', [{ ...row(99), gaps }]),
@@ -126,7 +130,7 @@ describe('the exceptions that an incident offers', () => {
 
   it('are for the findings with a subject, if one of those is serious', () => {
     const offered = (...findings: DescribedFinding[]) =>
-      exceptableFindings(incidentOf(...findings)).map(({ rule }) => rule.id);
+      listExceptable(incidentOf(...findings)).map(({ rule }) => rule.id);
     const [nameless, minor] = [described('flood', [1]), described('key-created', byAnn)];
     assert.deepEqual(
       [offered(described('burst', byAnn), nameless, minor), offered(nameless, minor)],
@@ -135,7 +139,7 @@ describe('the exceptions that an incident offers', () => {
   });
 
   it('are not for missing events', () => {
-    assert.deepEqual(exceptableFindings(incidentOf(described('events-missing', byAnn))), []);
+    assert.deepEqual(listExceptable(incidentOf(described('events-missing', byAnn))), []);
   });
 
   it('say whom and what they would silence', () => {
@@ -152,7 +156,7 @@ describe('the exceptions that an incident offers', () => {
         ),
         described('burst', [about({ user: 'a b' })]),
         described('burst', [about({ by: 'ann', hsm: 'hsm-a' })], { joins: 'hsm' }),
-      ].map((one) => formatSilenced(proposalFor(one))),
+      ].map((one) => formatSilenced(proposeException(one))),
       ['commands by ann on key 7, 8', 'user "a b"', 'hsm-a'].map(
         (whom) => `“${title}” for ${whom}`,
       ),
@@ -186,7 +190,7 @@ describe('a described finding', () => {
 
   it('is shown at its first event, or else at its last evidence, or else at the start of the log', () => {
     const state = (rows: readonly number[]) => [
-      { ...row(1), event: undefined, events: rows.map((one) => placeOf(0, one)) },
+      { ...row(1), event: undefined, events: rows.map((one) => toEventRef(0, one)) },
     ];
     assert.deepEqual(
       [[1, 2], state([5, 6]), state([])].map((rows) => described('burst', rows).event),
@@ -204,7 +208,7 @@ describe('a described finding', () => {
   });
 
   it('cites the events that its wording chooses', () => {
-    const events = [placeOf(0, 5)];
+    const events = [toEventRef(0, 5)];
     assert.deepEqual(described('burst', [1], saying('ann', 'acted', { events })).events, [5]);
   });
 });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
 import type { Verdict } from '../../../../../src/cluster/findings/verdict';
-import { incidentChart } from '../../../../../src/cluster/findings/words/incidentChart';
+import { buildIncidentChart } from '../../../../../src/cluster/findings/words/incidentChart';
 import { at, quietContext } from '../madeUpFindings';
 import { times } from '../scenarios/scenario';
 import { actsAt, described } from '../madeUpStages';
@@ -12,7 +12,7 @@ function chartOf(
   own: readonly number[],
   end: number,
   more: Partial<Finding> = {},
-): ReturnType<typeof incidentChart> {
+): ReturnType<typeof buildIncidentChart> {
   const all = more.question === 'stopped' ? usual : [...usual, ...own];
   const lead = described('burst', own, {
     activity: actsAt(all.toSorted((one, other) => one - other)),
@@ -23,7 +23,7 @@ function chartOf(
     end: { value: at(end) },
   }) as Verdict['facts'];
   const context = Object.create(quietContext(), { facts: { value: facts } }) as Verdict['context'];
-  return incidentChart({ lead }, { context, isPart: false });
+  return buildIncidentChart({ lead }, { context, isPart: false });
 }
 
 describe('the bars of a chart', () => {

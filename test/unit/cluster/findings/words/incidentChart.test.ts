@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { incidentChart } from '../../../../../src/cluster/findings/words/incidentChart';
+import { buildIncidentChart } from '../../../../../src/cluster/findings/words/incidentChart';
 import type { Verdict } from '../../../../../src/cluster/findings/verdict';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { runCommand } from '../../../cli/fakeIo';
@@ -16,9 +16,9 @@ import {
   visit,
 } from '../scenarios/scenario';
 
-function chartOf(verdict: Verdict, rule: string): ReturnType<typeof incidentChart> {
+function chartOf(verdict: Verdict, rule: string): ReturnType<typeof buildIncidentChart> {
   const incident = verdict.incidents.findLast(({ lead }) => lead?.rule.id === rule);
-  return incidentChart(incident ?? assert.fail(`no incident is led by ${rule}`), verdict);
+  return buildIncidentChart(incident ?? assert.fail(`no incident is led by ${rule}`), verdict);
 }
 
 /** One export a day, and then 40 more. */

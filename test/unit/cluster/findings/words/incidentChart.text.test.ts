@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Finding } from '../../../../../src/cluster/findings/detect/finding';
 import type { RuleId } from '../../../../../src/cluster/findings/rules/rule';
-import { incidentChart } from '../../../../../src/cluster/findings/words/incidentChart';
+import { buildIncidentChart } from '../../../../../src/cluster/findings/words/incidentChart';
 import { second } from '../detect/contexts';
 import { row } from '../madeUpFindings';
 import { anHour, times } from '../scenarios/scenario';
@@ -29,7 +29,7 @@ function chartOf(
     ...row(0, { users: ['bob'] }),
     time: second(hours * anHour),
   }));
-  return incidentChart(
+  return buildIncidentChart(
     { lead: described(id, rows, { activity: context.history.activities[0], ...more }) },
     { context, isPart },
   );

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { RuleId } from '../../../../../src/cluster/findings/rules/rule';
-import { exceptableFindings } from '../../../../../src/cluster/findings/words/proposedExceptions';
+import { listExceptable } from '../../../../../src/cluster/findings/words/proposedExceptions';
 import { finding, row } from '../madeUpFindings';
 import { verdictOf } from '../madeUpStages';
 
@@ -9,7 +9,7 @@ describe('an exception for an incident', () => {
     const { incidents } = verdictOf([
       finding(id, [{ ...row(1), value: () => 'alice' }], { level: 'high' }),
     ]);
-    return exceptableFindings(incidents[0]!).length > 0;
+    return listExceptable(incidents[0]!).length > 0;
   };
 
   it('is not offered for a deleted or changed log', () => {

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
-import { idAt } from '../../../../../src/cluster/findings/incidents/incidentIds';
+import { idFromTime } from '../../../../../src/cluster/findings/incidents/incidentIds';
 import type { DescribedFinding } from '../../../../../src/cluster/findings/words/describedFinding';
-import { frameOf } from '../../../../../src/cluster/findings/words/incidentFrame';
-import { storyOf } from '../../../../../src/cluster/findings/words/story';
-import { topicsOf } from '../../../../../src/cluster/findings/words/topics';
+import { buildIncidentFooter } from '../../../../../src/cluster/findings/words/incidentFrame';
+import { buildIncidentStory } from '../../../../../src/cluster/findings/words/story';
+import { groupTopics } from '../../../../../src/cluster/findings/words/topics';
 import { activity, at, finding, quietContext, row } from '../madeUpFindings';
 import { judge, times, visit } from '../scenarios/scenario';
 import { described, verdictOf } from '../madeUpStages';
 
-function story(...findings: DescribedFinding[]): ReturnType<typeof storyOf> {
-  return storyOf(topicsOf(findings), quietContext());
+function story(...findings: DescribedFinding[]): ReturnType<typeof buildIncidentStory> {
+  return buildIncidentStory(groupTopics(findings), quietContext());
 }
 
 function sentences(...findings: DescribedFinding[]): readonly string[] {
@@ -103,7 +103,7 @@ describe('the story of an incident', () => {
       );
       const acts = history.activities.find(({ verb }) => verb === 'delete')!.rows();
       const parts = acts.map((act) => described('key-deleted', [act], { mergeKey: 'a' }));
-      return storyOf(topicsOf(parts), context).steps.length;
+      return buildIncidentStory(groupTopics(parts), context).steps.length;
     };
     assert.deepEqual([stepsAfter(540), stepsAfter(601)], [1, 2]);
   });
@@ -115,7 +115,7 @@ describe('the text below the steps', () => {
   it('says how many findings have no step', () => {
     const remarks = [12, 13, 14].map(
       (count) =>
-        frameOf(
+        buildIncidentFooter(
           verdictOf(times(count, (index) => finding('burst', [row(index, alice)]))).incidents[0]!,
         ).remarks,
     );
@@ -126,11 +126,11 @@ describe('the text below the steps', () => {
     const findings = [1, 2].map((hours) => finding('burst', [row(hours, alice)]));
     const labels = (...counts: number[]) => {
       const reviews = counts.map((count) => ({
-        incident: idAt(at(1)),
+        incident: idFromTime(at(1)),
         reason: 'Drill',
         findings: count,
       }));
-      return frameOf(verdictOf(findings, reviews).incidents[0]!).explanations.map(
+      return buildIncidentFooter(verdictOf(findings, reviews).incidents[0]!).explanations.map(
         ({ label }) => label,
       );
     };

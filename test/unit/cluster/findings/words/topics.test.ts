@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import type { DescribedFinding } from '../../../../../src/cluster/findings/words/describedFinding';
-import { topicsOf } from '../../../../../src/cluster/findings/words/topics';
+import { groupTopics } from '../../../../../src/cluster/findings/words/topics';
 import { hoursOf, row } from '../madeUpFindings';
 import { described } from '../madeUpStages';
 
 /** The hours of each topic's rows, the most important topic first. */
 function order(...findings: DescribedFinding[]): readonly string[] {
-  return topicsOf(findings).map(({ merged }) => hoursOf(merged.plain.rows).join());
+  return groupTopics(findings).map(({ merged }) => hoursOf(merged.plain.rows).join());
 }
 
 describe('the topics of an incident', () => {
@@ -24,7 +24,7 @@ describe('the topics of an incident', () => {
 
   it('are ongoing if any of their findings is', () => {
     const isOngoing = (second: boolean) =>
-      topicsOf([
+      groupTopics([
         described('burst', [1], { mergeKey: 'a' }),
         described('spree', [2], { mergeKey: 'a', isOngoing: second }),
       ])[0]?.merged.isOngoing;
@@ -82,6 +82,6 @@ describe('the topics of an incident', () => {
         [first, second],
         [second, first],
       ])
-        assert.equal(topicsOf(given)[0]?.merged.rule.id, first.rule.id);
+        assert.equal(groupTopics(given)[0]?.merged.rule.id, first.rule.id);
     });
 });

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { HandleNumbers } from '../../../../../src/cluster/record/tables/handleNumbers';
-import { none, Timeline } from '../../../../../src/cluster/record/tables/columns';
-import { exactOf } from '../../../../../src/log/text/exactNumber';
+import { none, StepFunction } from '../../../../../src/cluster/record/tables/columns';
+import { toExactNumber } from '../../../../../src/log/text/exactNumber';
 
 describe('the numbers of key handles', () => {
   it('tell handles of up to 64 bits apart, and give them back exactly', () => {
     const handles = [12n, 31n, 32n, 53n, 63n].flatMap((bits) =>
-      Array.from({ length: 600 }, (_, at) => exactOf((1n << bits) + BigInt(at - 300))),
+      Array.from({ length: 600 }, (_, at) => toExactNumber((1n << bits) + BigInt(at - 300))),
     );
     const numbers = new HandleNumbers();
     for (const [at, handle] of handles.entries()) {
@@ -23,7 +23,7 @@ describe('the numbers of key handles', () => {
 describe('a timeline', () => {
   it('finds the same value whatever was asked before', () => {
     const beginnings = [2, 4, 4, 5, 9, 12];
-    const timeline = new Timeline<number>();
+    const timeline = new StepFunction<number>();
     for (const beginning of beginnings) timeline.add(beginning, beginning);
     for (let before = 0; before < 14; before++) {
       for (let point = 0; point < 14; point++) {

@@ -6,9 +6,9 @@ import { gzipSync } from 'node:zlib';
 import { parseSearch } from '../../../../../src/log/search/parseSearch';
 import { clockOfNow } from '../../../../../src/log/search/searchTimes';
 import { atOnce } from '../../../../../src/log/slices';
-import { clientLogOf } from '../../../../../src/log/client/indexing/clientIndex';
+import { indexClientLog } from '../../../../../src/log/client/indexing/clientIndex';
 import type { ClientLog } from '../../../../../src/log/client/clientLog';
-import { matchingClientRows } from '../../../../../src/log/client/clientSearch';
+import { matchClientRows } from '../../../../../src/log/client/clientSearch';
 import { readClientLog } from '../../../../../src/sources/files/clientFile';
 import { loginOf } from '../../../../extension/auditTexts';
 import { clientRecord, connected } from '../../../../fixtures/clientLines';
@@ -37,13 +37,13 @@ const rowsOf = (log: ClientLog) =>
 
 function found(log: ClientLog, search: string): number[] {
   const { terms } = parseSearch(search, clockOfNow(0));
-  const matches = atOnce(matchingClientRows(log, terms, () => 'hsm-abcdefghijk'));
+  const matches = atOnce(matchClientRows(log, terms, () => 'hsm-abcdefghijk'));
   return [...matches.keys()].filter((row) => matches[row] === 1);
 }
 
 describe('the index of a client log', () => {
   it('has a row for each record', () => {
-    const log = atOnce(clientLogOf(text));
+    const log = atOnce(indexClientLog(text));
     assert.deepEqual(rowsOf(log), rows);
     assert.deepEqual(
       [...log.times.slice(0, 2)],
@@ -63,7 +63,7 @@ describe('the index of a client log', () => {
       for (const count of [2, 2000]) {
         const messages = Array.from({ length: count }, (_, at) => unavailable(at));
         const csv = messages.map((message) => `1773285127140,"${message}\n"${rest}\r\n`);
-        const log = atOnce(clientLogOf(`${header}\r\n${csv.join('')}`));
+        const log = atOnce(indexClientLog(`${header}\r\n${csv.join('')}`));
         assert.deepEqual(
           rowsOf(log),
           messages.map((message, at) => [2 + 2 * at, message]),
@@ -73,7 +73,7 @@ describe('the index of a client log', () => {
   }
 
   it('keeps a lone quote that an application printed', () => {
-    assert.deepEqual(rowsOf(atOnce(clientLogOf(`${clientRecord()}\n"\n`))).at(-1), [2, '"']);
+    assert.deepEqual(rowsOf(atOnce(indexClientLog(`${clientRecord()}\n"\n`))).at(-1), [2, '"']);
   });
 
   it('has few kinds when each line is unique, and still finds each key @slow', () => {
@@ -81,7 +81,7 @@ describe('the index of a client log', () => {
       { length: 3000 },
       (_, at) => `${unavailable(at)}\napp ${at.toString(36)}`,
     );
-    const log = atOnce(clientLogOf(lines.join('\n')));
+    const log = atOnce(indexClientLog(lines.join('\n')));
     assert.ok(log.samples.length < 600);
     assert.deepEqual(found(log, 'key:3,400,2999'), [6, 800, 5998]);
   });
@@ -103,7 +103,7 @@ describe('the index of a client log', () => {
     'what:client -user:a': [0, 1, 2, 3, 4],
   })) {
     it(`is searched for ${search}`, () => {
-      assert.deepEqual(found(atOnce(clientLogOf(text)), search), expected);
+      assert.deepEqual(found(atOnce(indexClientLog(text)), search), expected);
     });
   }
 

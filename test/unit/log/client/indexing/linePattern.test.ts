@@ -8,12 +8,12 @@ import { csvFormat, ndjsonFormat } from '../../../../../src/cli/decode/format';
 import { TableFormat } from '../../../../../src/cli/decode/tableFormat';
 import type { ClientLog } from '../../../../../src/log/client/clientLog';
 import { clientOutcome } from '../../../../../src/log/client/lineRoles';
-import { clientLogOf } from '../../../../../src/log/client/indexing/clientIndex';
+import { indexClientLog } from '../../../../../src/log/client/indexing/clientIndex';
 import type { ClientLine } from '../../../../../src/log/client/lines/clientLine';
-import { remedyFromAbove } from '../../../../../src/log/client/failureCauses';
+import { findRemedyFromCause } from '../../../../../src/log/client/failureCauses';
 import { withRemedy } from '../../../../../src/log/client/lines/clientLine';
 import { ClientReader } from '../../../../../src/log/client/indexing/clientReader';
-import { matchingClientRows } from '../../../../../src/log/client/clientSearch';
+import { matchClientRows } from '../../../../../src/log/client/clientSearch';
 import { decodeClientLines } from '../../../../../src/log/client/lines/decodeClientLine';
 import { explanationOf } from '../../../../../src/log/client/lines/describeClientLine';
 import { clientMessages } from '../../../../../src/log/client/reference/messages';
@@ -124,7 +124,7 @@ describe('client lines that are recognised by a pattern', () => {
   const lines = [...someLines(), ...wordyLines()];
   const text = `${lines.join('\n')}\n`;
   let index: ClientLog | undefined;
-  const indexed = (): ClientLog => (index ??= atOnce(clientLogOf(text)));
+  const indexed = (): ClientLog => (index ??= atOnce(indexClientLog(text)));
 
   const zone = process.env.TZ;
   before(() => (process.env.TZ = 'America/St_Johns'));
@@ -181,7 +181,7 @@ describe('client lines that are recognised by a pattern', () => {
       const mixed = Array.from({ length: 4000 }, () =>
         clientRecord({ ...random.pick(kinds), thread: random.integer(1, threads) }),
       );
-      assert.deepEqual(atOnce(clientLogOf(mixed.join('\n'))).failures, failuresIn(mixed));
+      assert.deepEqual(atOnce(indexClientLog(mixed.join('\n'))).failures, failuresIn(mixed));
     });
   }
 
@@ -198,7 +198,7 @@ describe('client lines that are recognised by a pattern', () => {
       ...long.map((line) => line.replace('...', '___')).slice(-4000),
       ...long.slice(0, 100),
     ];
-    const log = atOnce(clientLogOf(all.join('\n')));
+    const log = atOnce(indexClientLog(all.join('\n')));
     assert.notEqual(log.pattern(17), undefined);
     assert.equal(log.pattern(all.length - 100), undefined);
     assert.notEqual(log.pattern(all.length - 83), undefined);
@@ -214,7 +214,7 @@ describe('client lines that are recognised by a pattern', () => {
         }),
       ),
     );
-    const log = atOnce(clientLogOf(dated.join('\n')));
+    const log = atOnce(indexClientLog(dated.join('\n')));
     assert.ok(dated.filter((_, row) => log.pattern(row) !== undefined).length > 1000);
     assert.deepEqual(
       [...log.times],
@@ -225,7 +225,7 @@ describe('client lines that are recognised by a pattern', () => {
   it('keep their own codes when earlier lines repeat one', () => {
     const line = (last: number) =>
       clientRecord({ message: `Response Code: 1, Response Code: 2, Response Code: ${last}` });
-    const log = atOnce(clientLogOf(`${`${line(1)}\n`.repeat(200)}${line(7)}\n`));
+    const log = atOnce(indexClientLog(`${`${line(1)}\n`.repeat(200)}${line(7)}\n`));
     assert.deepEqual(
       log.samples[log.kinds[200]!]!.codes.map(({ code }) => code),
       [1, 2, 7],
@@ -233,10 +233,12 @@ describe('client lines that are recognised by a pattern', () => {
   });
 
   it('never include a line with a PIN @slow', () => {
-    const log = atOnce(clientLogOf(`${'pin[1234567a]=abcd\n'.repeat(1000)}pin[12345678]=abcd\n`));
+    const log = atOnce(
+      indexClientLog(`${'pin[1234567a]=abcd\n'.repeat(1000)}pin[12345678]=abcd\n`),
+    );
     assert.equal(log.text(1000), 'pin[12345678]=****');
     const { terms } = parseSearch('"abcd"', clockOfNow(0));
-    assert.equal(atOnce(matchingClientRows(log, terms))[1000], 0);
+    assert.equal(atOnce(matchClientRows(log, terms))[1000], 0);
   });
 
   it('are found by their own text @slow', () => {
@@ -245,7 +247,7 @@ describe('client lines that are recognised by a pattern', () => {
     for (const wanted of ['262151', 'ThreadId(3)', 'ab', 'invoked', '12345678']) {
       const { terms } = parseSearch(`"${wanted}"`, clockOfNow(0));
       assert.deepEqual(
-        atOnce(matchingClientRows(log, terms)),
+        atOnce(matchClientRows(log, terms)),
         Uint8Array.from(texts, (one) => Number(one.includes(wanted))),
       );
     }
@@ -278,7 +280,7 @@ describe('client lines that are recognised by a pattern', () => {
       const log = indexed();
       decoded ??= printed.map((_, row) => {
         const { line, source } = batch.client(row);
-        return { line: withRemedy(line, remedyFromAbove(line, log, row)), source };
+        return { line: withRemedy(line, findRemedyFromCause(line, log, row)), source };
       });
       decoded.forEach((alone, row) => assert.equal(printed[row], format.client(alone)));
     });

@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict';
-import { clientLogOf } from '../../../../../src/log/client/indexing/clientIndex';
+import { indexClientLog } from '../../../../../src/log/client/indexing/clientIndex';
 import { ClientReader } from '../../../../../src/log/client/indexing/clientReader';
 import { LineMatcher } from '../../../../../src/log/client/indexing/lineMatcher';
-import { formOf } from '../../../../../src/log/client/indexing/rowTexts';
-import { errorKey, roleOf } from '../../../../../src/log/client/lineRoles';
-import { formClues, formOfLine } from '../../../../../src/log/client/lines/errorForms';
+import { detectClientFileForm } from '../../../../../src/log/client/indexing/rowTexts';
+import { errorKey, lineRoleOf } from '../../../../../src/log/client/lineRoles';
+import { formClues, errorFormOf } from '../../../../../src/log/client/lines/errorForms';
 import { atOnce } from '../../../../../src/log/slices';
 import { piecesIn } from '../../../../fixtures/clientFailures';
 
 const time = '2026-03-12T03:12:07.140Z';
 
 function decodedLines(lines: readonly string[]): readonly string[] | undefined {
-  const form = formOf('');
+  const form = detectClientFileForm('');
   return new LineMatcher(form).match(Buffer.from(`${lines.join('\n')}\n`), form)?.texts;
 }
 
@@ -42,7 +42,7 @@ describe('an application’s lines with a level of INFO or lower', () => {
     const decoded = piecesIn(lines);
     assert.ok(lines.some((_, row) => piece.pattern(row) !== undefined));
     for (const [row, line] of lines.entries()) {
-      assert.deepEqual(roleOf(piece.sample(row)), roleOf(decoded[row]!.sample(0)), line);
+      assert.deepEqual(lineRoleOf(piece.sample(row)), lineRoleOf(decoded[row]!.sample(0)), line);
       const isPrintedUnchanged = piece.pattern(row)?.isBare === true;
       assert.ok(!isPrintedUnchanged || decoded[row]!.text(0) === line, line);
     }
@@ -81,7 +81,7 @@ describe('an application’s errors that name no HSM', () => {
     const decoded = piecesIn(lines);
     assert.ok(lines.some((_, row) => piece.pattern(row) !== undefined));
     for (const [row, line] of lines.entries()) {
-      for (const meaning of [roleOf, formOfLine])
+      for (const meaning of [lineRoleOf, errorFormOf])
         assert.deepEqual(meaning(piece.sample(row)), meaning(decoded[row]!.sample(0)), line);
       assert.equal(piece.source(row), decoded[row]!.source(0), line);
     }
@@ -91,7 +91,7 @@ describe('an application’s errors that name no HSM', () => {
     const words = ['no order', 'no money'];
     const lines = words.flatMap((text) => [error(text), '   the HSM went quiet']);
     const filler = `${time} INFO waiting\n`.repeat(500);
-    const { failures, samples } = atOnce(clientLogOf(`${filler}${lines.join('\n')}\n`));
+    const { failures, samples } = atOnce(indexClientLog(`${filler}${lines.join('\n')}\n`));
     assert.deepEqual(
       failures.map(({ first }) => first.line.message),
       words.map(error),
@@ -102,7 +102,7 @@ describe('an application’s errors that name no HSM', () => {
   it('keep the words of their exception if a frame names it', () => {
     const lines = ['a.IOException: no order', 'a.IOException: no money'];
     const text = lines.map((line) => `${line}\n\tat com.cavium.Key.sign(Key.java:1)\n`).join('');
-    const { failures } = atOnce(clientLogOf(`${time} INFO waiting\n`.repeat(500) + text));
+    const { failures } = atOnce(indexClientLog(`${time} INFO waiting\n`.repeat(500) + text));
     assert.deepEqual(
       failures.map(({ first }) => first.line.message),
       lines,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import Ajv from 'ajv';
-import { clientJson } from '../../../../../src/log/client/lines/clientJson';
+import { formatClientJson } from '../../../../../src/log/client/lines/clientJson';
 import { decodeClientLine } from '../../../../../src/log/client/lines/decodeClientLine';
 import { clientRecord, connected } from '../../../../fixtures/clientLines';
 import { hostileTexts, inLine } from '../../../../fixtures/hostileTexts';
@@ -12,9 +12,9 @@ const schema = JSON.parse(readFileSync('schemas/client-1.schema.json', 'utf8')) 
 const order = Object.keys(schema.properties);
 
 function json(line: string): Readonly<Record<string, unknown>> {
-  return JSON.parse(clientJson(decodeClientLine(line), { file: 'a.log', line: 3 })) as Readonly<
-    Record<string, unknown>
-  >;
+  return JSON.parse(
+    formatClientJson(decodeClientLine(line), { file: 'a.log', line: 3 }),
+  ) as Readonly<Record<string, unknown>>;
 }
 
 describe('a line of a client log as JSON', () => {

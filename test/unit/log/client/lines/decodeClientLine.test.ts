@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import * as fc from 'fast-check';
-import { recordsIn } from '../../../../../src/log/client/lines/wrappedRecords';
+import { unwrapRecords } from '../../../../../src/log/client/lines/wrappedRecords';
 import { decodeClientLine } from '../../../../../src/log/client/lines/decodeClientLine';
 import { clientRecord, connected } from '../../../../fixtures/clientLines';
 
@@ -75,7 +75,7 @@ describe('a line of a client log', () => {
   it('contains two records if two processes wrote into it', () => {
     const one = clientRecord();
     const other = clientRecord({ process: 12 });
-    const texts = (line: string) => recordsIn(line).map(({ text }) => text);
+    const texts = (line: string) => unwrapRecords(line).map(({ text }) => text);
     assert.deepEqual(texts(one + other), [one, other]);
     assert.deepEqual(texts(one), [one]);
     assert.deepEqual(texts('a line of an application'), ['a line of an application']);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { atOnce } from '../../../../../src/log/slices';
-import { clientLogOf } from '../../../../../src/log/client/indexing/clientIndex';
-import { clockOf, lineStamp } from '../../../../../src/log/client/lines/lineTimes';
+import { indexClientLog } from '../../../../../src/log/client/indexing/clientIndex';
+import { inferLogClock, readLineStamp } from '../../../../../src/log/client/lines/lineTimes';
 import { clientRecord } from '../../../../fixtures/clientLines';
 
 const exception = 'com.amazonaws.cloudhsm.jce.jni.exception.InternalException: it failed';
@@ -12,7 +12,7 @@ const indented = (value: unknown): string => JSON.stringify(value, undefined, 4)
 
 /** The times of the rows that have the exception. */
 function timesIn(text: string): (number | undefined)[] {
-  const log = atOnce(clientLogOf(text));
+  const log = atOnce(indexClientLog(text));
   const rows = [...log.kinds.keys()].filter((row) => log.text(row).includes('it failed'));
   for (const row of rows) assert.equal(log.times[row], (log.line(row).time ?? NaN) * 1000);
   return rows.map((row) => log.line(row).time);
@@ -97,7 +97,7 @@ describe('the time of an application’s line', () => {
   }
 
   it('is the fetched event’s time, unless the record has its own', () => {
-    const log = atOnce(clientLogOf(`${morning}\n${exception}`, (line) => time + line));
+    const log = atOnce(indexClientLog(`${morning}\n${exception}`, (line) => time + line));
     assert.deepEqual([log.line(0).time, log.line(1).time], [early, time + 2]);
   });
 
@@ -122,15 +122,15 @@ describe('the time of an application’s line', () => {
   });
 
   it('is not in the future if the log has no year', () => {
-    const clock = clockOf('', Date.parse('2027-01-02T00:00Z'));
-    assert.equal(lineStamp('May  4 14:30:00 host a[1]: b', clock)?.time, time);
+    const clock = inferLogClock('', Date.parse('2027-01-02T00:00Z'));
+    assert.equal(readLineStamp('May  4 14:30:00 host a[1]: b', clock)?.time, time);
   });
 
   it('is in the last leap year on 29 February, and on the days around it', () => {
     const lines = ['Feb 28', 'Feb 29', 'Mar  1'].map((day) => `${day} 00:00:02 host a[1]: b`);
     const datesBelow = (head: string) =>
       lines.map((line) => {
-        const stamp = lineStamp(line, clockOf(head, Date.parse('2027-06-01')));
+        const stamp = readLineStamp(line, inferLogClock(head, Date.parse('2027-06-01')));
         return new Date(stamp?.time ?? 0).toISOString().slice(0, 10);
       });
     assert.deepEqual(datesBelow(lines.join('\n')), ['2024-02-28', '2024-02-29', '2024-03-01']);

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { atOnce } from '../../../../../src/log/slices';
-import { clientLogOf } from '../../../../../src/log/client/indexing/clientIndex';
+import { indexClientLog } from '../../../../../src/log/client/indexing/clientIndex';
 import { clientRecord } from '../../../../fixtures/clientLines';
 
 const loginLines = (...lines: string[]) =>
-  atOnce(clientLogOf(lines.join('\n'))).mentions.failedLogins.map(({ line }) => line);
+  atOnce(indexClientLog(lines.join('\n'))).mentions.failedLogins.map(({ line }) => line);
 
 describe('the failed logins of a client log', () => {
   const application = '2026/03/12 03:12:08 login: pkcs11: 0xA0: CKR_PIN_INCORRECT';

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { decodeEvent } from '../../../../../src/log/event/decodeEvent';
 import { OutcomeCode } from '../../../../../src/log/event/outcome';
-import { csvHeader, csvLine } from '../../../../../src/log/export/csv';
-import { ndjsonLine } from '../../../../../src/log/export/ndjson';
+import { csvHeader, formatCsvEvent } from '../../../../../src/log/export/csv';
+import { formatNdjsonEvent } from '../../../../../src/log/export/ndjson';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { readBytes } from '../../../../fixtures/containers/readBytes';
 import { flatObject } from '../../../../fixtures/containers/recordForms';
@@ -170,8 +170,8 @@ describe('our own exports', () => {
     const kind = message.startsWith('{') ? 'certificate' : 'audit';
     const event = decodeEvent(message, { kind, start: 0, end: message.length });
     return {
-      json: ndjsonLine(event, message, { stream, cluster }),
-      csv: csvLine(event, message, { stream, cluster }),
+      json: formatNdjsonEvent(event, message, { stream, cluster }),
+      csv: formatCsvEvent(event, message, { stream, cluster }),
     };
   });
   const lines = written.map(({ json }) => json);
@@ -181,7 +181,7 @@ describe('our own exports', () => {
     assert.deepEqual([reading.foreign, reading.damaged], [[], []]);
     return records.map(({ kind, message, stream, cluster: of }) => {
       const event = decodeEvent(message, { kind, start: 0, end: message.length });
-      return ndjsonLine(event, message, { stream, cluster: of });
+      return formatNdjsonEvent(event, message, { stream, cluster: of });
     });
   }
 
@@ -249,7 +249,7 @@ describe('our own exports', () => {
     );
     const log = AuditLog.of(records.map(({ message }) => `${message}\n`).join(''));
     assert.deepEqual(
-      records.map((_, row) => log.table.ended(row)),
+      records.map((_, row) => log.table.outcome(row)),
       [OutcomeCode.failure, OutcomeCode.success],
     );
   });

@@ -1,15 +1,19 @@
 import assert from 'node:assert/strict';
 import { decodeEvent } from '../../../../../src/log/event/decodeEvent';
-import { csvHeader, csvLine } from '../../../../../src/log/export/csv';
+import { csvHeader, formatCsvEvent } from '../../../../../src/log/export/csv';
 import { readBytes } from '../../../../fixtures/containers/readBytes';
 import { sampleEvents } from '../../../../fixtures/containers/storedEvents';
 
 const table = sampleEvents()
   .filter(({ message }) => message.startsWith('Time'))
   .map(({ message, stream }) =>
-    csvLine(decodeEvent(message, { kind: 'audit', start: 0, end: message.length }), message, {
-      stream,
-    }),
+    formatCsvEvent(
+      decodeEvent(message, { kind: 'audit', start: 0, end: message.length }),
+      message,
+      {
+        stream,
+      },
+    ),
   );
 
 function messages(lines: readonly string[]): readonly string[] {

@@ -1,5 +1,8 @@
 import assert from 'node:assert/strict';
-import { typedTime, wholeNumber } from '../../../../../src/log/containers/fields/spreadsheetValues';
+import {
+  convertTypedTime,
+  parseCellInteger,
+} from '../../../../../src/log/containers/fields/spreadsheetValues';
 
 describe('values that a spreadsheet has written', () => {
   it('are read as integers in any notation that loses no digit', () => {
@@ -14,10 +17,10 @@ describe('values that a spreadsheet has written', () => {
       ['\uff17', '7'],
       ['18446744073709551615', '18446744073709551615'],
     ] as const) {
-      assert.equal(wholeNumber(text), number, text);
+      assert.equal(parseCellInteger(text), number, text);
     }
     for (const text of ['1.000', '2.4904E+06', '7.5', 'n/a', '#VALUE!', '', '-1', '1,23,456']) {
-      assert.equal(wholeNumber(text), undefined, text);
+      assert.equal(parseCellInteger(text), undefined, text);
     }
   });
 
@@ -35,9 +38,9 @@ describe('values that a spreadsheet has written', () => {
       ['12/03/2026 09:21', undefined],
       ['2026-03-02', undefined],
     ] as const) {
-      assert.equal(typedTime(text, true), time, text);
+      assert.equal(convertTypedTime(text, true), time, text);
     }
-    assert.equal(typedTime('2026/3/2 9:21:33', false), undefined);
-    assert.equal(typedTime('2026/3/2 9:21:33 CET', false), '03/02/26 08:21:33');
+    assert.equal(convertTypedTime('2026/3/2 9:21:33', false), undefined);
+    assert.equal(convertTypedTime('2026/3/2 9:21:33 CET', false), '03/02/26 08:21:33');
   });
 });

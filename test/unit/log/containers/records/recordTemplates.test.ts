@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { Readable } from 'node:stream';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { unwrappedPart } from '../../../../../src/log/containers/unwrappedPart';
+import { indexUnwrapped } from '../../../../../src/log/containers/unwrappedPart';
 import type { LogPart } from '../../../../../src/log/table/logPart';
-import { singleRecords } from '../../../../../src/log/containers/records/eventRun';
+import { expandRuns } from '../../../../../src/log/containers/records/eventRun';
 import { RecordTemplates } from '../../../../../src/log/containers/records/recordTemplates';
 import { decodeEvent } from '../../../../../src/log/event/decodeEvent';
-import { csvHeader, csvLine } from '../../../../../src/log/export/csv';
+import { csvHeader, formatCsvEvent } from '../../../../../src/log/export/csv';
 import type { EventOrigin } from '../../../../../src/log/export/exportedEvent';
-import { ndjsonLine } from '../../../../../src/log/export/ndjson';
+import { formatNdjsonEvent } from '../../../../../src/log/export/ndjson';
 import { openLog } from '../../../../../src/sources/files/openLog';
 import { TextSpill } from '../../../../../src/sources/files/textSpill';
 import { seededRandom } from '../../../../fixtures/sample/random';
@@ -47,10 +47,10 @@ function exported(
 const forms: readonly Form[] = [
   ...recordForms.filter(({ reread }) => reread !== undefined),
   ...textForms,
-  exported('our JSON lines', '', (...event) => `${ndjsonLine(...event)}\n`),
-  exported('our CSV', csvHeader(), csvLine),
+  exported('our JSON lines', '', (...event) => `${formatNdjsonEvent(...event)}\n`),
+  exported('our CSV', csvHeader(), formatCsvEvent),
   exported('our JSON lines with other times in some, in any order', '', (event, text, origin) => {
-    const line = ndjsonLine(event, text, origin);
+    const line = formatNdjsonEvent(event, text, origin);
     const number = origin.source?.line ?? 0;
     const changed = number % 7 === 0 ? line.replace(/(?<="time":"20..-..-..T)../, '23') : line;
     const members = Object.entries(JSON.parse(changed) as object);
@@ -62,7 +62,7 @@ const forms: readonly Form[] = [
     ['time', 'seen'],
   ].map((names) =>
     exported(`our JSON lines with ${names.join(', ')}`, '', (event, text, origin) => {
-      const { time, timeUsecs, ...rest } = JSON.parse(ndjsonLine(event, text, origin)) as {
+      const { time, timeUsecs, ...rest } = JSON.parse(formatNdjsonEvent(event, text, origin)) as {
         readonly [member: string]: unknown;
         readonly time?: string;
       };
@@ -75,14 +75,14 @@ const forms: readonly Form[] = [
     }),
   ),
   exported('our JSON lines with their success alone', '', (event, text, origin) => {
-    const { time, opcode, user, response } = JSON.parse(ndjsonLine(event, text, origin)) as {
+    const { time, opcode, user, response } = JSON.parse(formatNdjsonEvent(event, text, origin)) as {
       readonly [member: string]: unknown;
       readonly response?: { readonly success?: boolean };
     };
     return `${JSON.stringify({ time, opcode, user, success: response?.success })}\n`;
   }),
   exported('our CSV with a word for nothing, which may be a name', csvHeader(), (...event) => {
-    const line = csvLine(...event).replace(/,(?=[,\r])/g, ',NULL');
+    const line = formatCsvEvent(...event).replace(/,(?=[,\r])/g, ',NULL');
     return (event[2].source?.line ?? 0) % 7 === 0
       ? line.replace(/[^,]+(?=,CN_CRYPTO_USER)/, 'NULL')
       : line;
@@ -153,19 +153,19 @@ describe('records that are alike @slow', () => {
       JSON.stringify({ logStreamName: stream, message }),
     );
     const content = Buffer.from(lines.join('\n'));
-    const rows = ({ log, placeOf }: LogPart): unknown[] =>
+    const rows = ({ log, locationOf }: LogPart): unknown[] =>
       Array.from({ length: log.length }, (_, row) => [
         log.eventText(row),
         log.table.stream(row),
-        placeOf(row),
+        locationOf(row),
       ]);
     for (const bytes of [content, gzipSync(content)]) {
       const opened = await openLog('-', { standardInput: Readable.from([bytes]) });
       for await (const read of opened.records(Infinity)) {
         const { events } = read;
         assert.ok(events.some((one) => 'starts' in one));
-        const inRuns = unwrappedPart(read);
-        const single = unwrappedPart({ ...read, events: singleRecords(events) });
+        const inRuns = indexUnwrapped(read);
+        const single = indexUnwrapped({ ...read, events: expandRuns(events) });
         assert.deepEqual([inRuns.size, rows(inRuns)], [single.size, rows(single)]);
         const spill = new TextSpill(0);
         spill.add(inRuns.log.content);

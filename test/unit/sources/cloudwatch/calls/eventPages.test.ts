@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { GetLogEventsCommand } from '@aws-sdk/client-cloudwatch-logs';
-import { takeEvents } from '../../../../../src/sources/cloudwatch/calls/eventPages';
+import { interceptEvents } from '../../../../../src/sources/cloudwatch/calls/eventPages';
 
 /** Returns the body that the SDK receives and the extracted events. */
 async function taken(body: string) {
   const command = new GetLogEventsCommand({ logStreamName: 'hsm-a' });
-  const events = takeEvents(command);
+  const events = interceptEvents(command);
   const response = { statusCode: 200, body: Buffer.from(body) };
   const answer = () => Promise.resolve({ response, output: { $metadata: {} } });
   await command.middlewareStack.resolve(answer, {})({ input: command.input });

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { endpointOverrides } from '../../../../../src/sources/cloudwatch/calls/serviceConnection';
+import { listEndpointOverrides } from '../../../../../src/sources/cloudwatch/calls/serviceConnection';
 import { type AwsFiles, makeAwsFiles } from '../awsFiles';
 
 const connection = { name: 'prod', region: 'eu-central-1', profile: 'auditor' };
@@ -11,16 +11,16 @@ describe('endpoint overrides', () => {
   afterEach(() => files.remove());
 
   it('are empty if nothing sets one, or the connection has its own endpoint', async () => {
-    assert.deepEqual(await endpointOverrides(connection, {}), []);
+    assert.deepEqual(await listEndpointOverrides(connection, {}), []);
     assert.deepEqual(
-      await endpointOverrides({ ...connection, endpoint: url }, { AWS_ENDPOINT_URL: url }),
+      await listEndpointOverrides({ ...connection, endpoint: url }, { AWS_ENDPOINT_URL: url }),
       [],
     );
   });
 
   it('name what sets them and the services that they affect', async () => {
     const variables = { AWS_ENDPOINT_URL: url, AWS_ENDPOINT_URL_CLOUDTRAIL: 'http://127.0.0.1:1' };
-    assert.deepEqual(await endpointOverrides(connection, variables), [
+    assert.deepEqual(await listEndpointOverrides(connection, variables), [
       {
         url,
         setBy: 'AWS_ENDPOINT_URL',
@@ -36,11 +36,14 @@ describe('endpoint overrides', () => {
 
   it('include the profile’s endpoint_url', async () => {
     await files.writeConfig(`[profile auditor]\nendpoint_url = ${url}\n`);
-    const [found] = await endpointOverrides(connection, {});
+    const [found] = await listEndpointOverrides(connection, {});
     assert.equal(found?.setBy, 'endpoint_url of profile "auditor"');
   });
 
   it('leave out a value that is not a URL', async () => {
-    assert.deepEqual(await endpointOverrides(connection, { AWS_ENDPOINT_URL: 'localhost' }), []);
+    assert.deepEqual(
+      await listEndpointOverrides(connection, { AWS_ENDPOINT_URL: 'localhost' }),
+      [],
+    );
   });
 });

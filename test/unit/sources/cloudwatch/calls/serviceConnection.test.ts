@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { CloudWatchSource } from '../../../../../src/sources/cloudwatch/cloudWatchSource';
 import type { AwsServicePrefix } from '../../../../../src/sources/cloudwatch/calls/awsServices';
-import { serviceConnection } from '../../../../../src/sources/cloudwatch/calls/serviceConnection';
+import { resolveEndpoint } from '../../../../../src/sources/cloudwatch/calls/serviceConnection';
 import { HumanError } from '../../../../../src/sources/humanError';
 import type { LogSource } from '../../../../../src/sources/logSource';
 import { type Endpoint, startEndpoint } from '../../../../endpoint/server';
@@ -63,7 +63,7 @@ describe('the endpoint of a service', () => {
     of: { readonly endpoint?: string } = {},
   ) => {
     const asked = { ...connection, ...of };
-    const { endpoint, endpointSetBy } = await serviceConnection(asked, service, environment);
+    const { endpoint, endpointSetBy } = await resolveEndpoint(asked, service, environment);
     return [endpoint, endpointSetBy];
   };
 

@@ -4,8 +4,8 @@ import { createHash } from 'node:crypto';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import { promisify } from 'node:util';
-import { sourceOf } from '../../../../../src/cli/cloudwatch/connectionOptions';
-import { clientSettings } from '../../../../../src/sources/cloudwatch/calls/clientSettings';
+import { connectToCloudWatch } from '../../../../../src/cli/cloudwatch/connectionOptions';
+import { buildClientSettings } from '../../../../../src/sources/cloudwatch/calls/clientSettings';
 import { CloudWatchSource } from '../../../../../src/sources/cloudwatch/cloudWatchSource';
 import { MfaSessions } from '../../../../../src/sources/cloudwatch/mfaSessions';
 import { HumanError } from '../../../../../src/sources/humanError';
@@ -170,7 +170,7 @@ describe('a profile', () => {
     it('fails if it needs a sign-in after it has worked', async () => {
       const mfa = new MfaSessions();
       const signIn = async () =>
-        (await clientSettings({ name: 'a', region: 'us-east-1' }, { mfa })).credentials();
+        (await buildClientSettings({ name: 'a', region: 'us-east-1' }, { mfa })).credentials();
       await write(`[profile p]\n${keys('OWN')}`);
       await signIn();
       await write(sso('out'));
@@ -183,7 +183,7 @@ describe('a profile', () => {
       '[profile p]\naws_session_token = old',
       `[p]\n${keys('A')}aws_security_token = new`,
     );
-    assert.equal((await (await clientSettings(connection)).credentials()).sessionToken, 'new');
+    assert.equal((await (await buildClientSettings(connection)).credentials()).sessionToken, 'new');
   });
 
   it('assumes its role at its own endpoint for STS', async () => {
@@ -197,14 +197,14 @@ describe('a profile', () => {
   it('adds its ca_bundle to the trusted certificates', async () => {
     files.setEnvironment({ NODE_EXTRA_CA_CERTS: '', AWS_CA_BUNDLE: '' });
     await write('[profile p]\nca_bundle = TOKEN');
-    const { requestHandler } = await clientSettings(connection);
+    const { requestHandler } = await buildClientSettings(connection);
     assert.match(JSON.stringify(requestHandler), /END CERTIFICATE-+","token"\]/);
   });
 
   it('has longer to connect in the editor, which first looks for the proxy', async () => {
     await write('[profile p]');
-    const inEditor = await clientSettings(connection);
-    const inTerminal = await clientSettings({ ...connection, byOptions: true });
+    const inEditor = await buildClientSettings(connection);
+    const inTerminal = await buildClientSettings({ ...connection, byOptions: true });
     assert.ok(
       inEditor.requestHandler.connectionTimeout > inTerminal.requestHandler.connectionTimeout,
     );
@@ -219,7 +219,7 @@ describe('a profile', () => {
     await keyOf('p', { mfa, renewals: () => 1 });
     assert.equal(await runs(), 2);
     await write('[profile p]\ncredential_process = HELPER BRIEF');
-    const { credentials } = await clientSettings(connection, { mfa });
+    const { credentials } = await buildClientSettings(connection, { mfa });
     assert.notEqual(await credentials(), await credentials());
   });
 
@@ -233,7 +233,7 @@ describe('a profile', () => {
   it('runs its process on a terminal before any progress is shown', async () => {
     await write('[profile p]\nregion = us-east-1\ncredential_process = HELPER OWN');
     const terminal = { ask: () => Promise.resolve(''), complain: () => undefined };
-    await sourceOf({ words: [], values: { profile: 'p' } }, terminal);
+    await connectToCloudWatch({ operands: [], values: { profile: 'p' } }, terminal);
     assert.equal(await runs(), 1);
   });
 

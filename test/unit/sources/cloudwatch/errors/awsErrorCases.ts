@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import {
   type AwsErrorKind,
-  awsErrorKind,
+  classifyAwsError,
   awsErrorOf,
   type AwsCall,
 } from '../../../../../src/sources/cloudwatch/errors/awsErrorKind';
-import { humanAwsError } from '../../../../../src/sources/cloudwatch/errors/awsErrors';
-import type { ProfileInUse, SignIn } from '../../../../../src/sources/cloudwatch/profiles';
+import { explainAwsError } from '../../../../../src/sources/cloudwatch/errors/awsErrors';
+import type { ProfileInUse, SignInMethod } from '../../../../../src/sources/cloudwatch/profiles';
 import type { AwsConnection } from '../../../../../src/sources/connections/connection';
 import { HumanError, type Remedy } from '../../../../../src/sources/humanError';
 
@@ -16,7 +16,7 @@ export const local: AwsConnection = { ...plain, endpoint: 'http://127.0.0.1:4566
 export const secret = 'wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY';
 
 /** @param signInProfile the source profile of a role */
-export function profile(signIn?: SignIn, signInProfile?: string): ProfileInUse {
+export function profile(signIn?: SignInMethod, signInProfile?: string): ProfileInUse {
   const found = {
     name: 'auditor',
     region: undefined,
@@ -27,7 +27,7 @@ export function profile(signIn?: SignIn, signInProfile?: string): ProfileInUse {
 }
 
 /** The implicit default profile. */
-export function unnamed(signIn?: SignIn): ProfileInUse {
+export function unnamed(signIn?: SignInMethod): ProfileInUse {
   return { name: 'default', named: false, found: undefined, signIn };
 }
 
@@ -82,8 +82,8 @@ export function saysWhatToDo(cases: readonly Case[]): void {
     remedy,
   } of cases) {
     it(`say what to do when ${when}`, () => {
-      assert.equal(awsErrorKind(awsErrorOf(thrown), connection), kind);
-      const human = humanAwsError(
+      assert.equal(classifyAwsError(awsErrorOf(thrown), connection), kind);
+      const human = explainAwsError(
         thrown,
         { operation: 'DescribeLogGroups', ...call, connection },
         used,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { humanAwsError } from '../../../../../src/sources/cloudwatch/errors/awsErrors';
+import { explainAwsError } from '../../../../../src/sources/cloudwatch/errors/awsErrors';
 import { HumanError } from '../../../../../src/sources/humanError';
 import {
   plain,
@@ -266,11 +266,11 @@ describe('AWS errors', () => {
 
   it('leave an abort as it is', () => {
     const abort = new DOMException('This operation was aborted', 'AbortError');
-    assert.equal(humanAwsError(abort, { operation: 'GetLogEvents', connection: plain }), abort);
+    assert.equal(explainAwsError(abort, { operation: 'GetLogEvents', connection: plain }), abort);
   });
 
   it('leave a HumanError unchanged', () => {
     const human = new HumanError('Done.');
-    assert.equal(humanAwsError(human, { operation: 'GetLogEvents', connection: plain }), human);
+    assert.equal(explainAwsError(human, { operation: 'GetLogEvents', connection: plain }), human);
   });
 });

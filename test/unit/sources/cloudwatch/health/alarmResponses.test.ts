@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { alarmOf } from '../../../../../src/sources/cloudwatch/health/alarmResponses';
-import { computedAlarmTimes } from '../../../../../src/sources/clusterHealth/alarms';
+import { convertMetricAlarm } from '../../../../../src/sources/cloudwatch/health/alarmResponses';
+import { estimateAlarmTimes } from '../../../../../src/sources/clusterHealth/alarms';
 
 const metric = (id: string, hsm: string) => ({
   Id: id,
@@ -20,7 +20,7 @@ const metric = (id: string, hsm: string) => ({
 });
 
 describe('an alarm on an expression', () => {
-  const [alarm, ...others] = alarmOf(
+  const [alarm, ...others] = convertMetricAlarm(
     {
       AlarmName: 'keys-differ',
       StateValue: 'OK',
@@ -44,7 +44,7 @@ describe('an alarm on an expression', () => {
   it('is not considered on just because a metric exceeds the expression’s threshold', () => {
     assert.ok(alarm);
     const series = [{ hsm: 'hsm-a', times: [0, 10], values: [6, 7] }];
-    assert.deepEqual(computedAlarmTimes(alarm, series, 10, { from: 0, to: 20 }), []);
+    assert.deepEqual(estimateAlarmTimes(alarm, series, 10, { from: 0, to: 20 }), []);
   });
 
   it('is marked as comparing something other than the metric’s value', () => {
@@ -53,7 +53,10 @@ describe('an alarm on an expression', () => {
   });
 
   it('is ignored for another cluster', () => {
-    assert.deepEqual(alarmOf({ AlarmName: 'x', Metrics: [metric('a', 'hsm-a')] }, 'cluster-b'), []);
+    assert.deepEqual(
+      convertMetricAlarm({ AlarmName: 'x', Metrics: [metric('a', 'hsm-a')] }, 'cluster-b'),
+      [],
+    );
   });
 });
 
@@ -62,7 +65,7 @@ describe('what an alarm compares with its threshold', () => {
     expression: string | undefined,
     ...metrics: readonly { readonly Id: string }[]
   ) =>
-    alarmOf(
+    convertMetricAlarm(
       {
         AlarmName: 'x',
         Threshold: 5,
@@ -99,7 +102,7 @@ describe('what an alarm compares with its threshold', () => {
     assert.deepEqual(compared('ANOMALY_DETECTION_BAND(a, 2)', one), ['other']);
     assert.deepEqual(compared('MAX(METRICS())', one, foreign), ['other']);
     assert.deepEqual(
-      alarmOf(
+      convertMetricAlarm(
         {
           AlarmName: 'x',
           Namespace: 'AWS/CloudHSM',
@@ -123,19 +126,19 @@ describe('an alarm outside the cluster’s own metrics', () => {
       StateValue: 'ALARM' as const,
     };
     assert.deepEqual(
-      alarmOf(answer, 'cluster-a').map(({ metric: own, metricName, state }) => [
+      convertMetricAlarm(answer, 'cluster-a').map(({ metric: own, metricName, state }) => [
         own,
         metricName,
         state,
       ]),
       [[undefined, 'LoginFailed', 'ALARM']],
     );
-    assert.deepEqual(alarmOf(answer, 'cluster-b'), []);
+    assert.deepEqual(convertMetricAlarm(answer, 'cluster-b'), []);
   });
 
   it('is recognised if it queries Metrics Insights for all clusters or for this one', () => {
     const asked = (Expression: string, cluster = 'cluster-a'): unknown =>
-      alarmOf(
+      convertMetricAlarm(
         { AlarmName: 'x', Metrics: [{ Id: 'q', Expression, ReturnData: true }] },
         cluster,
       ).map(({ metric: own, hsm, compares }) => [own, hsm, compares]);

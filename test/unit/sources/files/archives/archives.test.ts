@@ -4,8 +4,8 @@ import * as path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { mock } from 'node:test';
 import { gzipSync } from 'node:zlib';
-import { archiveCopies } from '../../../../../src/answers/input/archiveCopies';
-import { nodeDisk } from '../../../../../src/answers/input/disk';
+import { findArchiveCopies } from '../../../../../src/answers/input/archiveCopies';
+import { createNodeDisk } from '../../../../../src/answers/input/disk';
 import { FileReading } from '../../../../../src/answers/reading/fileReading';
 import { assertWithinLimits } from '../../../../../src/sources/files/archives/archiveLimits';
 import { RawFile } from '../../../../../src/sources/files/indexedFile';
@@ -53,7 +53,7 @@ describe('An archive', () => {
   const saved = (bytes: Uint8Array, name = 'logs.zip'): string =>
     path.join(folderOf({ [name]: bytes }), name);
 
-  async function contents(archive: string, disk = nodeDisk()): Promise<Files> {
+  async function contents(archive: string, disk = createNodeDisk()): Promise<Files> {
     const found: Record<string, string> = {};
     for (const file of await disk.filesOf(archive))
       found[path.relative(archive, file).replaceAll('\\', '/')] = await text(disk.read(file));
@@ -148,7 +148,7 @@ describe('An archive', () => {
     it(`refuses only the sparse log in ${name}, and reads on after a lastlog`, async () => {
       const { complaints } = await runOnDisk(['summary', ofTool(name)]);
       assert.match(complaints, /cannot read \S+holes\.log: it is a sparse file/);
-      const after = nodeDisk();
+      const after = createNodeDisk();
       await after.filesOf(ofTool(name));
       const member = after.read(path.join(ofTool(name), 'Prüfung/a.log'));
       assert.equal(await text(member), 'line\n'.repeat(20_000));
@@ -286,11 +286,11 @@ describe('An archive', () => {
     });
 
     it('compares no two members that begin differently', async () => {
-      const [disk, pages] = [nodeDisk(), events.map((_, at) => filterPage(events.slice(at)))];
+      const [disk, pages] = [createNodeDisk(), events.map((_, at) => filterPage(events.slice(at)))];
       const days = ['{', ...pages].map((page, day) => [`${day}.zip`, zipOf({ page })] as const);
       const files = await disk.filesOf(folderOf(Object.fromEntries(days)));
       const read = mock.method(disk, 'read');
-      await archiveCopies(
+      await findArchiveCopies(
         files.map((file) => ({ file, identity: disk.identify?.(file) })),
         disk,
         () => assert.fail('Nothing is alike.'),
@@ -338,25 +338,25 @@ describe('An archive', () => {
 
   it('is named with its member in the explorer’s notes', async () => {
     const cut = gzipSync(firstLog).subarray(0, -4);
-    const { shownNotes } = await explored(saved(zipOf({ ...logs, 'cut.gz': cut })));
-    assert.match(JSON.stringify(shownNotes), /"logs\.zip[\\/]+cut\.gz: /);
+    const { pageNotes } = await explored(saved(zipOf({ ...logs, 'cut.gz': cut })));
+    assert.match(JSON.stringify(pageNotes), /"logs\.zip[\\/]+cut\.gz: /);
   });
 
   it('is one file if it is a document', async () => {
     const file = saved(zipOf({ 'xl/workbook.xml': '', '[Content_Types].xml': '' }), 'a.xlsx');
-    assert.deepEqual(await nodeDisk().filesOf(file), [file]);
+    assert.deepEqual(await createNodeDisk().filesOf(file), [file]);
   });
 
   it('gives one member by its name', async () => {
     const archive = saved(zipOf(logs));
-    assert.equal(await text(nodeDisk().read(path.join(archive, firstName))), firstLog);
+    assert.equal(await text(createNodeDisk().read(path.join(archive, firstName))), firstLog);
     const { complaints } = await runOnDisk(['summary', path.join(archive, 'none')]);
     assert.match(complaints, /there is no such file/);
   });
 
   it('has large members indexed in threads @slow', async () => {
     const long = firstLog.repeat(Math.ceil(3e6 / firstLog.length));
-    const disk = nodeDisk();
+    const disk = createNodeDisk();
     const [, file] = await disk.filesOf(saved(zipOf({ a: 'before', b: long })));
     const log = await new RawFile(disk.stored(file!), { workers: 1, partSize: 20_000 }).whole();
     assert.equal(log.length, long.split('usecs:').length - 1);
@@ -364,7 +364,7 @@ describe('An archive', () => {
   });
 
   it('is unpacked again once it has changed, and its old events are no evidence', async () => {
-    const [archive, disk] = [saved(zipOf(logs)), nodeDisk()];
+    const [archive, disk] = [saved(zipOf(logs)), createNodeDisk()];
     const [before] = (await explored(archive)).logs;
     await contents(archive, disk);
     writeFileSync(archive, zipOf({ a: 'a' }));

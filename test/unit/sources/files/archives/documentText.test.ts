@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import { documentText } from '../../../../../src/sources/files/archives/documentText';
+import { readZippedDocument } from '../../../../../src/sources/files/archives/documentText';
 import { zipOf } from '../../../../fixtures/archives';
 
-const textOf = (zip: Buffer): Promise<string> => text(documentText(Readable.from([zip])));
+const textOf = (zip: Buffer): Promise<string> => text(readZippedDocument(Readable.from([zip])));
 
 describe('The text of a document', () => {
   for (const [program, xml] of Object.entries({

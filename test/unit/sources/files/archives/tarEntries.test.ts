@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { tarEntries } from '../../../../../src/sources/files/archives/tarEntries';
+import { readTarEntries } from '../../../../../src/sources/files/archives/tarEntries';
 import { packed } from '../../../../fixtures/archives';
 
 describe('a tar file of many members @slow', () => {
@@ -7,7 +7,7 @@ describe('a tar file of many members @slow', () => {
     const header = (await packed('tar', { 'a.log': '' })).subarray(0, 512);
     const tar = Buffer.alloc(512 * (members + 2)).fill(header, 0, 512 * members);
     const fill = (target: Uint8Array, offset: number) => tar.copy(target, 0, offset);
-    for await (const { name } of tarEntries({ size: tar.length, fill })) names.push(name);
+    for await (const { name } of readTarEntries({ size: tar.length, fill })) names.push(name);
   }
 
   it('is read whole within the limit', async () => {

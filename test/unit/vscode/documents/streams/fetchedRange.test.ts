@@ -2,37 +2,37 @@ import assert from 'node:assert/strict';
 import { readdir, rm } from 'node:fs/promises';
 import * as path from 'node:path';
 import { defaultColumns } from '../../../../../src/log/export/decodedColumns';
-import { decodedSteps } from '../../../../../src/answers/decoded/decodedSteps';
+import { buildDecodedView } from '../../../../../src/answers/decoded/decodedSteps';
 import { atOnce } from '../../../../../src/log/slices';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
-import { FetchedRange } from '../../../../../src/vscode/documents/streams/fetchedRange';
+import { FetchedTimeRange } from '../../../../../src/vscode/documents/streams/fetchedRange';
 import { RangeReader, type RangeRead } from '../../../../../src/sources/fetch/rangeReader';
 import { HumanError } from '../../../../../src/sources/humanError';
-import type { Spool } from '../../../../../src/sources/spool/spool';
+import type { EventCache } from '../../../../../src/sources/spool/spool';
 import { EagerClock } from '../../../../fixtures/eagerClock';
 import { MemorySource } from '../../../sources/fetch/memorySource';
-import { scratchSpool, stream, type ScratchSpool } from '../../../sources/fetch/scratchSpool';
+import { scratchCache, stream, type ScratchCache } from '../../../sources/fetch/scratchSpool';
 import { start, now, address, events, login, text } from './storedEvents';
 import { keptStreams, State } from './keptStreams';
 
 describe('a time range of a stream', () => {
   let clock: EagerClock;
-  let scratch: ScratchSpool;
+  let scratch: ScratchCache;
   beforeEach(async () => {
     clock = new EagerClock(now);
-    scratch = await scratchSpool(clock);
+    scratch = await scratchCache(clock);
   });
   afterEach(() => scratch.remove());
 
   const range = { from: start + 10_000, to: start + 40_000 };
   const rangeOf = (
     source: MemorySource,
-    spool = scratch.spool,
+    spool = scratch.cache,
     name = stream.name,
     read: Partial<RangeRead> = {},
-  ): FetchedRange => {
+  ): FetchedTimeRange => {
     const reader = new RangeReader(spool, clock, () => 0.5);
-    return new FetchedRange(
+    return new FetchedTimeRange(
       { ...address, stream: name, range },
       () => source,
       {
@@ -74,7 +74,7 @@ describe('a time range of a stream', () => {
       new MemorySource(login(100, 'hsm-a'), 7),
       new MemorySource(login(100, 'hsm-b'), 7),
     ];
-    const merged = async (spool: Spool): Promise<string> => {
+    const merged = async (spool: EventCache): Promise<string> => {
       const ranges = sources.map((source, index) => rangeOf(source, spool, `hsm-${index}`));
       await Promise.all(ranges.map((one) => one.load()));
       assert.deepEqual(
@@ -86,9 +86,9 @@ describe('a time range of a stream', () => {
         name: `hsm-${index}`,
       }));
       const request = { logs, filter: {}, columns: defaultColumns, maxCharacters: Infinity };
-      return atOnce(decodedSteps(request)).text;
+      return atOnce(buildDecodedView(request)).text;
     };
-    const before = await merged(scratch.spool);
+    const before = await merged(scratch.cache);
     assert.equal(before.match(/CN_LOGIN/g)?.length, 60);
     const [cleaned = ''] = await readdir(scratch.folder);
     await rm(path.join(scratch.folder, cleaned), { recursive: true });
@@ -136,7 +136,7 @@ describe('a time range of a stream', () => {
 
   it('fails to fetch a part again if the result is too large to compare', async () => {
     const source = new MemorySource(events(40), 7);
-    const fetched = rangeOf(source, scratch.spool, stream.name, { isTooLong: true });
+    const fetched = rangeOf(source, scratch.cache, stream.name, { isTooLong: true });
     await fetched.load();
     const part = { from: start + 19_000, to: start + 30_001 };
     await assert.rejects(fetched.fetchAgain(part), /more than one document holds/);

@@ -4,24 +4,24 @@ import { FetchedStream } from '../../../../../src/vscode/documents/streams/fetch
 import { maxLateMs } from '../../../../../src/sources/fetch/lateParts';
 import { HumanError } from '../../../../../src/sources/humanError';
 import type { LogSource } from '../../../../../src/sources/logSource';
-import { nodeSpoolFiles } from '../../../../../src/sources/spool/spoolFiles';
+import { nodeCacheFiles } from '../../../../../src/sources/spool/spoolFiles';
 import { settleMs } from '../../../../../src/sources/spool/streamSpool';
 import { EagerClock } from '../../../../fixtures/eagerClock';
 import { MemorySource } from '../../../sources/fetch/memorySource';
-import { scratchSpool, type ScratchSpool } from '../../../sources/fetch/scratchSpool';
+import { scratchCache, type ScratchCache } from '../../../sources/fetch/scratchSpool';
 import { keptStreams, State } from './keptStreams';
 import { start, now, address, events, unasked, text } from './storedEvents';
 
 describe('a stream that is open', () => {
   let clock: EagerClock;
-  let scratch: ScratchSpool;
+  let scratch: ScratchCache;
   let state: State;
   let kept: ReturnType<typeof keptStreams>;
   beforeEach(async () => {
     clock = new EagerClock(now);
-    scratch = await scratchSpool(clock);
+    scratch = await scratchCache(clock);
     state = new State();
-    kept = keptStreams(scratch.spool, state, clock);
+    kept = keptStreams(scratch.cache, state, clock);
   });
   afterEach(async () => {
     await kept.written().catch(() => undefined); // tests that depend on it have awaited it
@@ -235,7 +235,7 @@ describe('a stream that is open', () => {
       const before = open(source);
       await before.load();
       await before.loadOlder();
-      kept.shown.forget(address);
+      kept.extents.forget(address);
       await reopen();
       const after = open(source);
       await after.load();
@@ -261,7 +261,7 @@ describe('a stream that is open', () => {
       const big = 'x'.repeat(1_000_000);
       const stored = events(60).map((event) => ({ ...event, message: event.message + big }));
       const source = new MemorySource(stored, 2);
-      kept.shown.note(address, 0);
+      kept.extents.remember(address, 0);
       const fetched = open(source);
       await fetched.load();
       assert.equal(fetched.text, text(stored.slice(-2)));
@@ -309,7 +309,7 @@ describe('a stream that is open', () => {
 
   it('is read even if its pages cannot be cached', async () => {
     const files = {
-      ...nodeSpoolFiles,
+      ...nodeCacheFiles,
       append: () => Promise.reject(Object.assign(new Error('no space'), { code: 'ENOSPC' })),
     };
     kept = keptStreams(scratch.other({ files }), state, clock);

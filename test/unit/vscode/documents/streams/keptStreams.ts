@@ -1,10 +1,10 @@
 import {
   type StreamStore,
-  ShownStreams,
+  LoadedExtents,
 } from '../../../../../src/vscode/documents/streams/streamStore';
 import type { Clock } from '../../../../../src/sources/clock';
 import { RangeReader } from '../../../../../src/sources/fetch/rangeReader';
-import type { Spool } from '../../../../../src/sources/spool/spool';
+import type { EventCache } from '../../../../../src/sources/spool/spool';
 
 /** Workspace state that outlives a window. */
 export class State {
@@ -22,7 +22,7 @@ export class State {
 
 /** A stream store, and a way to await its writes. */
 export function keptStreams(
-  spool: Spool,
+  spool: EventCache,
   state: State,
   clock: Clock,
 ): StreamStore & { readonly written: () => Promise<void> } {
@@ -31,7 +31,7 @@ export function keptStreams(
   let writing: Promise<void> = Promise.resolve();
   return {
     read: (connection, options) => reader.read({ ...options, key: [connection, 'stream'] }),
-    keep: (connection, page) => {
+    cachePage: (connection, page) => {
       writing = Promise.all([
         writing,
         reader.keep({ ...page, key: [connection, 'stream'] }).catch((error: unknown) => {
@@ -39,7 +39,7 @@ export function keptStreams(
         }),
       ]).then(() => undefined);
     },
-    shown: new ShownStreams(state, (error) => failures.push(error)),
+    extents: new LoadedExtents(state, (error) => failures.push(error)),
     written: async () => {
       await writing;
       const [first] = failures;

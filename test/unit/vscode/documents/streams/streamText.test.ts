@@ -16,7 +16,7 @@ describe('the text of a stream', () => {
   it('adds only the new events when the last minute is delivered again', () => {
     const text = new StreamText();
     text.addOlder(events(1 * minute, 2 * minute, 2 * minute + 5), false);
-    const add = text.newer();
+    const add = text.startNewerRead();
     assert.equal(add(events(2 * minute, 2 * minute + 5, 2 * minute + 9)), 1);
     assert.equal(add(events(3 * minute)), 1);
     assert.deepEqual(
@@ -29,16 +29,16 @@ describe('the text of a stream', () => {
   it('shows an event twice if it is stored twice', () => {
     const text = new StreamText();
     text.addOlder(events(1, 5), true);
-    assert.equal(text.newer()(events(1, 5, 5)), 1);
+    assert.equal(text.startNewerRead()(events(1, 5, 5)), 1);
     assert.deepEqual(shown(text), ['at 1', 'at 5', 'at 5']);
-    assert.equal(text.newer()(events(1, 5, 5)), 0);
+    assert.equal(text.startNewerRead()(events(1, 5, 5)), 0);
   });
 
   it('inserts a late event in time order', () => {
     const text = new StreamText();
     text.addOlder(events(10, 20, 50), true);
     assert.equal(text.newerFrom, 0);
-    assert.equal(text.newer()(events(10, 20, 30, 50)), 1);
+    assert.equal(text.startNewerRead()(events(10, 20, 30, 50)), 1);
     assert.deepEqual(shown(text), ['at 10', 'at 20', 'at 30', 'at 50']);
   });
 
@@ -48,23 +48,23 @@ describe('the text of a stream', () => {
     assert.equal(text.newerFrom, 11);
     text.addOlder(events(5, 10), true);
     assert.equal(text.newerFrom, 11);
-    assert.equal(text.newer()(events(20)), 0);
+    assert.equal(text.startNewerRead()(events(20)), 0);
     assert.deepEqual(shown(text), ['at 5', 'at 10', 'at 10', 'at 20']);
   });
 
   it('rereads only the last minute, so that memory stays flat', () => {
     const text = new StreamText();
     text.addOlder(events(1), true);
-    text.newer()(events(1, 5 * minute, 9 * minute));
+    text.startNewerRead()(events(1, 5 * minute, 9 * minute));
     assert.equal(text.newerFrom, 8 * minute);
-    assert.equal(text.newer()(events(9 * minute)), 0);
+    assert.equal(text.startNewerRead()(events(9 * minute)), 0);
   });
 
   it('starts empty for an empty stream, and adds the first event that arrives', () => {
     const text = new StreamText();
     text.addOlder([], true);
     assert.equal(text.text, '');
-    assert.equal(text.newer()(events(7)), 1);
+    assert.equal(text.startNewerRead()(events(7)), 1);
     assert.deepEqual(shown(text), ['at 7']);
   });
 });

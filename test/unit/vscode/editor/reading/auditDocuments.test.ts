@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type * as vscode from 'vscode';
-import { ownRecord } from '../../../../../src/cluster/subjects/ownRecord';
+import { getSingleLogRecord } from '../../../../../src/cluster/subjects/ownRecord';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { AuditDocuments } from '../../../../../src/vscode/editor/reading/auditDocuments';
 import { auditLogText } from '../../../../bench/fixtures/auditLog';
@@ -61,7 +61,7 @@ describe('an audit document that is read in slices', () => {
     assert.equal(logs[0]?.length, 8000);
     assert.equal(logs[1], logs[0]);
     assert.equal(edited.asked, 1);
-    assert.equal(documents.log(edited.document), logs[0]);
+    assert.equal(documents.readSync(edited.document), logs[0]);
     assert.equal(await documents.read(edited.document), logs[0]);
   });
 
@@ -69,7 +69,7 @@ describe('an audit document that is read in slices', () => {
     const edited = new Edited(text);
     const now: AuditLog[] = [];
     const documents = documentsOf((pause) => {
-      if (pause === 3) now.push(documents.log(edited.document));
+      if (pause === 3) now.push(documents.readSync(edited.document));
     });
     const log = await documents.read(edited.document);
     assert.equal(now[0]?.length, 8000);
@@ -113,9 +113,9 @@ describe('an audit document that is read in slices', () => {
     };
     const documents = documentsOf();
     await assert.rejects(documents.read(edited.document), /no text/);
-    assert.throws(() => documents.log(edited.document), /no text/);
+    assert.throws(() => documents.readSync(edited.document), /no text/);
     failing.getText = () => text;
-    assert.equal(documents.log(edited.document).length, 8000);
+    assert.equal(documents.readSync(edited.document).length, 8000);
   });
 
   it('has the record of its newest text after an edit', async () => {
@@ -130,6 +130,9 @@ describe('an audit document that is read in slices', () => {
     edited.edit((old) => old.replace('CN_LOGIN', 'CN_LOGOUT') + second);
     const log = await documents.readRecord(edited.document);
     assert.equal(log?.text, edited.getText());
-    assert.deepEqual(ownRecord(log).by(0, 70), ownRecord(AuditLog.of(log.text)).by(0, 70));
+    assert.deepEqual(
+      getSingleLogRecord(log).senderAt(0, 70),
+      getSingleLogRecord(AuditLog.of(log.text)).senderAt(0, 70),
+    );
   });
 });

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { resolveWhere } from '../../../../../../src/cluster/findings/activity/ruleValues';
 import {
-  actionRows,
+  readActionRows,
   actionsIn,
   type ActionRow,
 } from '../../../../../../src/cluster/findings/activity/tables/actionTable';
-import { loginRows } from '../../../../../../src/cluster/findings/activity/tables/loginTable';
+import { readLoginRows } from '../../../../../../src/cluster/findings/activity/tables/loginTable';
 import type { EarlierEvents, Where } from '../../../../../../src/cluster/findings/rules/values';
 import { opcodes } from '../../../../../fixtures/sample/codes';
 import { command, judge } from '../../scenarios/scenario';
@@ -24,7 +24,7 @@ import {
 const login = '10 a 1.1 LOGIN bob';
 
 function commandIn(lines: readonly string[], opcode = 'CN_WRAP_KEY', scope?: Scope): ActionRow {
-  return actionsIn(rowsOf(actionRows(scripted(lines, scope).facts, { opcode }))).at(-1)!;
+  return actionsIn(rowsOf(readActionRows(scripted(lines, scope).facts, { opcode }))).at(-1)!;
 }
 
 describe('the row of a command', () => {
@@ -192,7 +192,7 @@ describe('the row of a login', () => {
     '70 a 4.1 LOGIN bob',
   ];
   const { facts } = scripted(lines);
-  const rows = (where: Where = {}) => rowsOf(loginRows(facts, where));
+  const rows = (where: Where = {}) => rowsOf(readLoginRows(facts, where));
 
   it('is created only for the users that a rule names', () => {
     assert.deepEqual(
@@ -204,7 +204,7 @@ describe('the row of a login', () => {
   it('is not created for a login at or after the end of the period, or for a logout alone', () => {
     const early = scripted([lateStart, ...lines, '5 a 9.1 LOGOUT eve'], { to: second(70) });
     assert.deepEqual(
-      rowsOf(loginRows(early.facts, {})).map((row) => row.value('user')),
+      rowsOf(readLoginRows(early.facts, {})).map((row) => row.value('user')),
       ['admin'],
     );
   });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { verdictInSteps } from '../../../../../../src/cluster/findings/findings';
+import { buildVerdict } from '../../../../../../src/cluster/findings/findings';
 import { readRules } from '../../../../../../src/cluster/findings/rules/readRules';
-import { gate, type VerdictScope } from '../../../../../../src/cluster/findings/verdict';
+import { decideGate, type VerdictScope } from '../../../../../../src/cluster/findings/verdict';
 import { ClusterRecord } from '../../../../../../src/cluster/record/clusterRecord';
 import { atOnce } from '../../../../../../src/log/slices';
 import { scriptedLogs, scriptStart } from '../../../../../fixtures/cluster/scriptedLog';
@@ -20,7 +20,7 @@ function judged(
   scope?: VerdictScope,
 ) {
   const record = new ClusterRecord(scriptedLogs(...lines), undefined, namedListings(files));
-  const verdict = atOnce(verdictInSteps(record, readRules(JSON.stringify(rules)), scope));
+  const verdict = atOnce(buildVerdict(record, readRules(JSON.stringify(rules)), scope));
   const found = verdict.findings.filter(({ rule }) => rule.id === 'own');
   const { reason = '', cause } = verdict.notTested.find(({ rule }) => rule.id === 'own') ?? {};
   const keys = found.flatMap((one) => one.keys).sort();
@@ -83,7 +83,7 @@ describe('a rule on the current keys', () => {
   it('is not tested without the list that it needs, and then does not pass a gate', () => {
     for (const where of [{ label: 'payments-*' }, { type: 'AES*' }, { neverExtractable: true }]) {
       const { keys, reason, verdict } = unlisted(where);
-      assert.deepEqual([keys, gate(verdict, 'critical')], [[], 'untested']);
+      assert.deepEqual([keys, decideGate(verdict, 'critical')], [[], 'untested']);
       assert.match(reason, /It needs the output of “cloudhsm-cli key list --verbose/);
     }
     const plain = keyList([plainKey(7, 'a'), plainKey(8, '')]);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { currentKeyRows } from '../../../../../../src/cluster/findings/activity/tables/currentKeyTable';
-import type { Bounds, Where } from '../../../../../../src/cluster/findings/rules/values';
+import { readCurrentKeyRows } from '../../../../../../src/cluster/findings/activity/tables/currentKeyTable';
+import type { DurationBounds, Where } from '../../../../../../src/cluster/findings/rules/values';
 import { keyList, namedListings, plainKey, verboseKey } from '../../../../../fixtures/listings';
 import { aDay, anHour, times } from '../../scenarios/scenario';
 import { alive, gap, lateStart, rowsOf, scripted, secondsOf } from '../../scriptedAudit';
@@ -11,7 +11,7 @@ function keyIn(lines: readonly string[], end: number, where: Where = {}, listed?
   const { facts } = scripted([lateStart, '0 a 1.1 LOGIN bob', ...lines, ...alive(end)], {
     listings,
   });
-  const row = rowsOf(currentKeyRows(facts)).find((one) => one.value('key') === '7')!.shownFor!(
+  const row = rowsOf(readCurrentKeyRows(facts)).find((one) => one.value('key') === '7')!.adaptTo!(
     where,
   );
   return { row, cited: secondsOf(facts, row.events) };
@@ -104,7 +104,7 @@ describe('the row of a current key', () => {
       ...alive(900, 'ab'),
     ]);
     assert.deepEqual(
-      rowsOf(currentKeyRows(facts)).map((row) => row.value('key')),
+      rowsOf(readCurrentKeyRows(facts)).map((row) => row.value('key')),
       ['7'],
     );
   });
@@ -112,7 +112,7 @@ describe('the row of a current key', () => {
 
 describe('a current key whose creation is not in the log', () => {
   const leastAge = (...lines: string[]) =>
-    (keyIn(lines, 900).row.value('age') as Bounds).least / 1e6;
+    (keyIn(lines, 900).row.value('age') as DurationBounds).least / 1e6;
   const use = '500 a 1.1 WRAP_KEY 7';
 
   it('is at least as old as the end of the last gap before its first use, or else the log', () => {

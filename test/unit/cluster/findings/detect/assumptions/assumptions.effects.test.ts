@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import {
-  assumptionsOf,
+  checkAssumptions,
   formatAssumptions,
   type Assumption,
   type AssumptionId,
@@ -70,7 +70,7 @@ describe('a failed assumption', () => {
   });
 
   it('is mild only if it is about unknown commands or the first byte of a session handle', () => {
-    const all = atOnce(assumptionsOf(contextFor([login])));
+    const all = atOnce(checkAssumptions(contextFor([login])));
     assert.deepEqual(
       all.flatMap(({ id, isMild }) => (isMild ? id : [])),
       ['known-opcodes', 'one-partition'],
@@ -82,7 +82,7 @@ describe('a failed assumption', () => {
       'masked-copy-out key-not-copied key-inserted',
       'key-not-logged deleted-key-listed key-gone',
     ];
-    const all = atOnce(assumptionsOf(contextFor([login])));
+    const all = atOnce(checkAssumptions(contextFor([login])));
     assert.deepEqual(Object.fromEntries(all.map(({ id, rules }) => [id, rules.join(' ')])), {
       'known-opcodes': 'unknown-command',
       'commands-follow-logins': 'long-login user-without-quorum',

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import {
-  assumptionsOf,
+  checkAssumptions,
   type AssumptionId,
 } from '../../../../../../src/cluster/findings/detect/assumptions/assumptions';
 import {
@@ -15,7 +15,7 @@ import { contextOf, every, lose, user, type Options } from '../detected';
 
 function measured(id: AssumptionId, happens: Scenario, options?: Options) {
   return (
-    atOnce(assumptionsOf(contextOf(happens, options))).find((one) => one.id === id) ??
+    atOnce(checkAssumptions(contextOf(happens, options))).find((one) => one.id === id) ??
     assert.fail(id)
   );
 }

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { formatCounts } from '../../../../../../src/cluster/findings/detect/assumptions/assumptions';
+import { formatHeldCount } from '../../../../../../src/cluster/findings/detect/assumptions/assumptions';
 import { runDetectors } from '../../../../../../src/cluster/findings/detect/detection';
 import { atOnce } from '../../../../../../src/log/slices';
 import { aDay, times } from '../../scenarios/scenario';
@@ -26,7 +26,7 @@ describe('the assumption', () => {
           times(days, (day) => `${day * aDay} a 1.1 MADE_UP`),
         ]);
       assert.deepEqual(
-        [after(2).result, after(3).result, formatCounts(after(3))],
+        [after(2).result, after(3).result, formatHeldCount(after(3))],
         ['not-seen', 'fails', '502 of 505 successful events'],
       );
     });

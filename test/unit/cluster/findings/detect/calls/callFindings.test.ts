@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { observedCalls } from '../../../../../../src/cluster/findings/detect/calls/callFindings';
+import { observeCalls } from '../../../../../../src/cluster/findings/detect/calls/callFindings';
 import type { Finding } from '../../../../../../src/cluster/findings/detect/finding';
 import type { Verdict } from '../../../../../../src/cluster/findings/verdict';
 import { once } from '../../../../../../src/cluster/findings/series';
@@ -180,7 +180,7 @@ function observe(
   { logs = scriptedLogs(...lines), found = [], ...scope }: Observing = {},
 ) {
   const context = contextOn(logs, { ...scope, listings });
-  const [observed = assert.fail()] = observedCalls(context.facts);
+  const [observed = assert.fail()] = observeCalls(context.facts);
   const groups = observed.groups?.(found, context) ?? [];
   return {
     groups,

@@ -13,7 +13,7 @@ import type { Detector } from '../../../../../../src/cluster/findings/detect/det
 import { readRules } from '../../../../../../src/cluster/findings/rules/readRules';
 import { hour } from '../../../../../../src/cluster/findings/series';
 import { ClusterRecord } from '../../../../../../src/cluster/record/clusterRecord';
-import { placeOf } from '../../../../../../src/cluster/record/recordLog';
+import { toEventRef } from '../../../../../../src/cluster/record/recordLog';
 import { atOnce } from '../../../../../../src/log/slices';
 import { recordLogs } from '../../../../../fixtures/cluster/clusterStory';
 import { at, quietContext } from '../../madeUpFindings';
@@ -86,7 +86,7 @@ export function workAt(
   verb: Act['verb'] = 'create',
 ): Activity {
   const work = new Activity(quietContext().facts, subject, { verb, object: 'session keys' });
-  for (const one of hours.toSorted((a, b) => a - b)) work.add(placeOf(0, 0), onHour(one));
+  for (const one of hours.toSorted((a, b) => a - b)) work.add(toEventRef(0, 0), onHour(one));
   return work;
 }
 

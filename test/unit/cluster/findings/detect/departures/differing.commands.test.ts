@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { differing } from '../../../../../../src/cluster/findings/detect/departures/differing';
+import { differingHsms } from '../../../../../../src/cluster/findings/detect/departures/differing';
 import { hsmNames } from '../../../../../fixtures/cluster/clusterStory';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
 import { opcodes } from '../../../../../fixtures/sample/codes';
@@ -9,7 +9,7 @@ import { casesOf, every, user } from '../detected';
 import { expire, sendAs } from '../pasts';
 import { addHsm, asAdmin, reset, without } from '../partialWork';
 
-const cases = casesOf(differing);
+const cases = casesOf(differingHsms);
 const differ = 'hsms-differ';
 
 function resetWithout(cluster: SimulatedCluster, ...indexes: readonly number[]): void {
@@ -18,7 +18,7 @@ function resetWithout(cluster: SimulatedCluster, ...indexes: readonly number[]):
 
 describe('a command that some HSMs lack', () => {
   it('names those HSMs, and also involves the HSM that logged it', () => {
-    const { headline, why, rows } = only(differing, (cluster) => resetWithout(cluster, 1, 2));
+    const { headline, why, rows } = only(differingHsms, (cluster) => resetWithout(cluster, 1, 2));
     assert.match(
       headline,
       /^security_officer reset the password of payments_app, but not on hsm-b+\b.* hsm-c+$/,
@@ -28,7 +28,7 @@ describe('a command that some HSMs lack', () => {
   });
 
   it('is one finding for each occasion, and counts as a repeat of the earlier ones', () => {
-    const found = worded(differing, (cluster) =>
+    const found = worded(differingHsms, (cluster) =>
       every(cluster, 2 * anHour, 2, (index) => times(index + 1, () => resetWithout(cluster, 2))),
     );
     assert.deepEqual(
@@ -159,7 +159,7 @@ describe('a command that some HSMs lack', () => {
   );
 
   it('does not name an HSM that has only just joined', () => {
-    const { rows } = only(differing, (cluster) => {
+    const { rows } = only(differingHsms, (cluster) => {
       addHsm(cluster);
       resetWithout(cluster, 2, 3);
     });
@@ -167,7 +167,7 @@ describe('a command that some HSMs lack', () => {
   });
 
   it('is found although a new HSM has it', () => {
-    const { rows } = only(differing, (cluster) => {
+    const { rows } = only(differingHsms, (cluster) => {
       addHsm(cluster);
       resetWithout(cluster, 1, 2);
     });
@@ -178,7 +178,7 @@ describe('a command that some HSMs lack', () => {
     'is not found again when it is repeated on the HSM that lacked it',
     (verb: 'createUser' | 'deleteUser') => {
       const name = verb === 'createUser' ? 'new_app' : user;
-      return worded(differing, (cluster) => {
+      return worded(differingHsms, (cluster) => {
         const known = cluster.users.get(name);
         without(cluster, [2], () => asAdmin(cluster, (client) => client[verb](name)));
         if (known) cluster.users.set(name, known);

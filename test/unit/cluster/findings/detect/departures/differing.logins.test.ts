@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { differing } from '../../../../../../src/cluster/findings/detect/departures/differing';
+import { differingHsms } from '../../../../../../src/cluster/findings/detect/departures/differing';
 import { hsmNames } from '../../../../../fixtures/cluster/clusterStory';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
 import { aDay, anHour, times, visit } from '../../scenarios/scenario';
@@ -7,7 +7,7 @@ import { only, outcomes, worded } from './departures';
 import { casesOf, contextOf, every, user } from '../detected';
 import { reset, without } from '../partialWork';
 
-const cases = casesOf(differing);
+const cases = casesOf(differingHsms);
 const differ = 'hsms-differ';
 
 function logIn(cluster: SimulatedCluster, count: number): void {
@@ -40,7 +40,7 @@ describe('logins that an HSM merely lacks', () => {
 
 describe('logins that one HSM refuses and another accepts', () => {
   const refusals = (count: number) =>
-    only(differing, (cluster) => every(cluster, 600, count, () => refuse(cluster)));
+    only(differingHsms, (cluster) => every(cluster, 600, count, () => refuse(cluster)));
 
   outcomes(
     'say how often, and within what time if there were several',
@@ -55,20 +55,20 @@ describe('logins that one HSM refuses and another accepts', () => {
   );
 
   it('are explained by a difference in the user or its password', () => {
-    const { why, didAfterChange, measure, repeatKey, rows } = refusals(3);
+    const { why, actionAfterChange, measure, repeatKey, rows } = refusals(3);
     assert.equal(why, 'The HSMs disagree on this user or its password.');
-    assert.equal(didAfterChange, `was refused 3 times by ${hsmNames.third}`);
+    assert.equal(actionAfterChange, `was refused 3 times by ${hsmNames.third}`);
     assert.deepEqual(measure, { unit: 'logins', measured: 3, usual: 0 });
     assert.equal(repeatKey, rows[0]?.activity);
   });
 
   it('name only the HSM that refused, not one that was not asked', () => {
-    const { rows } = only(differing, (cluster) => without(cluster, [1], () => refuse(cluster)));
+    const { rows } = only(differingHsms, (cluster) => without(cluster, [1], () => refuse(cluster)));
     assert.deepEqual(rows[0]?.missing, [hsmNames.third]);
   });
 
   it('are found even if the refusal is the last event of that HSM', () => {
-    const { rows } = only(differing, (cluster) => {
+    const { rows } = only(differingHsms, (cluster) => {
       refuse(cluster);
       cluster.hsms[2]!.isEnded = true;
     });
@@ -76,7 +76,7 @@ describe('logins that one HSM refuses and another accepts', () => {
   });
 
   it('are found even if another HSM has just restarted', () => {
-    const { rows } = only(differing, (cluster) => {
+    const { rows } = only(differingHsms, (cluster) => {
       cluster.restart(cluster.hsms[0]!);
       without(cluster, [1], () => refuse(cluster));
     });
@@ -86,7 +86,7 @@ describe('logins that one HSM refuses and another accepts', () => {
   outcomes(
     'are one finding, even across pauses, until a login succeeds on all HSMs',
     ([hours, works]: readonly [number, boolean]) =>
-      worded(differing, (cluster) =>
+      worded(differingHsms, (cluster) =>
         every(cluster, hours * anHour, 2, () => {
           refuse(cluster);
           if (works) logIn(cluster, 1);
@@ -125,9 +125,9 @@ describe('logins that one HSM refuses and another accepts', () => {
         cluster.pass(aDay);
         reset(cluster);
       });
-      const { causedBy, rows } = only(differing, context);
-      const { made, passwords } = context.facts.userAt(user, rows[0]!.time)!;
-      return [made, ...passwords].findIndex((change) => change?.event === causedBy);
+      const { causedBy, rows } = only(differingHsms, context);
+      const { created, passwords } = context.facts.userAt(user, rows[0]!.time)!;
+      return [created, ...passwords].findIndex((change) => change?.event === causedBy);
     },
     [
       [[], 0],

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { failing } from '../../../../../../src/cluster/findings/detect/departures/failing';
+import { failingCommands } from '../../../../../../src/cluster/findings/detect/departures/failing';
 import { hsmNames } from '../../../../../fixtures/cluster/clusterStory';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
 import { opcodes } from '../../../../../fixtures/sample/codes';
@@ -9,7 +9,7 @@ import { only, outcomes, worded } from './departures';
 import { casesOf, contextOf, every, user } from '../detected';
 import { sendAs } from '../pasts';
 
-const cases = casesOf(failing);
+const cases = casesOf(failingCommands);
 const [failed, repeat] = ['failed-commands', 'failed-commands repeat'];
 const [noSuchKey, tooBusy, unknownCode] = [168, 187, 4321];
 
@@ -28,7 +28,7 @@ function fail(
 }
 
 function series(failures: Failures = {}) {
-  return only(failing, (cluster) => {
+  return only(failingCommands, (cluster) => {
     sendAs(cluster, user);
     fail(cluster, failures);
     cluster.pass(2 * anHour);
@@ -87,7 +87,7 @@ describe('a series of failures', () => {
   );
 
   it('has its count, the earlier peak and the limit', () => {
-    const found = worded(failing, (cluster) => onDays(cluster, 4, [4, 1, 12]));
+    const found = worded(failingCommands, (cluster) => onDays(cluster, 4, [4, 1, 12]));
     assert.deepEqual(
       found.map(({ question, rows, measure }) => [question, rows.length, measure]),
       [
@@ -111,7 +111,7 @@ describe('a series of failures', () => {
   );
 
   it('merges with the same failure of another account, but is a repeat only within its own account', () => {
-    const found = worded(failing, (cluster) => {
+    const found = worded(failingCommands, (cluster) => {
       for (const name of [user, 'signing_app']) {
         sendAs(cluster, name);
         fail(cluster);
@@ -124,7 +124,8 @@ describe('a series of failures', () => {
 
   outcomes(
     'says on how many days the failure occurred',
-    (counts: readonly number[]) => only(failing, (cluster) => onDays(cluster, 1, counts)).why,
+    (counts: readonly number[]) =>
+      only(failingCommands, (cluster) => onDays(cluster, 1, counts)).why,
     [
       [[3], 'In 2 days, this failure occurred on no other day.'],
       [[3, 1], 'In 3 days, this failure occurred on 2 days.'],
@@ -169,7 +170,7 @@ describe('the headline of failed commands', () => {
       cluster.pass(2 * anHour);
       fail(cluster, second);
     });
-    const found = worded(failing, context);
+    const found = worded(failingCommands, context);
     const rows = found.flatMap((one) => one.rows);
     return (count: number) => found[0]!.describe(rows.slice(0, count));
   };
@@ -207,13 +208,13 @@ describe('the sentence about failed commands', () => {
   );
 
   it('leaves out a sender that the log does not show', () => {
-    assert.match(only(failing, fail).sentence, /^CN_WRAP_KEY failed 3 times in 2 minutes/);
+    assert.match(only(failingCommands, fail).sentence, /^CN_WRAP_KEY failed 3 times in 2 minutes/);
   });
 
   outcomes(
     'explains a response that it recognises by its text, and truncates a long unknown one',
     (text: string) =>
-      only(failing, (cluster) =>
+      only(failingCommands, (cluster) =>
         times(3, () => {
           const [hsm, opcode] = [cluster.hsms[0]!, opcodes.wrapKey];
           const response = { code: unknownCode, verdict: 'error', text } as const;

@@ -122,7 +122,7 @@ describe('the description of a routine that begins', () => {
   it('counts the later occasions that are incidents too', () => {
     const context = contextOf(routine);
     const activity = context.routines.find(({ verb }) => verb === 'export')!;
-    context.setApart([{ activity, rows: activity.rows().slice(-1) }]);
+    context.markIncidentActs([{ activity, rows: activity.rows().slice(-1) }]);
     const found = worded(firstOccasions, context).find((one) => one.activity?.verb === 'export');
     assert.match(found?.sentence ?? '', /has happened twice since\.$/);
   });

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { Act, Activity } from '../../../../../../src/cluster/findings/activity/activity';
 import {
   newCommands,
-  sessionKeys,
+  firstSessionKeys,
 } from '../../../../../../src/cluster/findings/detect/departures/newActs';
 import { hsmNames } from '../../../../../fixtures/cluster/clusterStory';
 import type { SimulatedClient } from '../../../../../fixtures/cluster/simulatedClient';
@@ -195,7 +195,7 @@ describe('the first work with session keys', () => {
   const work = (client: SimulatedClient): void => client.deleteKey(client.makeSessionKey());
 
   it('is one finding for each account, with its first command', () => {
-    const found = worded(sessionKeys, (cluster) => {
+    const found = worded(firstSessionKeys, (cluster) => {
       visit(cluster, 'archive_app', (client) => client.makeTokenKey());
       for (const name of [user, 'signing_app', user]) visit(cluster, name, work);
     });
@@ -207,11 +207,11 @@ describe('the first work with session keys', () => {
   });
 
   it('is one finding for a whole family', () => {
-    assert.equal(worded(sessionKeys, (cluster) => dailyJobs(cluster, 5, work)).length, 1);
+    assert.equal(worded(firstSessionKeys, (cluster) => dailyJobs(cluster, 5, work)).length, 1);
   });
 
   it('is one finding for all connections whose login is not in the log', () => {
-    const found = worded(sessionKeys, (cluster) => {
+    const found = worded(firstSessionKeys, (cluster) => {
       const clients = times(2, () => cluster.connect(cluster.hsms[0]).logIn(user));
       expire(cluster);
       for (const client of clients) work(client);
@@ -222,7 +222,7 @@ describe('the first work with session keys', () => {
   outcomes(
     'is described as beginning, unless it may be older than the log',
     (hasExpired: boolean) =>
-      only(sessionKeys, (cluster) => {
+      only(firstSessionKeys, (cluster) => {
         if (hasExpired) expire(cluster);
         visit(cluster, user, work);
       }).headline,

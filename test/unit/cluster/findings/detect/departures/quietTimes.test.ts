@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Activity } from '../../../../../../src/cluster/findings/activity/activity';
 import {
-  deletionOf,
+  deletionTime,
   isExplained,
   isFirstRest,
   isHandover,
@@ -62,7 +62,7 @@ describe('a silence', () => {
 
   it('is not explained by a deletion after the audited period', () => {
     const isDeleted = [contextOf(remove), contextBefore(() => undefined, remove)].map(
-      (context) => deletionOf(job(), context.facts.first + 24 * hour, context) < Infinity,
+      (context) => deletionTime(job(), context.facts.first + 24 * hour, context) < Infinity,
     );
     assert.deepEqual(isDeleted, [true, false]);
   });

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import type { Activity } from '../../../../../../src/cluster/findings/activity/activity';
-import { stopped } from '../../../../../../src/cluster/findings/detect/departures/stopped';
+import { stoppedWork } from '../../../../../../src/cluster/findings/detect/departures/stopped';
 import { hour } from '../../../../../../src/cluster/findings/series';
 import type { SimulatedCluster } from '../../../../../fixtures/cluster/simulatedCluster';
 import { aDay, anHour, guess, times, visit } from '../../scenarios/scenario';
 import { contextWith, onHour, only, outcomes, steadily, workAt, worded } from './departures';
 import { casesOf, every, logInDaily, lose, user } from '../detected';
 
-const cases = casesOf(stopped);
+const cases = casesOf(stoppedWork);
 const [over, ongoing] = ['routine-stopped', 'routine-stopped ongoing'];
 
 describe('a daily job that stops', () => {
@@ -133,9 +133,9 @@ describe('steady work that stops', () => {
   const last = 10 * 24;
   const hourly = steadily(0, last + 1);
   const silences = (end: number, ...work: readonly Activity[]) =>
-    worded(stopped, contextWith(work, end));
+    worded(stoppedWork, contextWith(work, end));
   const silence = (end: number, ...work: readonly Activity[]) =>
-    only(stopped, contextWith(work, end));
+    only(stoppedWork, contextWith(work, end));
   const hoursAfter = (time = NaN): number => Math.round((time - onHour(last)) / hour);
 
   outcomes(
@@ -228,7 +228,10 @@ describe('backups that stop', () => {
   const isOverdue = ([pauses, since]: readonly [readonly number[], number]): boolean => {
     let hours = 0;
     const all = [0, ...pauses].map((pause) => (hours += pause));
-    const found = worded(stopped, contextWith([workAt(undefined, all, 'backup')], hours + since));
+    const found = worded(
+      stoppedWork,
+      contextWith([workAt(undefined, all, 'backup')], hours + since),
+    );
     return found.some(({ isOngoing }) => isOngoing);
   };
   const week = [22, 5, 23, 21, 4, 23, 22, 3, 23];
@@ -249,7 +252,7 @@ describe('backups that stop', () => {
 
 describe('the description of a job that stops', () => {
   it('dates the silence of frequent work at its last run', () => {
-    const [found] = worded(stopped, (cluster) => {
+    const [found] = worded(stoppedWork, (cluster) => {
       every(cluster, 20 * 60, 8 * 72, () => visit(cluster, user));
       cluster.pass(2 * aDay);
     });
@@ -259,7 +262,7 @@ describe('the description of a job that stops', () => {
 
   it('says whether it is still silent, and links to the next run if it is not', () => {
     const [open, ended] = [false, true].map((isBack) =>
-      only(stopped, (cluster) => {
+      only(stoppedWork, (cluster) => {
         logInDaily(cluster, 12);
         cluster.pass(3 * aDay);
         if (isBack) visit(cluster, user);
@@ -271,7 +274,7 @@ describe('the description of a job that stops', () => {
   });
 
   it('counts only the refusals during the silence', () => {
-    const { sentence } = only(stopped, (cluster) => {
+    const { sentence } = only(stoppedWork, (cluster) => {
       guess(cluster, user, 1);
       logInDaily(cluster, 12);
       cluster.pass(aDay);
@@ -294,7 +297,7 @@ describe('clients that lose their connections', () => {
     readonly isBack?: boolean;
   }
   const outage = ({ others = ['signing_app'], stays, minutesApart = 0, isBack }: Outage = {}) =>
-    worded(stopped, (cluster) => {
+    worded(stoppedWork, (cluster) => {
       const logIn = (name: string) => cluster.connect(cluster.hsms[0]).logIn(name);
       const [first, rest] = [logIn(user), others.map(logIn)];
       if (stays !== undefined) logIn(stays);
@@ -349,7 +352,7 @@ describe('clients that lose their connections', () => {
   );
 
   it('count as absent from the last logout of any of their connections', () => {
-    const { headline } = only(stopped, (cluster) => {
+    const { headline } = only(stoppedWork, (cluster) => {
       visit(cluster, user, () => {
         visit(cluster, user);
         cluster.pass(6 * aDay);

@@ -1,11 +1,11 @@
-import { stopped } from '../../../../../../src/cluster/findings/detect/departures/stopped';
+import { stoppedWork } from '../../../../../../src/cluster/findings/detect/departures/stopped';
 import { times } from '../../scenarios/scenario';
 import { contextWith, outcomes, workAt, worded } from './departures';
 import { user } from '../detected';
 
 function isMissed(hours: readonly number[], end: number): boolean {
-  return worded(stopped, contextWith([workAt(user, hours)], end)).some(({ did }) =>
-    did?.startsWith('has stopped'),
+  return worded(stoppedWork, contextWith([workAt(user, hours)], end)).some(({ action }) =>
+    action?.startsWith('has stopped'),
   );
 }
 

@@ -1,24 +1,24 @@
 import assert from 'node:assert/strict';
 import {
-  surgesOf,
+  findSurges,
   type SurgeLimits,
 } from '../../../../../../src/cluster/findings/detect/departures/surges';
 import {
-  overdueAfter,
-  usualWork,
-  type Comparison,
+  findOverdueLimit,
+  measureUsualWork,
+  type DayComparison,
 } from '../../../../../../src/cluster/findings/detect/departures/usualWork';
 import { day, hour } from '../../../../../../src/cluster/findings/series';
-import { placeOf } from '../../../../../../src/cluster/record/recordLog';
+import { toEventRef } from '../../../../../../src/cluster/record/recordLog';
 import { atOnce } from '../../../../../../src/log/slices';
 import { activity, at, quietContext } from '../../madeUpFindings';
 import { times } from '../../scenarios/scenario';
 
 describe('the usual work for a quiet time of day', () => {
   /** The first three hours of day 0, compared with two acts in those hours on each of some other days. */
-  function usualOn(daysAgo: readonly number[], comparison: Partial<Comparison> = {}) {
+  function usualOn(daysAgo: readonly number[], comparison: Partial<DayComparison> = {}) {
     const acts = daysAgo.flatMap((ago) => [1, 2, 5].map((hours) => at(hours - 24 * ago)));
-    return usualWork(
+    return measureUsualWork(
       Float64Array.from([...acts, at(5)]).sort(),
       { from: at(0), to: at(3) },
       { grain: hour, least: 2, needed: 2, isEarly: false, excluded: [], ...comparison },
@@ -101,8 +101,8 @@ describe('a schedule', () => {
     const job = activity('payments_app', 'login', 'cluster');
     let hours = 0;
     for (const [index, pause] of [0, ...pauses].entries())
-      job.add(placeOf(0, index), at((hours += pause)));
-    return overdueAfter(job, quietContext().thresholds) / hour;
+      job.add(toEventRef(0, index), at((hours += pause)));
+    return findOverdueLimit(job, quietContext().thresholds) / hour;
   }
   const steady = (count: number): number[] => times(count, () => 2);
 
@@ -135,7 +135,7 @@ describe('a surge within a one-hour window', () => {
     times(count, (index) => at(hours) + index * 1e6);
   function surges(acts: readonly number[], limits: Partial<SurgeLimits> = {}) {
     const all = { window: hour, least: 10, factor: 3, ...limits };
-    return atOnce(surgesOf(Float64Array.from(acts), undefined, all, quietContext()));
+    return atOnce(findSurges(Float64Array.from(acts), undefined, all, quietContext()));
   }
 
   it('leaves out an act that is exactly one window earlier', () => {

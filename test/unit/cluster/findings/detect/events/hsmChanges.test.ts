@@ -1,6 +1,9 @@
 import assert from 'node:assert/strict';
 import { runDetectors } from '../../../../../../src/cluster/findings/detect/detection';
-import { fewHsms, hsmTurns } from '../../../../../../src/cluster/findings/detect/events/hsmChanges';
+import {
+  fewHsms,
+  hsmTransitions,
+} from '../../../../../../src/cluster/findings/detect/events/hsmChanges';
 import { jumpingClocks } from '../../../../../../src/cluster/findings/detect/events/jumpingClocks';
 import { atOnce } from '../../../../../../src/log/slices';
 import { aDay, anHour } from '../../scenarios/scenario';
@@ -24,7 +27,7 @@ const restart = (at: number, hsm = 'a'): string[] => [`${at} ${hsm} RESTART`, ..
 const restore = (at: number, hsm = 'a'): string => `${at} ${hsm} 0.0 RESTORE_BEGIN`;
 const end = (hsms: string, at: number): string[] => onEach(hsms, at, '0.0 END_MARKER_OPCODE');
 const turns = (script: Script, scope?: ScriptScope) =>
-  worded(hsmTurns, contextFor([onEach('a', 0), ...script], scope));
+  worded(hsmTransitions, contextFor([onEach('a', 0), ...script], scope));
 const isLowered = ({ lowered = [] }: { lowered?: readonly unknown[] | undefined }): boolean =>
   lowered.includes('new-hsm');
 

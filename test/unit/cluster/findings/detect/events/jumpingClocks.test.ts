@@ -74,7 +74,7 @@ describe('a clock that jumps', () => {
         assert.deepEqual(others, []);
         for (const [log, own] of moved.entries())
           for (const [row, { by }] of own.entries())
-            assert.equal(verdict.facts.record.by(log, row).name, by);
+            assert.equal(verdict.facts.record.senderAt(log, row).name, by);
       }
     });
   }

@@ -1,6 +1,9 @@
 import assert from 'node:assert/strict';
-import { absence, gapsInLogs } from '../../../../../../src/cluster/findings/detect/events/missing';
-import { gate } from '../../../../../../src/cluster/findings/verdict';
+import {
+  buildAbsenceRow,
+  gapsInLogs,
+} from '../../../../../../src/cluster/findings/detect/events/missing';
+import { decideGate } from '../../../../../../src/cluster/findings/verdict';
 import { times } from '../../scenarios/scenario';
 import { contextOn, second, secondOf } from '../contexts';
 import { outcomes, worded } from '../departures/departures';
@@ -157,9 +160,12 @@ describe('the gaps of guessed HSMs', () => {
   });
 
   it('fail a gate at the level of their rule, unless an exception covers them', () => {
-    assert.deepEqual([gate(guessed(), 'high'), gate(guessed(), 'critical')], ['fail', 'pass']);
+    assert.deepEqual(
+      [decideGate(guessed(), 'high'), decideGate(guessed(), 'critical')],
+      ['fail', 'pass'],
+    );
     const exceptions = [{ rule: 'events-missing', reason: 'An excerpt', until: '2026-12-31' }];
-    assert.equal(gate(guessed({ exceptions }), 'low'), 'pass');
+    assert.equal(decideGate(guessed({ exceptions }), 'low'), 'pass');
   });
 
   it('stay one minor change whatever else was reviewed', () => {
@@ -183,8 +189,8 @@ describe('the gaps of guessed HSMs', () => {
           { rule: 'events-missing', where: { hsm }, reason: 'Known', until: '2026-12-31' },
         ],
       });
-    assert.equal(gate(excepted('all 0xa', 'all 0xb'), 'high'), 'pass');
-    assert.equal(gate(excepted('all 0xa', 'other 0xb'), 'high'), 'fail');
+    assert.equal(decideGate(excepted('all 0xa', 'all 0xb'), 'high'), 'pass');
+    assert.equal(decideGate(excepted('all 0xa', 'other 0xb'), 'high'), 'fail');
   });
 
   it('stay closed by the reviews that version 0.3.0 wrote, and later gaps do not', () => {
@@ -204,14 +210,14 @@ describe('the gaps of guessed HSMs', () => {
         reason: 'Known',
       },
     ];
-    assert.equal(gate(guessed({ reviews }), 'high'), 'pass');
-    assert.equal(gate(guessed({ reviews: reviews.slice(0, 1) }), 'high'), 'fail');
+    assert.equal(decideGate(guessed({ reviews }), 'high'), 'pass');
+    assert.equal(decideGate(guessed({ reviews: reviews.slice(0, 1) }), 'high'), 'fail');
   });
 });
 
 describe('the row for a gap or a silence', () => {
   it('has an HSM and a sender for exceptions to test', () => {
-    const row = absence({ time: 1, last: 2, hsm: 'hsm-a', by: 'bob' }, []);
+    const row = buildAbsenceRow({ time: 1, last: 2, hsm: 'hsm-a', by: 'bob' }, []);
     assert.deepEqual(
       ['hsm', 'by', 'user'].map((column) => row.value(column)),
       ['hsm-a', 'bob', undefined],
